@@ -83,7 +83,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'checkers',
     'workloads',
   ],
-  'src/report': ['src/core', 'src/store', 'nodes/patterns'],
+  'src/report': ['src/core', 'src/store', 'src/runtimes/leftovers', 'nodes/patterns'],
   'src/gate': ['src/core', 'src/store'],
   'src/doctor': ['src/core', 'src/runtimes'],
   'src/run': [
@@ -116,7 +116,15 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/overview': ['src/core', 'src/store', 'src/report', 'src/campaign'],
   'src/testing': ['src/core', 'src/config', 'src/run', 'src/workers', 'src/gate', 'src/report'],
-  'src/shrink': ['src/core', 'src/generator', 'src/store', 'src/gate', 'src/run', 'src/workers'],
+  'src/shrink': [
+    'src/core',
+    'src/generator',
+    'src/store',
+    'src/gate',
+    'src/run',
+    'src/runtimes/leftovers',
+    'src/workers',
+  ],
   'src/cli': ['src', 'nodes', 'workloads', 'nemeses', 'checkers'],
   'src/commands': ['src', 'nodes', 'workloads', 'nemeses', 'checkers'],
   // The public API, in one file.

@@ -55,6 +55,8 @@ export interface Report {
   readonly files: readonly ReportFile[];
   /** What this report omits, or could not read: one sentence each. */
   readonly notices: readonly string[];
+  /** A smaller run with the same failure; `isSmallest` if its search came to an end. */
+  readonly smallRun?: Readonly<{ report: Report; nodes: number; isSmallest: boolean }>;
 }
 
 export interface ReportTitle {

@@ -15,6 +15,7 @@ import { type JudgedFile, makeFileReport } from './file-report.ts';
 import { makeReport } from './make-report.ts';
 import type { Report } from './model.ts';
 import { readRun } from './read-run.ts';
+import { withSmallRun } from './small-run.ts';
 
 /** The placeholder for the data in the template. */
 export const dataMarker = '<!-- report data -->';
@@ -22,7 +23,7 @@ export const dataMarker = '<!-- report data -->';
 /** Renders the report of the run in `folder` and returns its path. `template` is for tests. */
 export async function renderReport(folder: string, template = templatePath()): Promise<string> {
   const path = join(folder, runFiles.report);
-  await write(path, makeReport(await readRun(folder)), template);
+  await write(path, await withSmallRun(makeReport(await readRun(folder)), folder), template);
   return path;
 }
 

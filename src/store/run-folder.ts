@@ -27,6 +27,8 @@ export const runFiles = {
   summary: 'summary.md',
   /** Only in the folder of a shrunk run. */
   test: 'regression.test.ts',
+  /** Only for a simulated run that `dsp test` has shrunk. */
+  shrunk: 'shrunk.json',
   log: 'dsp.log',
   nodes: 'nodes',
   toxiproxyLog: 'toxiproxy.log',

@@ -11,6 +11,7 @@ import { findings } from './findings.ts';
 import { tellTimeBy } from './format.ts';
 import { inspector } from './inspector.ts';
 import { findingsByOperation, unpack } from './operations.ts';
+import { showChosenRun, withSmallPicture } from './small-run.ts';
 import { noFilter, stateStore } from './state.ts';
 import { table } from './table.ts';
 import { timeline } from './timeline.ts';
@@ -44,7 +45,7 @@ function showPage(report: Report): void {
   };
   const hasOperations = report.operations.count > 0;
   const parts = [
-    banner(context),
+    withSmallPicture(context, banner(context)),
     ...report.notices.map((notice) => el('p', { class: 'notice' }, notice)),
     section('Checks', findings(context)),
     figures(report),
@@ -83,4 +84,4 @@ const report = JSON.parse(document.querySelector('#report-data')!.textContent) a
 const { title, verdict } = report;
 document.title = `${verdict.word}: ${title.names.join(' ')}`;
 tellTimeBy(report.clock);
-showPage(report);
+showChosenRun(report, showPage);
