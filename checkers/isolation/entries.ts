@@ -14,9 +14,16 @@ import {
   typeNumbers,
 } from '../../src/core/history/entry-columns.ts';
 import type { ProcessId } from '../../src/core/history/entry.ts';
-import { isList, itemOfList, noValue, sizeOfList, valueOf } from '../../src/core/history/lists.ts';
+import {
+  isList,
+  itemOfList,
+  type Lists,
+  noValue,
+  sizeOfList,
+  valueOf,
+} from '../../src/core/history/lists.ts';
 import { pairEntries } from '../../src/core/history/paired-entries.ts';
-import { numberOf, numbering } from '../../src/core/numbering.ts';
+import { numberOfSmall, numbering } from '../../src/core/numbering.ts';
 import { atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
 import { outcomes } from './transactions.ts';
@@ -40,13 +47,17 @@ export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTra
   meter.take(invoked.length * 5);
   meter.step(2 * invoked.length);
   const clients = numbering<number>();
+  const outcome = new Uint8Array(invoked.length);
+  const process = new Int32Array(invoked.length);
+  for (let t = 0; t < invoked.length; t++) {
+    outcome[t] = completed[t]! < 0 ? outcomes.info : outcomeOf[type[completed[t]!]!]!;
+    process[t] = numberOfSmall(clients, processOf[invoked[t]!]!);
+  }
   return {
     invoke: invoked,
     complete: completed,
-    outcome: Uint8Array.from(completed, (place) =>
-      place < 0 ? outcomes.info : outcomeOf[type[place]!]!,
-    ),
-    process: invoked.map((place) => numberOf(clients, processOf[place]!)),
+    outcome,
+    process,
     processNames: clients.values.map((number) => processes[number]!),
   };
 }
@@ -57,6 +68,7 @@ const outcomeOf = entryTypes.map((type) => outcomes[type === 'invoke' ? 'info' :
 /** A function of any name is a transaction if it is invoked with a list of lists. */
 function refuseOthers(entries: EntryColumns): void {
   const { length, process, f, functions, type, value, lists } = entries;
+  if (functions.every((name) => name === 'txn')) return;
   const isOther = (asked: number): boolean =>
     !isList(asked) || (sizeOfList(lists, asked) > 0 && !isList(itemOfList(lists, asked, 0)));
   const isOfClient = clientsIn(entries);
@@ -118,6 +130,25 @@ export function refuseMalformed(entries: EntryColumns, mop: number, place: numbe
 export const partOf = ({ lists }: EntryColumns, mop: number, at: number): number =>
   at < sizeOfList(lists, mop) ? itemOfList(lists, mop, at) : noValue;
 
+/** The usual case of `refuseMismatch`: the first parts of both have the same numbers. */
+export function isRepeated(
+  { items }: Lists,
+  asked: number,
+  parts: number,
+  answer: number,
+): boolean {
+  const a = ~asked;
+  const b = ~answer;
+  return (
+    isList(answer) &&
+    items[a] === 3 &&
+    items[b] === 3 &&
+    items[a + 1] === items[b + 1] &&
+    items[a + 2] === items[b + 2] &&
+    (parts === 2 || items[a + 3] === items[b + 3])
+  );
+}
+
 /**
  * Throws a `data` error unless the first `repeated` parts of a completed micro-operation equal
  * those of the invoked one.
@@ -130,7 +161,6 @@ export function refuseMismatch(
   invoked: number,
   completed: number,
 ): void {
-  if (answer === asked) return;
   refuseMalformed(entries, answer, completed);
   for (let at = 0; at < repeated; at++)
     if (!isSame(entries, partOf(entries, answer, at), partOf(entries, asked, at)))

@@ -50,7 +50,7 @@ export interface Words {
 
 export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
   const verb = write === 'w' ? 'write' : write;
-  const value = (item: number) => describeAtom(txns.itemValues[item]!);
+  const value = (item: number) => describeAtom(txns.itemValue(item));
   const key = (number: number) => describeAtom(txns.keyNames[number]!);
   const found = (mop: number) => {
     const [at, length] = [txns.mopAt[mop]!, txns.mopLength[mop]!];

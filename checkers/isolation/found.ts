@@ -6,58 +6,65 @@
  */
 import { itemOfList, type Lists, sizeOfList } from '../../src/core/history/lists.ts';
 import { larger } from '../../src/core/larger.ts';
-import type { Meter } from '../meter.ts';
-import type { Items } from './items.ts';
+import { itemOf, type Items } from './items.ts';
 
-/** Values and lists are given by their numbers in the history; positions of items are returned. */
 export interface Found {
-  addValue(key: number, value: number): number;
-  addList(key: number, list: number): number;
-  all(): Int32Array;
+  readonly table: Items;
+  items: Int32Array;
+  count: number;
+  /** By key: its longest read so far, or 0, and the position of that read's items. */
+  longest: Int32Array;
+  positions: Int32Array;
 }
 
-export function foundItems(table: Items, lists: Lists, meter: Meter): Found {
-  let items = new Int32Array(1024);
-  let count = 0;
-  /** By key: its longest read so far, or 0, and the position of that read's items. */
-  let longest = new Int32Array(64);
-  let positions = new Int32Array(64);
-  const reserve = (length: number): number => {
-    if (count + length > items.length) {
-      meter.take(4 * Math.max(items.length, length));
-      items = larger(items, count + length);
-    }
-    count += length;
-    return count - length;
-  };
-  return {
-    addValue(key, value) {
-      const position = reserve(1);
-      items[position] = table.itemOf(key, value);
-      return position;
-    },
-    addList(key, list) {
-      if (key >= longest.length) {
-        longest = larger(longest, key + 1);
-        positions = larger(positions, key + 1);
-      }
-      const known = longest[key]!;
-      const from = positions[key]!;
-      const length = sizeOfList(lists, list);
-      const shared = known === 0 ? 0 : commonPrefix(lists, known, list);
-      if (shared === length) return from;
-      const position = reserve(length);
-      for (let at = 0; at < shared; at++) items[position + at] = items[from + at]!;
-      for (let at = shared; at < length; at++)
-        items[position + at] = table.itemOf(key, itemOfList(lists, list, at));
-      if (known === 0 || length > sizeOfList(lists, known)) {
-        longest[key] = list;
-        positions[key] = position;
-      }
-      return position;
-    },
-    all: () => items.subarray(0, count),
-  };
+export const nothingFound = (table: Items): Found => ({
+  table,
+  items: new Int32Array(1024),
+  count: 0,
+  longest: new Int32Array(64),
+  positions: new Int32Array(64),
+});
+
+/** Takes a value by its number in the history, and returns the position of its item. */
+export function addValue(found: Found, key: number, value: number): number {
+  const position = reserve(found, 1);
+  found.items[position] = itemOf(found.table, key, value);
+  return position;
+}
+
+/** Takes a list by its number in the history, and returns the position of its first item. */
+export function addList(found: Found, key: number, list: number): number {
+  if (key >= found.longest.length) {
+    found.longest = larger(found.longest, key + 1);
+    found.positions = larger(found.positions, key + 1);
+  }
+  const { table, longest, positions } = found;
+  const { lists } = table.entries;
+  const known = longest[key]!;
+  const from = positions[key]!;
+  const length = sizeOfList(lists, list);
+  const shared = known === 0 ? 0 : commonPrefix(lists, known, list);
+  if (shared === length) return from;
+  const position = reserve(found, length);
+  const { items } = found;
+  for (let at = 0; at < shared; at++) items[position + at] = items[from + at]!;
+  for (let at = shared; at < length; at++)
+    items[position + at] = itemOf(table, key, itemOfList(lists, list, at));
+  if (known === 0 || length > sizeOfList(lists, known)) {
+    longest[key] = list;
+    positions[key] = position;
+  }
+  return position;
+}
+
+function reserve(found: Found, length: number): number {
+  const { items, count } = found;
+  if (count + length > items.length) {
+    found.table.meter.take(4 * Math.max(items.length, length));
+    found.items = larger(items, count + length);
+  }
+  found.count += length;
+  return count;
 }
 
 function commonPrefix(lists: Lists, a: number, b: number): number {

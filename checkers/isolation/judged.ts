@@ -46,8 +46,8 @@ export interface Inspection {
    * transactions on common cycles.
    */
   addDataEdges(edges: EdgeList): (components: Components) => readonly number[];
-  /** True only if a serial order that respects real time was found: then there is no cycle. */
-  isProvenAcyclic?(): boolean;
+  /** Undefined unless a serial order that respects real time was found: then there is no cycle. */
+  proveAcyclic?(): { readonly dependencies: number } | undefined;
   /** See `PartialOrders`. */
   hasSerialOrder?(variant: number): boolean;
   /** Some cycles that the level forbids and that exist in every order of versions. */
@@ -111,6 +111,9 @@ function judgeRead(
     const inspection = question.inspect({ level, txns, words, anomalies, meter });
     const { known } = inspection;
     explain = inspection.explain;
+    const proof = anomalies.counts.size === 0 ? inspection.proveAcyclic?.() : undefined;
+    dependencies = proof?.dependencies ?? 0;
+    if (proof !== undefined) return result();
     meter.stage('looking for dependencies');
     const edges = edgeList(meter, edgesPerTransaction * txns.count);
     const graphOf = (data: EdgeList): Graph => {
@@ -120,7 +123,6 @@ function judgeRead(
     };
     const unordered = inspection.addDataEdges(edges);
     dependencies = edges.size;
-    if (anomalies.counts.size === 0 && inspection.isProvenAcyclic?.() === true) return result();
     const graph = graphOf(edges);
     findCycles(graph, txns.count, meter, (cycle) => cycles.push(withShortcuts(cycle, txns)));
     const names = [...anomalies.counts.keys(), ...cycles.map(({ name }) => name)];

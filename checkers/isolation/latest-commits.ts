@@ -54,12 +54,12 @@ const never = 2 ** 31 - 1;
 /** The transactions by their latest commits, then by their numbers. */
 export function inCommitOrder(latest: Int32Array): Int32Array {
   let last = 0;
-  for (const commit of latest) if (commit !== never && commit > last) last = commit;
+  for (let t = 0; t < latest.length; t++)
+    if (latest[t] !== never && latest[t]! > last) last = latest[t]!;
   const offsets = new Int32Array(last + 3);
-  const place = (commit: number) => Math.min(commit, last + 1);
-  for (const commit of latest) offsets[place(commit) + 1]!++;
+  for (let t = 0; t < latest.length; t++) offsets[Math.min(latest[t]!, last + 1) + 1]!++;
   for (let at = 1; at < offsets.length; at++) offsets[at]! += offsets[at - 1]!;
   const line = new Int32Array(latest.length);
-  for (let t = 0; t < latest.length; t++) line[offsets[place(latest[t]!)]!++] = t;
+  for (let t = 0; t < latest.length; t++) line[offsets[Math.min(latest[t]!, last + 1)]!++] = t;
   return line;
 }

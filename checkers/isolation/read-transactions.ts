@@ -17,15 +17,17 @@ import { columnsOf } from '../../src/core/history/paired-entries.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
 import {
   answersTo,
+  isRepeated,
   listAt,
   pairTransactions,
+  type PairedTransactions,
   partOf,
   refuseMismatch,
   refuseMalformed,
   wrong,
 } from './entries.ts';
-import { type Found, foundItems } from './found.ts';
-import { items, type Items } from './items.ts';
+import { addList, addValue, type Found, nothingFound } from './found.ts';
+import { atomOf, itemOf, type Items, keyOf, noItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';
 
@@ -42,11 +44,8 @@ export function readTransactions(history: HistoryEntries, kind: Kind, meter: Met
   meter.stage('reading transactions');
   const entries = columnsOf(history);
   const paired = pairTransactions(entries, meter);
-  const { invoke, complete } = paired;
-  const count = invoke.length;
-  const first = new Int32Array(count + 1);
-  for (let t = 0; t < count; t++)
-    first[t + 1] = first[t]! + sizeOfList(entries.lists, listAt(entries, invoke[t]!));
+  const count = paired.invoke.length;
+  const first = firstMops(entries, paired.invoke);
   const size = first[count]!;
   meter.take(4 * count + 13 * size);
   const mops = {
@@ -55,104 +54,130 @@ export function readTransactions(history: HistoryEntries, kind: Kind, meter: Met
     mopAt: new Int32Array(size),
     mopLength: new Int32Array(size),
   };
-  const table = items(entries, meter);
-  const found = foundItems(table, entries.lists, meter);
-  const read = mopReader(kind, table, found, mops, entries, invoke);
+  const table = noItems(entries, size, meter);
+  const found = nothingFound(table);
+  const reader: Reader = { kind, entries, paired, mops, table, found };
   for (let t = 0; t < count; t++) {
     meter.step(first[t + 1]! - first[t]!);
-    read(t, first[t]!, invoke[t]!, complete[t]!);
+    readMops(reader, t, first[t]!);
   }
   return {
-    ...paired,
-    index: entries.index,
     count,
+    outcome: paired.outcome,
+    process: paired.process,
+    processNames: paired.processNames,
+    invoke: paired.invoke,
+    complete: paired.complete,
+    index: entries.index,
     first,
+    found: found.items.subarray(0, found.count),
+    keyNames: table.keyNumbers.values,
+    itemCount: table.count,
+    itemValue: valueReader(table),
+    itemKeys: table.keys.subarray(0, table.count),
+    writer: table.writer.subarray(0, table.count),
+    writerMop: table.writerMop.subarray(0, table.count),
     ...mops,
-    found: found.all(),
-    keyNames: table.keyNames,
-    itemCount: table.values.length,
-    itemValues: table.values,
-    itemKeys: Int32Array.from(table.keys),
-    writer: Int32Array.from(table.writer),
-    writerMop: Int32Array.from(table.writerMop),
   };
 }
 
-/** Stores the micro-operations of a transaction, starting at number `mop`. */
-function mopReader(
-  { write, isList: readsLists }: Kind,
-  table: Items,
-  found: Found,
-  { mopKind, mopKey, mopAt, mopLength }: MopColumns,
-  entries: EntryColumns,
-  invocations: Int32Array,
-): (t: number, mop: number, invoked: number, completed: number) => void {
-  const { lists, values, type } = entries;
-  const isNothing = (value: number): boolean =>
-    !isList(value) && (plainAt(values, value) ?? null) === null;
-  const setWrite = (t: number, mop: number, value: number, invoked: number) => {
-    if (!readsLists && isNothing(value))
-      throw wrong(entries, invoked, 'writes null, which stands for no value in a read');
-    const key = mopKey[mop]!;
-    const item = table.itemOf(key, value);
-    const earlier = table.writer[item]!;
-    if (earlier >= 0) {
-      const what = `${describeAtom(table.values[item]!)} to key ${describeAtom(table.keyNames[key]!)}`;
-      const writer = indexAt(entries, invocations[earlier]!);
-      const problem = `writes ${what}, as entry ${writer} does; values must be unique for a key`;
+/** Does not keep the rest of the table alive. */
+const valueReader =
+  ({ entries, values }: Items): Transactions['itemValue'] =>
+  (item) =>
+    atomOf(entries, values[item]!);
+
+function firstMops(entries: EntryColumns, invoke: Int32Array): Int32Array {
+  const first = new Int32Array(invoke.length + 1);
+  for (let t = 0; t < invoke.length; t++)
+    first[t + 1] = first[t]! + sizeOfList(entries.lists, listAt(entries, invoke[t]!));
+  return first;
+}
+
+interface Reader {
+  readonly kind: Kind;
+  readonly entries: EntryColumns;
+  readonly paired: PairedTransactions;
+  readonly mops: Pick<Transactions, 'mopKind' | 'mopKey' | 'mopAt' | 'mopLength'>;
+  readonly table: Items;
+  readonly found: Found;
+}
+
+/** Stores the micro-operations of a transaction, starting at number `firstMop`. */
+function readMops(reader: Reader, t: number, firstMop: number): void {
+  const { entries, paired, mops, kind } = reader;
+  const { lists, values } = entries;
+  const invoked = paired.invoke[t]!;
+  const completed = paired.complete[t]!;
+  const asked = entries.value[invoked]!;
+  const answers = answersTo(entries, asked, invoked, completed);
+  const isOk = completed >= 0 && entries.type[completed] === typeNumbers.ok;
+  const size = sizeOfList(lists, asked);
+  for (let i = 0; i < size; i++) {
+    let mopValue = itemOfList(lists, asked, i);
+    refuseMalformed(entries, mopValue, invoked);
+    const f = itemOfList(lists, mopValue, 0);
+    const name = plainAt(values, f);
+    if (answers !== noValue) {
+      const answer = itemOfList(lists, answers, i);
+      const repeated = name === 'r' ? 2 : 3;
+      if (!isRepeated(lists, mopValue, repeated, answer))
+        refuseMismatch(entries, mopValue, repeated, answer, invoked, completed);
+      mopValue = answer;
+    }
+    const mop = firstMop + i;
+    mops.mopKey[mop] = keyOf(reader.table, itemOfList(lists, mopValue, 1));
+    const value = partOf(entries, mopValue, 2);
+    if (name === kind.write) setWrite(reader, t, mop, value);
+    else if (name !== 'r') {
+      const shown = String(valueOf(values, lists, f));
+      const problem = `${shown} is not a known function: expected ${kind.write} or r`;
       throw wrong(entries, invoked, problem);
     }
-    table.writer[item] = t;
-    table.writerMop[item] = mop;
-    mopKind[mop] = mopKinds.write;
-    mopAt[mop] = item;
-  };
-  const setRead = (mop: number, answer: number, completed: number) => {
-    mopKind[mop] = mopKinds.read;
-    if (isNothing(answer)) return;
-    const key = mopKey[mop]!;
-    if (!readsLists) {
-      mopAt[mop] = found.addValue(key, answer);
-      mopLength[mop] = 1;
-      return;
-    }
-    if (!isList(answer)) {
-      const of = describeAtom(table.keyNames[key]!);
-      const shown = JSON.stringify(values[answer]);
-      throw wrong(entries, completed, `a read of ${of} cannot answer ${shown}`);
-    }
-    mopAt[mop] = found.addList(key, answer);
-    mopLength[mop] = sizeOfList(lists, answer);
-  };
-  return (t, firstMop, invoked, completed) => {
-    const asked = listAt(entries, invoked);
-    const answers = answersTo(entries, asked, invoked, completed);
-    const isOk = completed >= 0 && type[completed] === typeNumbers.ok;
-    const size = sizeOfList(lists, asked);
-    for (let i = 0; i < size; i++) {
-      let mopValue = itemOfList(lists, asked, i);
-      refuseMalformed(entries, mopValue, invoked);
-      const f = itemOfList(lists, mopValue, 0);
-      const name = plainAt(values, f);
-      if (answers !== noValue) {
-        const answer = itemOfList(lists, answers, i);
-        refuseMismatch(entries, mopValue, name === 'r' ? 2 : 3, answer, invoked, completed);
-        mopValue = answer;
-      }
-      const mop = firstMop + i;
-      mopKey[mop] = table.keyOf(itemOfList(lists, mopValue, 1));
-      const value = partOf(entries, mopValue, 2);
-      if (name === write) setWrite(t, mop, value, invoked);
-      else if (name !== 'r') {
-        const shown = String(valueOf(values, lists, f));
-        throw wrong(entries, invoked, `${shown} is not a known function: expected ${write} or r`);
-      }
-      // Only in an `ok` does null mean that a read found nothing; otherwise the answer never
-      // arrived.
-      else if (answers === noValue || (!isOk && isNothing(value))) mopKind[mop] = mopKinds.silent;
-      else setRead(mop, value, completed);
-    }
-  };
+    // Only in an `ok` does null mean that a read found nothing; otherwise the answer never arrived.
+    else if (answers === noValue || (!isOk && isNothing(entries, value)))
+      mops.mopKind[mop] = mopKinds.silent;
+    else setRead(reader, mop, value, completed);
+  }
 }
 
-type MopColumns = Pick<Transactions, 'mopKind' | 'mopKey' | 'mopAt' | 'mopLength'>;
+const isNothing = ({ values }: EntryColumns, value: number): boolean =>
+  !isList(value) && (plainAt(values, value) ?? null) === null;
+
+function setWrite(reader: Reader, t: number, mop: number, value: number): void {
+  const { entries, paired, mops, table } = reader;
+  if (!reader.kind.isList && isNothing(entries, value))
+    throw wrong(entries, paired.invoke[t]!, 'writes null, which stands for no value in a read');
+  const item = itemOf(table, mops.mopKey[mop]!, value);
+  if (table.writer[item]! >= 0) throw wrong(entries, paired.invoke[t]!, writtenTwice(reader, item));
+  table.writer[item] = t;
+  table.writerMop[item] = mop;
+  mops.mopKind[mop] = mopKinds.write;
+  mops.mopAt[mop] = item;
+}
+
+function writtenTwice({ entries, paired, table }: Reader, item: number): string {
+  const value = describeAtom(atomOf(entries, table.values[item]!));
+  const key = describeAtom(table.keyNumbers.values[table.keys[item]!]!);
+  const writer = indexAt(entries, paired.invoke[table.writer[item]!]!);
+  return `writes ${value} to key ${key}, as entry ${writer} does; values must be unique for a key`;
+}
+
+function setRead(reader: Reader, mop: number, answer: number, completed: number): void {
+  const { entries, mops, found } = reader;
+  mops.mopKind[mop] = mopKinds.read;
+  if (isNothing(entries, answer)) return;
+  const key = mops.mopKey[mop]!;
+  if (!reader.kind.isList) {
+    mops.mopAt[mop] = addValue(found, key, answer);
+    mops.mopLength[mop] = 1;
+    return;
+  }
+  if (!isList(answer)) {
+    const of = describeAtom(reader.table.keyNumbers.values[key]!);
+    const shown = JSON.stringify(entries.values[answer]);
+    throw wrong(entries, completed, `a read of ${of} cannot answer ${shown}`);
+  }
+  mops.mopAt[mop] = addList(found, key, answer);
+  mops.mopLength[mop] = sizeOfList(entries.lists, answer);
+}

@@ -41,7 +41,7 @@ export interface Transactions {
   readonly found: Int32Array;
   readonly keyNames: readonly Atom[];
   readonly itemCount: number;
-  readonly itemValues: readonly Atom[];
+  readonly itemValue: (item: number) => Atom;
   readonly itemKeys: Int32Array;
   /** The mop that wrote an item, and its transaction; -1 for an item without a write. */
   readonly writerMop: Int32Array;
@@ -82,7 +82,7 @@ export function readsOf(txns: Transactions, known: Uint8Array, meter: Meter): Re
     }
   }
   meter.step(mopKind.length);
-  return { ...reads, count: size };
+  return { count: size, mop: reads.mop, transaction: reads.transaction, saw: reads.saw };
 }
 
 /** For each mop, the previous one of the same transaction and key; -1 if there is none. */

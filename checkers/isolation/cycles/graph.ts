@@ -29,32 +29,38 @@ export interface EdgeList {
 
 /** Empty, with room for the expected number. */
 export function edgeList(meter: Meter, sizeExpected = 1024): EdgeList {
-  let room = Math.max(16, sizeExpected);
+  const room = Math.max(16, sizeExpected);
   meter.take(room * bytesPerEdge);
-  let from = new Int32Array(room);
-  let to = new Int32Array(room);
-  let kind = new Int32Array(room);
-  let size = 0;
-  const grow = () => {
-    meter.take(room * bytesPerEdge);
-    room *= 2;
-    [from, to, kind] = [larger(from), larger(to), larger(kind)];
-  };
-  return {
-    add(a, b, c) {
-      if (size === room) grow();
-      from[size] = a;
-      to[size] = b;
-      kind[size++] = c;
-    },
-    get size() {
-      return size;
-    },
-    toGraph(nodes) {
-      meter.take(size * 5 + nodes * 8);
-      return sorted({ from, to, kind, size }, nodes);
-    },
-  };
+  const [from, to, kind] = [new Int32Array(room), new Int32Array(room), new Int32Array(room)];
+  // All lists share their methods, so that loops which add edges are compiled once.
+  const list: GrowingEdges = { from, to, kind, size: 0, meter, add, toGraph };
+  return list;
+}
+
+interface GrowingEdges extends EdgeList {
+  from: Int32Array;
+  to: Int32Array;
+  kind: Int32Array;
+  size: number;
+  readonly meter: Meter;
+}
+
+function add(this: GrowingEdges, from: number, to: number, kind: number): void {
+  if (this.size === this.from.length) grow(this);
+  const edge = this.size++;
+  this.from[edge] = from;
+  this.to[edge] = to;
+  this.kind[edge] = kind;
+}
+
+function grow(list: GrowingEdges): void {
+  list.meter.take(list.size * bytesPerEdge);
+  for (const column of ['from', 'to', 'kind'] as const) list[column] = larger(list[column]);
+}
+
+function toGraph(this: GrowingEdges, nodes: number): Graph {
+  this.meter.take(this.size * 5 + nodes * 8);
+  return sorted(this, nodes);
 }
 
 const bytesPerEdge = 12;

@@ -20,14 +20,19 @@ import { variantOf } from '../levels/levels.ts';
 import { inference } from '../weak/results.ts';
 import { levelFrom } from '../options.ts';
 import { earlierMops, readsOf } from '../transactions.ts';
-import { addDataEdges, unorderedKeys, versionGraph } from './dependencies.ts';
+import {
+  addDataEdges,
+  dependenciesWithoutClaims,
+  unorderedKeys,
+  versionGraph,
+} from './dependencies.ts';
 import { dependencyEvidence, earlierWriters } from './explain.ts';
 import { forcedCycles, type ForcedCycles } from './forced-order.ts';
 import { findInternal } from './internal.ts';
 import { knownOf } from './known.ts';
 import { registers } from './registers.ts';
 import { hasSerialOrder } from './serial/serial-order.ts';
-import { type Touches, touchesOf } from './touches.ts';
+import { type Touches, touchesOf, versionsAmong } from './touches.ts';
 import { type Claim, claims, type Claims } from './version-order.ts';
 
 const checker = 'rw-register';
@@ -74,6 +79,7 @@ const inspectBy =
     findBadReads(txns, reads, later, words, anomalies, meter);
     findInternal(txns, reads, earlierMop, words, anomalies);
     findLostUpdates(txns, known, earlierMop, words, anomalies);
+    const isVersion = versionsAmong(txns, known, later);
     let touches: Touches | undefined;
     let versions: Graph | undefined;
     let forced: ForcedCycles | undefined;
@@ -82,7 +88,7 @@ const inspectBy =
     const isSerial = (variant: number): boolean =>
       (searched[variant] ??=
         isKeptInOrder(claimed, variant) &&
-        hasSerialOrder({ txns, known, reads, isVersion: touches!.isVersion }, variant, meter));
+        hasSerialOrder({ txns, known, reads, isVersion }, variant, meter));
     return {
       known,
       reads,
@@ -91,14 +97,16 @@ const inspectBy =
           ? inference(txns, words, from, to, forced!.inferenceOf(from, to))
           : dependency(from, to, kind),
       addDataEdges(edges) {
-        touches = touchesOf(txns, known, later, meter);
+        touches = touchesOf(txns, known, isVersion, meter);
         versions = versionGraph(txns, touches, claimed, { words, anomalies, meter });
         addDataEdges(txns, known, reads, versions, edges, meter);
         return () => unorderedKeys(txns, touches!, versions!, meter);
       },
       // Without claims the search is nearly always needed, and it makes the graph unnecessary.
-      isProvenAcyclic: () =>
-        claimed.keys.length === 0 && variantOf(level) === realtime && isSerial(realtime),
+      proveAcyclic: () =>
+        claimed.keys.length === 0 && variantOf(level) === realtime && isSerial(realtime)
+          ? { dependencies: dependenciesWithoutClaims(txns, known, reads, isVersion) }
+          : undefined,
       hasSerialOrder: isSerial,
       forcedCycles(graph, variant) {
         forced = forcedCycles(txns, known, graph, variant, meter);

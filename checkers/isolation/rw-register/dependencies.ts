@@ -10,7 +10,7 @@ import { componentsOf, cyclicOnes } from '../cycles/components.ts';
 import { edgeList, type EdgeList, type Graph, kinds } from '../cycles/graph.ts';
 import type { SimpleAnomalies, Words } from '../findings.ts';
 import type { Meter } from '../../meter.ts';
-import type { Reads, Transactions } from '../transactions.ts';
+import { mopKinds, type Reads, type Transactions } from '../transactions.ts';
 import type { Touches } from './touches.ts';
 import { addVersionEdges, type Claims, reasons } from './version-order.ts';
 
@@ -131,4 +131,36 @@ export function addDataEdges(
     if (earlier >= itemCount || later >= itemCount || writer[earlier] === writer[later]) return;
     edges.add(writer[earlier]!, writer[later]!, kinds.ww);
   });
+}
+
+/**
+ * How many edges `addDataEdges` adds if versions are only known to follow the initial one: a read
+ * depends on its writer, and all other writers of a key depend on a read that found nothing.
+ */
+export function dependenciesWithoutClaims(
+  { first, mopKind, mopKey, itemKeys, keyNames, writer }: Transactions,
+  known: Uint8Array,
+  { count, mop: mopOf, transaction, saw }: Reads,
+  isVersion: Uint8Array,
+): number {
+  const versions = new Int32Array(keyNames.length);
+  for (let item = 0; item < isVersion.length; item++)
+    versions[itemKeys[item]!]! += isVersion[item]!;
+  const lastWriter = new Int32Array(keyNames.length).fill(-1);
+  let dependencies = 0;
+  for (let read = 0, marked = -1; read < count; read++) {
+    const reader = transaction[read]!;
+    if (saw[read]! >= 0) {
+      const from = writer[saw[read]!]!;
+      if (from >= 0 && from !== reader) dependencies += known[from]!;
+      continue;
+    }
+    if (marked !== reader)
+      for (let mop = first[reader]!; mop < first[reader + 1]!; mop++)
+        if (mopKind[mop] === mopKinds.write) lastWriter[mopKey[mop]!] = reader;
+    marked = reader;
+    const key = mopKey[mopOf[read]!]!;
+    dependencies += versions[key]! - (lastWriter[key] === reader ? 1 : 0);
+  }
+  return dependencies;
 }

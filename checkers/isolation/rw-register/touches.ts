@@ -24,17 +24,26 @@ export interface Touches {
   readonly left: Int32Array;
 }
 
+/** 1 for an item that is a version. `later`: see `WritesInTurn`. */
+export function versionsAmong(
+  { itemCount, writer }: Transactions,
+  known: Uint8Array,
+  later: Int32Array,
+): Uint8Array {
+  const isVersion = new Uint8Array(itemCount);
+  for (let item = 0; item < itemCount; item++)
+    isVersion[item] = writer[item]! >= 0 && known[writer[item]!] === 1 && later[item]! < 0 ? 1 : 0;
+  return isVersion;
+}
+
 /** In the order of the transactions, one touch per key. */
 export function touchesOf(
   txns: Transactions,
   known: Uint8Array,
-  later: Int32Array,
+  isVersion: Uint8Array,
   meter: Meter,
 ): Touches {
-  const { count, first, mopKind, mopKey, mopAt, itemCount, writer, keyNames } = txns;
-  const isVersion = new Uint8Array(itemCount);
-  for (let item = 0; item < itemCount; item++)
-    isVersion[item] = writer[item]! >= 0 && known[writer[item]!] === 1 && later[item]! < 0 ? 1 : 0;
+  const { count, first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
   const room = mopKind.length;
   meter.take(room * 16);
   const [transaction, key] = [new Int32Array(room), new Int32Array(room)];

@@ -55,7 +55,7 @@ export function demandsOf(
 ): Demands {
   meter.room(txns.count * 20 + txns.itemCount * 16 + reads.count * 8);
   const latest = latestCommitsOf(txns, reads);
-  const line = inCommitOrder(latest).filter((t) => known[t] === 1);
+  const line = onlyKnown(inCommitOrder(latest), known);
   const rank = new Int32Array(txns.count);
   for (let at = 0; at < line.length; at++) rank[line[at]!] = at;
   const isRealtime = variants[variant] === '-realtime';
@@ -82,6 +82,13 @@ export function demandsOf(
   };
 }
 
+/** Reuses the array. */
+function onlyKnown(line: Int32Array, known: Uint8Array): Int32Array {
+  let size = 0;
+  for (let at = 0; at < line.length; at++) if (known[line[at]!] === 1) line[size++] = line[at]!;
+  return line.subarray(0, size);
+}
+
 function previousOf({ count, process, outcome, processNames }: Transactions, known: Uint8Array) {
   const previous = new Int32Array(count).fill(-1);
   const last = new Int32Array(processNames.length).fill(-1);
@@ -103,18 +110,19 @@ function forcedOf(txns: Transactions, { count, transaction, saw }: Reads, meter:
   for (let first = 0, end = 0; first < count; first = end) {
     while (end < count && transaction[end] === transaction[first]) end++;
     if (end - first > readsMax) continue;
-    for (let a = first; a < end; a++)
+    const reader = transaction[first]!;
+    meter.step(end - first);
+    for (let a = first; a < end; a++) {
+      const t1 = saw[a]! < 0 ? -1 : writer[saw[a]!]!;
+      if (t1 < 0 || t1 === reader) continue;
       for (let b = first; b < end; b++) {
-        if (saw[a]! < 0 || saw[b]! < 0) continue;
-        const [t1, t2] = [writer[saw[a]!]!, writer[saw[b]!]!];
-        meter.step();
-        const isOther = (t: number) => t >= 0 && t !== transaction[first];
-        if (!isOther(t1) || !isOther(t2) || t1 === t2 || !writes(txns, t2, itemKeys[saw[a]!]!))
-          continue;
+        const t2 = saw[b]! < 0 ? -1 : writer[saw[b]!]!;
+        if (t2 < 0 || t2 === reader || t1 === t2 || !writes(txns, t2, itemKeys[saw[a]!]!)) continue;
         const before = forced.get(t1);
         if (before === undefined) forced.set(t1, [t2]);
         else before.push(t2);
       }
+    }
   }
   return forced;
 }

@@ -10,7 +10,7 @@ import type { Demands, Lists, SerialQuestion } from './demands.ts';
 
 export interface Placement {
   readonly order: Int32Array;
-  readonly size: number;
+  size(): number;
   isPlaced(t: number): boolean;
   /** The place of a placed transaction. */
   placeOf(t: number): number;
@@ -73,9 +73,7 @@ export function placement(
 
   return {
     order,
-    get size() {
-      return size;
-    },
+    size: () => size,
     isPlaced,
     placeOf: (t) => placeIn[t]!,
     front() {

@@ -36,3 +36,11 @@ test('an order counts only if every read fits it', () => {
   const backwards = Int32Array.from({ length: txns.count }, (_, i) => txns.count - 1 - i);
   expect(isSerial(txns, known, backwards, 0)).toBe(false);
 });
+
+test('dependencies that are only counted are as many as the graph has', async () => {
+  const input = { history: historyOf(true) } as never;
+  const counted = await rwRegisterFrom({}).check(input, budget);
+  const inGraph = await rwRegisterFrom({ consistency: 'read-committed' }).check(input, budget);
+  expect(counted.figures?.['dependencies']).toBeGreaterThan(4000);
+  expect(counted.figures).toEqual(inGraph.figures);
+});

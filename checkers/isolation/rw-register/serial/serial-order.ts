@@ -45,7 +45,7 @@ function placed(question: SerialQuestion, demands: Demands, meter: Meter): Int32
   const reasons: Wait[] = [];
   const isOpen = new Uint8Array(question.known.length);
   const { length } = demands.line;
-  for (let work = workMin + workPerTransaction * length; table.size < length; work--) {
+  for (let work = workMin + workPerTransaction * length; table.size() < length; work--) {
     if (work < 0) return undefined;
     if (stack.length === 0) stack.push(table.front());
     const t = stack.at(-1)!;
@@ -65,9 +65,9 @@ function placed(question: SerialQuestion, demands: Demands, meter: Meter): Int32
       continue;
     }
     const from = stack.indexOf(wait.on);
-    const before = table.size;
+    const before = table.size();
     table.takeBack(sizeKept(stack.slice(from), reasons.slice(from, stack.length), assumed, table));
-    work -= before - table.size;
+    work -= before - table.size();
     for (const each of stack) isOpen[each] = 0;
     stack.length = 0;
   }
@@ -83,9 +83,9 @@ function sizeKept(
 ): number {
   const tooSoon = assumed.assume(circle, reasons);
   if (tooSoon !== undefined) return table.placeOf(tooSoon);
-  if (assumed.drop(circle, reasons)) return table.size;
+  if (assumed.drop(circle, reasons)) return table.size();
   assumed.dropAll();
-  return Math.max(0, table.size - takenBackAtOnce);
+  return Math.max(0, table.size() - takenBackAtOnce);
 }
 
 /** Few, because transactions that conflict are close together. */

@@ -1,0 +1,89 @@
+/**
+ * Many small maps from 32-bit integers to numbers, in one array. Each is a hash table with linear
+ * probing. A history uses few keys at a time, so their tables stay in the processor's cache, which
+ * one large table would not; and unlike a `Map` for each key, they cost the garbage collector
+ * nothing.
+ */
+import { larger } from '../../src/core/larger.ts';
+
+export interface IntegerMaps {
+  count: number;
+  /** By map: where its slots begin, the logarithm of their number, and how many are taken. */
+  begins: Int32Array;
+  bits: Int32Array;
+  sizes: Int32Array;
+  /** Pairs: an integer, and its number plus one; 0 in a free slot. */
+  slots: Int32Array;
+  used: number;
+  /** By logarithm, the beginnings of tables that their maps have outgrown. */
+  readonly spare: readonly number[][];
+}
+
+/** Without any map, and with room for about that many entries in all. */
+export const integerMaps = (room: number): IntegerMaps => ({
+  count: 0,
+  begins: new Int32Array(64),
+  bits: new Int32Array(64),
+  sizes: new Int32Array(64),
+  slots: new Int32Array(3 * room),
+  used: 0,
+  spare: Array.from({ length: 32 }, () => []),
+});
+
+/** Adds an empty map. Maps are numbered from 0. */
+export function addMap(maps: IntegerMaps): void {
+  if (maps.count === maps.begins.length)
+    for (const column of ['begins', 'bits', 'sizes'] as const) maps[column] = larger(maps[column]);
+  giveTable(maps, maps.count++, bitsAtFirst);
+}
+
+/** The number of the integer in a map. If it has none, it gets `next`, which is not negative. */
+export function getOrSet(maps: IntegerMaps, map: number, integer: number, next: number): number {
+  const { slots } = maps;
+  const bits = maps.bits[map]!;
+  const slot = slotOf(slots, maps.begins[map]!, bits, integer);
+  const known = slots[slot + 1]!;
+  if (known !== 0) return known - 1;
+  slots[slot] = integer;
+  slots[slot + 1] = next + 1;
+  // More than three quarters full.
+  if (++maps.sizes[map]! > 3 << (bits - 2)) grow(maps, map);
+  return next;
+}
+
+/** The slot that has the integer, or the free one where it belongs. */
+function slotOf(slots: Int32Array, begin: number, bits: number, integer: number): number {
+  const mask = (1 << bits) - 1;
+  // The upper bits of a product depend on all bits of its factors.
+  let at = (Math.imul(integer, 0x9e3779b1) >> (32 - bits)) & mask;
+  while (slots[begin + 2 * at + 1] !== 0 && slots[begin + 2 * at] !== integer) at = (at + 1) & mask;
+  return begin + 2 * at;
+}
+
+function grow(maps: IntegerMaps, map: number): void {
+  const old = maps.begins[map]!;
+  const oldBits = maps.bits[map]!;
+  // Moving entries costs more than the memory of small tables.
+  const bits = oldBits + (oldBits === bitsAtFirst ? 2 : 1);
+  giveTable(maps, map, bits);
+  const { slots } = maps;
+  for (let from = old; from < old + (2 << oldBits); from += 2) {
+    if (slots[from + 1] === 0) continue;
+    const to = slotOf(slots, maps.begins[map]!, bits, slots[from]!);
+    slots[to] = slots[from]!;
+    slots[to + 1] = slots[from + 1]!;
+    slots[from + 1] = 0;
+  }
+  maps.spare[oldBits]!.push(old);
+}
+
+function giveTable(maps: IntegerMaps, map: number, bits: number): void {
+  const spare = maps.spare[bits]!.pop();
+  maps.bits[map] = bits;
+  maps.begins[map] = spare ?? maps.used;
+  if (spare !== undefined) return;
+  maps.used += 2 << bits;
+  if (maps.used > maps.slots.length) maps.slots = larger(maps.slots, maps.used);
+}
+
+const bitsAtFirst = 4;
