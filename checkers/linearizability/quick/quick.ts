@@ -1,7 +1,7 @@
 /** Finds orders for the objects of a table in one pass; the others are left to a search. */
 import { BudgetEnded, type Meter } from '../../meter.ts';
 import { eventsIn } from './events.ts';
-import type { Table } from './table.ts';
+import { atEnd, atInvoked, rowLength, silent, sizeOf, type Table } from './table.ts';
 import { greedy, passOver } from './greedy.ts';
 import type { IsOrder } from './witness.ts';
 
@@ -11,12 +11,15 @@ import type { IsOrder } from './witness.ts';
  */
 export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): number[] {
   const undecided: number[] = [];
-  const eventsOf = eventsIn(table);
+  let eventsOf: ReturnType<typeof eventsIn> | undefined;
   const pass = passOver(table);
   let object = 0;
   try {
     for (; object < table.keys.length; object++) {
-      const order = greedy(pass, eventsOf(object), meter);
+      meter.step(sizeOf(table, object));
+      const order =
+        withoutOverlaps(table, object, pass.order) ??
+        greedy(pass, (eventsOf ??= eventsIn(table))(object), meter);
       if (order === undefined || !isOrder(object, order)) undecided.push(object);
     }
   } catch (thrown) {
@@ -24,4 +27,26 @@ export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): numbe
     for (; object < table.keys.length; object++) undecided.push(object);
   }
   return undecided;
+}
+
+/**
+ * The only possible order, written to `room`, if each operation of the object returned before the
+ * next was called. That is usual where a history has many more keys than clients.
+ */
+function withoutOverlaps(
+  { rows, begins }: Table,
+  object: number,
+  room: Int32Array,
+): Int32Array | undefined {
+  const last = begins[object + 1]!;
+  let length = 0;
+  let returned = -1;
+  for (let operation = begins[object]!; operation < last; operation += rowLength) {
+    const end = rows[operation + atEnd]!;
+    if (end === silent) continue;
+    if (end < 0 || rows[operation + atInvoked]! < returned) return undefined;
+    returned = end;
+    room[length++] = operation;
+  }
+  return room.subarray(0, length);
 }
