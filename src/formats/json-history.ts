@@ -7,6 +7,7 @@ import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
 import { at, type RawOperation, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
+import { comment, strictJson, textEnd } from './json-comments.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
 
@@ -39,34 +40,6 @@ function commentEnd(scan: Scan, from: number): number {
     throw at(scan.source, scan.line, `is not JSON: ${restOfLine(scan.text, from)}`);
   scan.line += found.split('\n').length - 1;
   return from + found.length - 1;
-}
-
-const comment = /\/\/[^\n]*|\/\*[^]*?\*\//y;
-
-/** Blanks comments and trailing commas, which editors allow and `JSON.parse` does not. */
-function strictJson(text: string): string {
-  if (!/\/[/*]|,\s*[\]}]/.test(text)) return text;
-  const parts: string[] = [];
-  let copied = 0;
-  /** The last character that is neither space nor comment, and its part if it is a comma. */
-  let [last, commaPart] = ['', -1];
-  for (let i = 0; i < text.length; i++) {
-    const character = text[i]!;
-    comment.lastIndex = i;
-    if (character === '/' && comment.test(text)) {
-      parts.push(text.slice(copied, i), ' ');
-      copied = comment.lastIndex;
-      i = copied - 1;
-    } else if (character > ' ') {
-      if (character === '"') i = textEnd(text, i);
-      else if (commaPart >= 0 && ']}'.includes(character)) parts[commaPart] = '';
-      const followsValue = character === ',' && !'[{,'.includes(last);
-      commaPart = followsValue ? parts.push(text.slice(copied, i), ',') - 1 : -1;
-      if (followsValue) copied = i + 1;
-      last = character;
-    }
-  }
-  return parts.join('') + text.slice(copied);
 }
 
 function readObject(scan: Scan): RawOperation {
@@ -112,17 +85,6 @@ function skipObject(scan: Scan): void {
     }
   }
   throw at(source, line, `is not JSON: ${restOfLine(text, from)}`);
-}
-
-/** The closing quote, or the end of the line, because JSON strings do not span lines. */
-function textEnd(text: string, begin: number): number {
-  for (let end = begin + 1; end < text.length; end++) {
-    const code = text.charCodeAt(end);
-    if (code === 92) end++;
-    else if (code === 34) return end;
-    else if (code === 10) return end - 1;
-  }
-  return text.length;
 }
 
 const restOfLine = (text: string, from: number): string =>

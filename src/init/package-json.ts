@@ -1,5 +1,6 @@
 /** What a package.json says about the server of its package: its name, and how it is started. */
 import { messageOf } from '../core/errors.ts';
+import { strictJson } from '../formats/json-comments.ts';
 import { found, portOf, type Findings } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
@@ -57,12 +58,8 @@ const fieldsOf = (text: string): Readonly<Record<string, unknown>> =>
   lowerCaseFields(parsed(text).value);
 
 function parsed(text: string): { readonly value?: unknown; readonly problem?: string } {
-  // Removes comments, then trailing commas. Strings are matched too, so that they stay whole.
-  const plain = text
-    .replaceAll(/("(?:[^"\\]|\\.)*")|\/\/.*|\/\*[^]*?\*\//g, '$1')
-    .replaceAll(/("(?:[^"\\]|\\.)*")|,(?=\s*[\]}])/g, '$1');
   try {
-    return { value: JSON.parse(plain || '{}') };
+    return { value: JSON.parse(strictJson(text).trim() || '{}') };
   } catch (thrown) {
     return { problem: messageOf(thrown).replaceAll(/\s+/g, ' ') };
   }
