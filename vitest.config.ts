@@ -16,7 +16,8 @@ const setupFiles = ['test/support/seeded.ts'];
 
 const endToEnd = {
   setupFiles,
-  env: { DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1' },
+  // Shrinking would add seconds to every simulated run that fails; its own tests give `--shrink`.
+  env: { DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1', DSP_SHRINK: 'false' },
   testTimeout: 240_000,
   hookTimeout: 240_000,
 };

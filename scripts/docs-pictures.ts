@@ -19,11 +19,11 @@ const dsp = (words: string) =>
 
 const stale = '--nemesis partition --bug leader-and-followers/stale-leader-reads';
 const example = 'test/fixtures/histories/read-skew.jsonl --checker list-append';
-await dsp(`test --runtime sim ${stale} --seed 1 --quiet --out ${scratch}/run`);
+await dsp(`test --runtime sim ${stale} --seed 1 --no-shrink --quiet --out ${scratch}/run`);
 await dsp(`shrink ${scratch}/run/latest --out ${scratch}/shrunk`);
 await dsp(`check ${example} --report ${scratch}/cycle.html`);
 const twoHolders = '--nemesis clock --bug lease/wall-clock-expiry';
-await dsp(`test --runtime sim ${twoHolders} --seed 2 --quiet --out ${scratch}/lease`);
+await dsp(`test --runtime sim ${twoHolders} --seed 2 --no-shrink --quiet --out ${scratch}/lease`);
 
 const pictures: readonly (readonly [name: string, report: string, part: string])[] = [
   ['stale-read', 'run/latest/report.html', '.counterexample'],

@@ -34,6 +34,7 @@ export async function replay(
     repeat: times,
     untilFail: false,
     stopOnViolation: false,
+    shrink: false,
     keep: false,
     checkDeterminism: false,
     onResult: (result) => {

@@ -25,11 +25,12 @@ import { print, printJson, say, sayJson, terminalColumns } from './output.ts';
 import { runsOf } from './plans.ts';
 import { paint } from './paint.ts';
 import { annotate, writeReports } from './reports.ts';
+import { shrinkAfterTest, type FailedTest } from './shrink-after-test.ts';
 import { statusOf, worstStatus } from './verdict-status.ts';
 
 export interface RunAllOptions extends Pick<
   CompleteConfig,
-  'repeat' | 'untilFail' | 'stopOnViolation' | 'keep' | 'out'
+  'repeat' | 'untilFail' | 'stopOnViolation' | 'shrink' | 'keep' | 'out'
 > {
   readonly definitions: Definitions;
   readonly json: boolean;
@@ -51,6 +52,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   const groups = openGroups();
   let status: number = exitStatus.valid;
   let interruption: number | undefined;
+  let toShrink: FailedTest | undefined;
   let ordinal = 0;
   for (const plan of plans) {
     const title = titleOf(plan, ++ordinal, runs);
@@ -66,6 +68,8 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       const run = { ...verdict, cell: runName(plan), failureKinds: failureKindsOf(verdict) };
       groups.add(run);
       hasFailed = runFails(run, policy);
+      if (hasFailed && verdict.verdict === 'invalid' && plan.runtime === 'sim')
+        toShrink ??= { folder: result.folder, plan };
       if (policy === undefined) status = worstStatus([status, statusOf(verdict)]);
       status = worstStatus([status, await writeReports(result.folder)]);
       updateIndex(options.out);
@@ -81,10 +85,14 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   }
   if (options.json) printJson(runs === 1 ? kept[0] : kept);
   else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
-  if (policy === undefined) return interruption ?? status;
-  const gate = gateOf(groups.all(), policy, interruption === undefined);
-  (options.json ? say : print)(gateLines(gate));
-  return interruption ?? worstStatus([status, gateStatus(gate)]);
+  if (policy !== undefined) {
+    const gate = gateOf(groups.all(), policy, interruption === undefined);
+    (options.json ? say : print)(gateLines(gate));
+    status = worstStatus([status, gateStatus(gate)]);
+  }
+  if (options.shrink && toShrink !== undefined && interruption === undefined)
+    await shrinkAfterTest(toShrink, options);
+  return interruption ?? status;
 }
 
 /**

@@ -37,6 +37,7 @@ export const fields: Readonly<Record<ConfigKey, Field>> = {
   repeat: { kind: 'number', expects: 'a whole number', example: '10' },
   untilFail: { kind: 'switch', expects: 'true or false', example: 'true' },
   stopOnViolation: { kind: 'switch', expects: 'true or false', example: 'true' },
+  shrink: { kind: 'switch', expects: 'true or false', example: 'false' },
   keep: { kind: 'switch', expects: 'true or false', example: 'true' },
   out: { kind: 'text', expects: 'a folder', example: 'results' },
   faultSeconds: { kind: 'range', expects: 'two numbers of seconds', example: '2-5' },

@@ -56,7 +56,9 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
     const issue = configSchema.safeParse(values, { reportInput: true }).error?.issues[0];
     if (issue !== undefined) throw explain(issue, place);
   }
-  const settings = [...new Set(standing.flatMap(({ values }) => Object.keys(values)))];
+  const keys = new Set(standing.flatMap(({ values }) => Object.keys(values)));
+  // A run's plan is the same whether or not it is shrunk afterwards.
+  const settings = [...keys].filter((key) => key !== 'shrink');
   const options = standing.flatMap(({ values }) => Object.keys(values['option'] ?? {}));
   return {
     config: configSchema.parse(layers.map(({ values }) => values).reduce(overrule, {})),

@@ -64,6 +64,10 @@ export const configSchema = z.strictObject({
     .boolean()
     .default(false)
     .describe('end the load at the first violation, and go on to the verdict'),
+  shrink: z
+    .boolean()
+    .default(true)
+    .describe('shrink a simulated run that failed, for its report; a few seconds [true]'),
   keep: z.boolean().default(false).describe("keep the nodes' data folders after the run"),
   out: name.default('results').describe('where run folders are written'),
   faultSeconds: secondsRange.default([2, 5]).describe('minimum and maximum length of a fault'),

@@ -40,6 +40,8 @@ export const passes = (nodesMin: number): readonly Pass[] => [
 
 export interface ShrinkOptions {
   readonly nodesMin: number;
+  /** The load already ends at the evidence, so the first round does not look for its end. */
+  readonly isCut?: boolean;
   /**
    * Runs a candidate as often as necessary to decide. A candidate that is much smaller than the
    * smallest so far gets more runs.
@@ -91,12 +93,15 @@ class Search {
   /** Throws the signal's reason if it aborts first. */
   async toTheEnd(): Promise<void> {
     let before: ScheduledPlan;
+    let skipped = this.#options.isCut === true ? endSooner : undefined;
     do {
       before = this.smallest;
       for (const pass of passes(this.#options.nodesMin)) {
+        if (pass === skipped) continue;
         this.#tell(pass);
         await pass.run(this.smallest, (candidate) => this.#attempt(pass, candidate));
       }
+      skipped = undefined;
     } while (this.smallest !== before);
   }
 

@@ -14,7 +14,7 @@ import { failsAs, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
 export interface Trials {
-  readonly worker: Worker;
+  readonly worker: Pick<Worker, 'run'>;
   readonly failure: Failure;
   /** The number of trials for a candidate in runtimes other than the simulator. */
   readonly trials: number;

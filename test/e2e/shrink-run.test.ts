@@ -97,8 +97,8 @@ test('one that does not fail any more is not shrunk', async () => {
     nemesis: ['partition'],
     bug: ['quorum/half-is-enough'],
   });
-  const { failure, start } = await failedRun(folder, plan);
-  const mended = { failure, start: { ...start, bugs: [] } };
+  const { failure, evidence, start } = await failedRun(folder, plan);
+  const mended = { failure, evidence, start: { ...start, bugs: [] } };
   const options = {
     definitions: builtIn,
     trials: 1,

@@ -11,7 +11,13 @@ import { settingFlags } from '../setting-flags.ts';
 import { trustFlags } from '../trust-flags.ts';
 
 /** Settings that only apply to a single `dsp test`: its number of runs, and what it keeps. */
-const ofOneCommand: readonly ConfigKey[] = ['repeat', 'untilFail', 'stopOnViolation', 'keep'];
+const ofOneCommand: readonly ConfigKey[] = [
+  'repeat',
+  'untilFail',
+  'stopOnViolation',
+  'shrink',
+  'keep',
+];
 
 const settings = Object.fromEntries(
   Object.entries(settingFlags).filter(([name]) => !ofOneCommand.map(flagName).includes(name)),

@@ -1,0 +1,38 @@
+/**
+ * Shrinks a simulated run after `dsp test` has told its verdict. Neither a signal nor an error here
+ * changes stdout or the exit status.
+ */
+import { messageOf } from '../core/errors.ts';
+import type { Plan } from '../core/plan.ts';
+import { renderReport } from '../report/render.ts';
+import type { Definitions } from '../run/definitions.ts';
+import { shrinkBriefly } from '../shrink/shrink-briefly.ts';
+import { listenForInterruption } from './interruption.ts';
+import { say } from './output.ts';
+import { counted } from './progress/shrink-status.ts';
+
+export interface FailedTest {
+  readonly folder: string;
+  readonly plan: Plan;
+}
+
+export async function shrinkAfterTest(
+  { folder, plan }: FailedTest,
+  { definitions, quiet }: { readonly definitions: Definitions; readonly quiet: boolean },
+): Promise<void> {
+  using interruption = listenForInterruption(() => {});
+  const { graceful } = interruption;
+  const note = quiet ? (): void => {} : say;
+  note(`shrinking seed ${plan.seed} for the report; Ctrl-C or --no-shrink skips this`);
+  try {
+    const counts = await shrinkBriefly(folder, plan, definitions, graceful);
+    if (counts === undefined) return note(`not shrunk: ${graceful.aborted ? 'interrupted' : none}`);
+    await renderReport(folder);
+    const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled, 'fault')}`;
+    note(`shrunk to ${size}: the report shows this run first`);
+  } catch (thrown) {
+    say(`not shrunk, the verdict stands: ${messageOf(thrown)}`);
+  }
+}
+
+const none = 'a short search found no smaller run; dsp shrink searches longer';
