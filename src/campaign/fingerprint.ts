@@ -1,7 +1,7 @@
 /**
- * A fingerprint names a kind of failure without the values of one run: the verdict, the checker and
- * the type of the finding, as in `invalid linearizable not-linearizable`. Users keep fingerprints
- * in files, so their form must stay the same.
+ * A fingerprint names a kind of failure without the values of one run: the verdict, the checker,
+ * the type of the finding and its title: `invalid linearizable not-linearizable stale read`.
+ * Users keep fingerprints in files, so their form must stay the same.
  */
 import type { CheckResult, Finding } from '../core/verdict.ts';
 import { visibleLine } from '../core/visible-text.ts';
@@ -50,10 +50,25 @@ export function kindFromWords(
 
 export const verdictIn = (fingerprint: string): string => fingerprint.split(' ', 1)[0]!;
 
+/** The line of `--known` that covers every title of a checker's `not-linearizable`. */
+export const untitled = (fingerprint: string): string =>
+  /^invalid .+ not-linearizable(?= )/.exec(fingerprint)?.[0] ?? fingerprint;
+
+/** Completes a kind from a row that was written without titles. */
+export const titled = (kind: FailureKind): FailureKind =>
+  kind.fingerprint.endsWith(' not-linearizable')
+    ? named(kind.summary, kind.fingerprint, titleOf('not-linearizable', kind.summary))
+    : kind;
+
 export const normalFingerprint = (text: string): string =>
   visibleLine(text.trim().replaceAll(/\s+/g, ' '));
 
-function kindsOfCheck({ checker, verdict, summary, findings = [] }: BriefCheck): FailureKind[] {
+export function kindsOfCheck({
+  checker,
+  verdict,
+  summary,
+  findings = [],
+}: BriefCheck): FailureKind[] {
   if (verdict.verdict === 'valid') return [];
   const violations = findings.filter(({ kind }) => kind !== 'note');
   if (verdict.verdict === 'unknown' || violations.length === 0)
@@ -68,11 +83,16 @@ const named = (summary: string, ...words: readonly string[]): FailureKind => ({
   summary,
 });
 
-/** Two types cover any crash and any log line, so what the node did tells their kinds apart. */
-const titleOf = (type: string | undefined, summary: string): string =>
-  type === 'log-pattern' || type === 'unexpected-exit'
+/** Most types are their own title. These three cover any crash, log line and wrong answer. */
+function titleOf(type: string | undefined, summary: string): string {
+  if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? 'contradiction';
+  return type === 'log-pattern' || type === 'unexpected-exit'
     ? withoutValues(summary.slice(summary.indexOf(': ') + 1).split(';', 1)[0]!)
     : '';
+}
+
+/** A closed list, because keys and values may be any words. */
+const anomalies = /^(stale read|lost update|impossible (read|update))/;
 
 const titleLengthMax = 200;
 

@@ -1,6 +1,6 @@
 /** Groups failed runs by fingerprint. A run with several kinds of failure is in several groups. */
 import { present } from '../core/present.ts';
-import { kindFromWords, verdictIn, type FailureKind } from './fingerprint.ts';
+import { kindFromWords, titled, verdictIn, type FailureKind } from './fingerprint.ts';
 import type { Row } from './row.ts';
 
 export type GroupedRun = Omit<Row, 'wallSeconds' | 'cpuSeconds'>;
@@ -25,7 +25,7 @@ export interface Groups {
 
 export function kindsOfRun(run: GroupedRun): readonly FailureKind[] {
   if (run.verdict === 'valid') return [];
-  return run.failureKinds?.length ? run.failureKinds : [kindFromWords(run)];
+  return run.failureKinds?.length ? run.failureKinds.map(titled) : [kindFromWords(run)];
 }
 
 export function openGroups(): Groups {

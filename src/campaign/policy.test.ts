@@ -2,14 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { check as judge } from '../../checkers/linearizability/check.fixture.ts';
+import { linearizable } from '../../checkers/linearizability/checker.ts';
+import { historyFrom } from '../../checkers/linearizability/histories.fixture.ts';
 import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { invalidRun } from '../../test/support/judged-run.ts';
 import { gateStatus } from '../cli/gate-status.ts';
+import { junitXml } from '../gate/junit.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { failureKindsOf, kindFromWords } from './fingerprint.ts';
 import { groupLine } from './groups.ts';
 import { campaignJunit } from './junit.ts';
-import { readPolicy, type Policy } from './policy.ts';
+import { excusedBy, readPolicy, type Policy } from './policy.ts';
 import type { Row } from './row.ts';
 import { openTally } from './summary.ts';
 
@@ -27,8 +31,9 @@ function summaryOf(policy: Policy | undefined, rows: readonly Row[], seeds = row
 }
 const status = (policy: Policy | undefined, row: Row, seeds = 1): number =>
   gateStatus(summaryOf(policy, [row], seeds).gate!);
-const { verdict } = invalidRun('key 3');
-const stale = 'invalid linearizable not-linearizable';
+const { verdict } = invalidRun('stale read of key 3');
+const anyTitle = 'invalid linearizable not-linearizable';
+const stale = `${anyTitle} stale read`;
 const failed = (changes: Partial<VerdictFile> = {}): Row =>
   rowWith({ verdict: 'invalid', failureKinds: failureKindsOf({ ...verdict, ...changes }) });
 
@@ -43,6 +48,43 @@ test('runs of one kind are one group and one test case', () => {
     `3 × ${stale} · first seed 1 · smallest run: seed 2, 5 operations`,
   ]);
   expect(campaignJunit(summary, 'c').match(/<failure/g)).toHaveLength(1);
+});
+
+// Through the checker itself: rewording its headline must not outdate users' files.
+test.each([
+  ['stale read', 'read', 'read 1'],
+  ['impossible read', 'read', 'read 7'],
+  ['lost update', 'compare-and-set [1,3]', 'compare-and-set [1,3]'],
+  ['impossible update', 'compare-and-set [7,3]', 'compare-and-set [7,3]'],
+])(
+  '%s has a fingerprint of its own, and a line without a title covers it',
+  async (title, call, answer) => {
+    const writes = [1, 2].flatMap((value) => [`0 invoke write ${value}`, `0 ok write ${value}`]);
+    const history = historyFrom([...writes, `1 invoke ${call}`, `1 ok ${answer}`]);
+    const row = failed({ checks: [await judge(linearizable('cas-register'), history)] });
+    expect(summaryOf(knowing(anyTitle), [row]).gate).toMatchObject({
+      passed: true,
+      known: [`${anyTitle} ${title}`],
+      gone: [],
+    });
+    expect(status(knowing(stale), row)).toBe(title === 'stale read' ? 0 : 1);
+  },
+);
+
+test('a row without titles joins the group of its title', () => {
+  const failureKinds = [{ fingerprint: anyTitle, summary: 'stale read of key 9' }];
+  const { groups } = summaryOf(undefined, [failed(), { ...failed(), failureKinds }]);
+  expect(groups).toMatchObject([{ fingerprint: stale, runs: 2 }]);
+});
+
+test('the junit.xml of a run fails only for what is not excused', () => {
+  const xml = (policy?: Policy): string => junitXml([invalidRun('stale read')], excusedBy(policy));
+  for (const policy of [knowing(stale), readPolicy(undefined, 'error')]) {
+    expect(xml(policy)).not.toContain('<failure');
+    expect(xml(policy).match(/excused: \w+/g)).toEqual(['excused: linearizable']);
+  }
+  expect(xml(knowing(`${anyTitle} lost update`))).toContain('<failure');
+  expect(xml()).toContain('<failure');
 });
 
 test('a log line is known by its words', () => {

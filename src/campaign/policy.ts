@@ -6,7 +6,8 @@ import { readFileSync } from 'node:fs';
 import { decodeText } from '../core/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
 import { shown } from '../core/shown.ts';
-import { normalFingerprint, verdictIn } from './fingerprint.ts';
+import type { CheckResult } from '../core/verdict.ts';
+import { kindsOfCheck, normalFingerprint, untitled, verdictIn } from './fingerprint.ts';
 import { kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 
 export interface Policy {
@@ -47,7 +48,7 @@ function knownIn(path: string): string[] {
     if (/^(invalid|unknown) \S+ \S/.test(fingerprint)) return [fingerprint];
     throw usageError(
       `${place}: ${shown(line)} is not a fingerprint`,
-      'one on each line, such as: invalid linearizable not-linearizable',
+      'one on each line, such as: invalid linearizable not-linearizable stale read',
     );
   });
 }
@@ -67,8 +68,19 @@ function linesOf(path: string): string[] {
 const isError = (fingerprint: string): boolean =>
   /^error |^unknown .* check-failed$/.test(fingerprint);
 
-const fails = (fingerprint: string, { known, failOn }: Policy): boolean =>
-  isError(fingerprint) || (!known.has(fingerprint) && failOn.includes(verdictIn(fingerprint)));
+const isKnown = (fingerprint: string, { known }: Policy): boolean =>
+  known.has(fingerprint) || known.has(untitled(fingerprint));
+
+const fails = (fingerprint: string, policy: Policy): boolean =>
+  isError(fingerprint) ||
+  (!isKnown(fingerprint, policy) && policy.failOn.includes(verdictIn(fingerprint)));
+
+/** Whether the policy lets every failure of a check pass. */
+export const excusedBy =
+  (policy: Policy | undefined) =>
+  (check: CheckResult): boolean =>
+    policy !== undefined &&
+    !kindsOfCheck(check).some(({ fingerprint }) => fails(fingerprint, policy));
 
 export const runFails = (run: GroupedRun, policy: Policy | undefined): boolean =>
   kindsOfRun(run).some(({ fingerprint }) => policy === undefined || fails(fingerprint, policy));
@@ -80,9 +92,11 @@ export function gateOf(groups: readonly FailureGroup[], policy: Policy, isComple
   return {
     passed: isComplete && failing.length === 0,
     failing,
-    known: seen.filter((each) => policy.known.has(each)),
-    allowed: seen.filter((each) => !policy.known.has(each) && !fails(each, policy)),
-    gone: [...policy.known].filter((each) => !seen.includes(each)),
+    known: seen.filter((each) => isKnown(each, policy)),
+    allowed: seen.filter((each) => !isKnown(each, policy) && !fails(each, policy)),
+    gone: [...policy.known].filter(
+      (line) => !seen.some((each) => [each, untitled(each)].includes(line)),
+    ),
   };
 }
 

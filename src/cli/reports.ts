@@ -2,6 +2,7 @@
  * Writes a run's reports for people and CI systems. A report that cannot be written does not change
  * the verdict, but is an error.
  */
+import { excusedBy, type Policy } from '../campaign/policy.ts';
 import { exitStatus } from '../core/errors.ts';
 import { annotations } from '../gate/annotations.ts';
 import { readJudgedRun, writeGateFiles } from '../gate/write-gate-files.ts';
@@ -10,9 +11,9 @@ import { failureOf } from './failure.ts';
 import { printCommands, say } from './output.ts';
 
 /** Resolves to the exit status of the writing. */
-export async function writeReports(folder: string): Promise<number> {
+export async function writeReports(folder: string, policy?: Policy): Promise<number> {
   try {
-    writeGateFiles(folder);
+    writeGateFiles(folder, excusedBy(policy));
     await renderReport(folder);
     return exitStatus.valid;
   } catch (thrown) {

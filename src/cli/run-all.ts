@@ -71,7 +71,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       if (hasFailed && verdict.verdict === 'invalid' && plan.runtime === 'sim')
         toShrink ??= { folder: result.folder, plan };
       if (policy === undefined) status = worstStatus([status, statusOf(verdict)]);
-      status = worstStatus([status, await writeReports(result.folder)]);
+      status = worstStatus([status, await writeReports(result.folder, policy)]);
       updateIndex(options.out);
       tally.set(verdict.verdict, (tally.get(verdict.verdict) ?? 0) + 1);
       if (options.json) kept.push(verdict);

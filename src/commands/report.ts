@@ -1,5 +1,6 @@
 /** `dsp report`: renders a run's report, again or for the first time, and prints where it is. */
 import { DspCommand } from '../cli/command.ts';
+import { gateFlags } from '../cli/gate-flags.ts';
 import { print } from '../cli/output.ts';
 import { namedRun } from '../cli/results-folder.ts';
 import { outFlag, runArgument } from '../cli/run-argument.ts';
@@ -10,14 +11,25 @@ export class Report extends DspCommand {
   static override summary = summaries.report;
   static override examples = ['dsp report', 'dsp report 42'];
   static override args = { run: runArgument };
-  static override flags = { out: outFlag };
+  static override flags = {
+    out: outFlag,
+    known: {
+      ...gateFlags.known,
+      summary: 'fingerprints of known failures, which pass in junit.xml',
+    },
+    'fail-on': {
+      ...gateFlags['fail-on'],
+      summary: 'the verdicts that fail in junit.xml [invalid,unknown]',
+    },
+  };
 
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Report);
     const { renderReport } = await import('../report/render.ts');
     const { writeGateFiles } = await import('../gate/write-gate-files.ts');
+    const { excusedBy, readPolicy } = await import('../campaign/policy.ts');
     const folder = await namedRun(args.run, flags);
-    writeGateFiles(folder);
+    writeGateFiles(folder, excusedBy(readPolicy(flags.known, flags['fail-on'])));
     print(await renderReport(folder));
     return exitStatus.valid;
   }

@@ -12,9 +12,13 @@ import { type CheckResult, describeVerdict } from '../core/verdict.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
 
-export const junitXml = (runs: readonly JudgedRun[]): string => suitesXml(runs.map(suiteOf));
+/** Whether `--known` or `--fail-on` lets a check pass that is not valid. */
+export type IsExcused = (check: CheckResult) => boolean;
 
-function suiteOf(run: JudgedRun): Suite {
+export const junitXml = (runs: readonly JudgedRun[], isExcused: IsExcused = () => false): string =>
+  suitesXml(runs.map((run) => suiteOf(run, isExcused)));
+
+function suiteOf(run: JudgedRun, isExcused: IsExcused): Suite {
   const { verdict, plan, folder } = run;
   const { setUp, run: load, check } = verdict.durationSeconds;
   return {
@@ -30,7 +34,7 @@ function suiteOf(run: JudgedRun): Suite {
       recheck: verdict.recheck,
       ...verdict.versions,
     },
-    cases: [caseOfRun(run), ...verdict.checks.map((each) => caseOfCheck(run, each))],
+    cases: [caseOfRun(run), ...verdict.checks.map((each) => caseOfCheck(run, each, isExcused))],
   };
 }
 
@@ -60,16 +64,17 @@ export const outcomes = {
   error: 'error',
 } as const;
 
-function caseOfCheck({ verdict }: JudgedRun, check: CheckResult): Case {
+function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, isExcused: IsExcused): Case {
+  const excused = check.verdict.verdict !== 'valid' && isExcused(check);
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${finding.kind}): ${visibleLine(finding.summary)}`].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
     ),
   );
   return {
-    name: check.checker,
+    name: excused ? `excused: ${check.checker}` : check.checker,
     seconds: 0,
-    outcome: outcomes[check.verdict.verdict],
+    outcome: excused ? 'passed' : outcomes[check.verdict.verdict],
     type: describeVerdict(check.verdict),
     message: check.summary,
     text: [...findings, `repeat: ${verdict.replay}`, `re-check: ${verdict.recheck}`].join('\n'),
