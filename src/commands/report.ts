@@ -1,6 +1,6 @@
 /** `dsp report`: renders a run's report, again or for the first time, and prints where it is. */
+import { Flags } from '@oclif/core';
 import { DspCommand } from '../cli/command.ts';
-import { gateFlags } from '../cli/gate-flags.ts';
 import { print } from '../cli/output.ts';
 import { namedRun } from '../cli/results-folder.ts';
 import { outFlag, runArgument } from '../cli/run-argument.ts';
@@ -13,14 +13,14 @@ export class Report extends DspCommand {
   static override args = { run: runArgument };
   static override flags = {
     out: outFlag,
-    known: {
-      ...gateFlags.known,
+    known: Flags.string({
+      helpValue: 'known.txt',
       summary: 'fingerprints of known failures, which pass in junit.xml',
-    },
-    'fail-on': {
-      ...gateFlags['fail-on'],
+    }),
+    'fail-on': Flags.string({
+      helpValue: 'invalid',
       summary: 'the verdicts that fail in junit.xml [invalid,unknown]',
-    },
+    }),
   };
 
   override async run(): Promise<number> {
