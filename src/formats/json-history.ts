@@ -2,12 +2,12 @@
  * Histories in JSON, as elle-cli takes them: one array of objects, or one object after the other,
  * most often a line each. The fields are those of Jepsen's operations; see `edn-history.ts`.
  */
+import { comment, strictJson, textEnd } from '../core/json-comments.ts';
 import { comparedFields, hasNameTwice, isTooDeep, parseExactly } from './exact-json.ts';
 import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
 import { at, type RawOperation, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
-import { comment, strictJson, textEnd } from './json-comments.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
 

@@ -1,6 +1,6 @@
 /** What a package.json says about the server of its package: its name, and how it is started. */
 import { messageOf } from '../core/errors.ts';
-import { strictJson } from '../formats/json-comments.ts';
+import { strictJson } from '../core/json-comments.ts';
 import { found, portOf, type Findings } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
