@@ -111,11 +111,12 @@ test('a text that is read again has the same lines', () => {
   expect(lines()).toEqual(lines());
 });
 
-test('nothing is held of a text that was read', () => {
+test('nothing is held of a text that was read', async () => {
   const line = `{"process":"nemesis","type":"info","f":"x","value":"${'é'.repeat(50)}"}\n`;
   const before = heapBytes();
   parseHistory(`{"type":\n${line.repeat(2e5)}`, 'file', 'jsonl');
-  expect(heapBytes() - before).toBeLessThan(2 ** 22);
+  // A compilation in the background may hold on to the text until it is done.
+  await expect.poll(() => heapBytes() - before, { timeout: 10_000 }).toBeLessThan(2 ** 22);
 });
 
 test('it makes no difference in which pieces a text comes', () => {
