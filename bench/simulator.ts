@@ -9,7 +9,7 @@
 import { execFileSync } from 'node:child_process';
 import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { openRowFile } from '../src/campaign/row-file.ts';
+import { readRows } from '../src/campaign/row-file.ts';
 import { configSchema } from '../src/config/schema.ts';
 import { settingsOf } from '../src/config/settings.ts';
 import { nsPerSecond } from '../src/core/time.ts';
@@ -70,7 +70,7 @@ function measureCampaign(): void {
     out.path,
   ]);
   const [rowFile] = globSync('**/rows.jsonl', { cwd: out.path });
-  const rows = openRowFile(join(out.path, dirname(rowFile!))).earlier;
+  const rows = [...readRows(join(out.path, dirname(rowFile!)))];
   const typical = median(rows.map((row) => row.cpuSeconds));
   console.log(
     `campaign of ${rows.length} runs: ${(rows.length / cpuSeconds).toFixed(2)} judged runs per CPU second ` +

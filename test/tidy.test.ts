@@ -114,6 +114,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'nodes/patterns',
     'nemeses',
   ],
+  'src/queue': ['src/core', 'src/store', 'src/run', 'src/runtimes', 'src/workers', 'src/campaign'],
   'src/overview': ['src/core', 'src/store', 'src/report', 'src/campaign'],
   'src/testing': ['src/core', 'src/config', 'src/run', 'src/workers', 'src/gate', 'src/report'],
   'src/shrink': [

@@ -1,11 +1,18 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { campaignOf } from '../../test/support/campaign.ts';
-import { plannedRuns, runKey, runsPlanned, type Campaign } from './campaign.ts';
-import { remaining } from './run-campaign.ts';
+import {
+  plannedRuns,
+  plannedRun,
+  runNumberOf,
+  runNumbers,
+  runsPlanned,
+  type Campaign,
+} from './campaign.ts';
+import { openRunSet } from './run-set.ts';
 
 const keysOf = (campaign: Campaign): string[] =>
-  Array.from(plannedRuns(campaign), ({ cell, plan }) => runKey(cell.name, plan.seed));
+  Array.from(plannedRuns(campaign), ({ cell, plan }) => `${plan.seed} ${cell.name}`);
 
 const sizes = { cells: fc.integer({ min: 1, max: 7 }), seeds: fc.integer({ min: 1, max: 40 }) };
 
@@ -73,10 +80,28 @@ property.prop([sizes.cells, sizes.seeds, fc.infiniteStream(fc.boolean())])(
   'a campaign that is gone on with makes what has no row, and each run once in all',
   (cells, seeds, coins) => {
     const campaign = campaignOf({ cells, seeds });
-    const before = keysOf(campaign).filter(() => coins.next().value);
-    const after = Array.from(remaining(campaign, new Set(before)), ({ cell, plan }) =>
-      runKey(cell.name, plan.seed),
-    );
-    expect([...before, ...after].toSorted()).toEqual(keysOf(campaign).toSorted());
+    const all = [...runNumbers(campaign)];
+    const made = openRunSet(campaign);
+    const before = all.filter((run) => coins.next().value && made.add(run));
+    expect([...before, ...made.missing()].toSorted((a, b) => a - b)).toEqual(all);
+  },
+);
+
+test.each(['0', '007', 'night', 'night-2', '1e3', '-1', '999999999999999', '1234567890123456'])(
+  'cell and seed lead back to the number of their run, from seed %s on',
+  (first) => {
+    const campaign = campaignOf({ cells: 3, seeds: 12, first });
+    for (const run of runNumbers(campaign)) {
+      const { cell, plan } = plannedRun(campaign, run);
+      expect(runNumberOf(campaign, { cell: cell.name, seed: plan.seed })).toBe(run);
+    }
+  },
+);
+
+test.each(['0', '2', '5', '03', '1.5', '1-3', ''])(
+  'seed %j is not of shard 1/2 of 1 to 4',
+  (seed) => {
+    const campaign = { ...campaignOf({ seeds: 4 }), shard: { index: 1, of: 2 } };
+    expect(runNumberOf(campaign, { cell: 'cell-1', seed })).toBeUndefined();
   },
 );

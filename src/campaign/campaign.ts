@@ -54,23 +54,45 @@ export interface PlannedRun {
   readonly plan: Plan;
 }
 
-export const runKey = (cell: string, seed: string): string => `${seed} ${cell}`;
-
 type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
+
+/** The runs of all shards together. Their numbers count from 0. */
+export const runsInMatrix = ({ cells, seeds }: Matrix): number => cells.length * seeds.count;
 
 /**
  * The runs of this shard: every cell with the first seed, then with the second, so that an
- * interrupted campaign has results for every cell. Runs are numbered cell by cell and dealt out in
- * turn, so that each shard gets its part of the slow cells.
+ * interrupted campaign has results for every cell. They are dealt out to the shards cell by cell,
+ * so that each shard gets its part of the slow cells.
  */
-export function* plannedRuns({ cells, seeds, shard }: Matrix): Generator<PlannedRun> {
-  for (let ordinal = 1; ordinal <= seeds.count; ordinal++) {
-    for (const [place, cell] of cells.entries()) {
-      if (!isOurs(place * seeds.count + ordinal - 1, shard)) continue;
-      const plan = { ...cell.plan, seed: seedOfRun(seeds.first, ordinal) };
-      yield { cell, plan: variedPlan(plan, cell.variation) };
-    }
-  }
+export function* runNumbers({ cells, seeds, shard }: Matrix): Generator<number, void> {
+  for (let seed = 0; seed < seeds.count; seed++)
+    for (let place = 0; place < cells.length; place++)
+      if (isOurs(place * seeds.count + seed, shard)) yield seed * cells.length + place;
+}
+
+export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
+  const cell = cells[run % cells.length]!;
+  const seed = seedOfRun(seeds.first, Math.floor(run / cells.length) + 1);
+  return { cell, plan: variedPlan({ ...cell.plan, seed }, cell.variation) };
+}
+
+export function* plannedRuns(matrix: Matrix): Generator<PlannedRun> {
+  for (const run of runNumbers(matrix)) yield plannedRun(matrix, run);
+}
+
+/** The inverse of `plannedRun`; undefined for a run that this shard does not have. */
+export function runNumberOf(
+  { cells, seeds, shard }: Matrix,
+  { cell, seed }: { readonly cell: string; readonly seed: string },
+): number | undefined {
+  const { first, count } = seeds;
+  const place = cells.findIndex(({ name }) => name === cell);
+  const ordinal = [1, Number(seed) - Number(first) + 1, Number(seed.slice(first.length + 1))].find(
+    (each) => Number.isInteger(each) && each >= 1 && seedOfRun(first, each) === seed,
+  );
+  if (place < 0 || ordinal === undefined || ordinal > count) return undefined;
+  if (!isOurs(place * count + ordinal - 1, shard)) return undefined;
+  return (ordinal - 1) * cells.length + place;
 }
 
 /** Run k belongs to shard k mod n, both counted from 0. */

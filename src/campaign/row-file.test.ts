@@ -1,10 +1,18 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fc, test as property } from '@fast-check/vitest';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { rowWith } from '../../test/support/campaign.ts';
-import { openRowFile } from './row-file.ts';
+import { campaignOf, rowWith } from '../../test/support/campaign.ts';
+import { appendRow, dropIncompleteRow, readRows } from './row-file.ts';
+import { sortRows } from './sort-rows.ts';
 
 let folder: string;
 let path: string;
@@ -14,19 +22,21 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
+const campaign = campaignOf({ seeds: 300 });
+const rowsIn = () => [...readRows(folder, campaign)];
 const write = (...seeds: string[]): void => {
-  const file = openRowFile(folder);
-  for (const seed of seeds) file.append(rowWith({ seed }));
+  dropIncompleteRow(folder);
+  for (const seed of seeds) appendRow(folder, rowWith({ seed, summary: 'read → 1' }));
 };
-const seedsIn = (): string[] => openRowFile(folder).earlier.map(({ seed }) => seed);
+const seedsIn = (): string[] => rowsIn().map(({ seed }) => seed);
 
 test('a campaign that has just begun has no rows', () => {
-  expect(openRowFile(folder).earlier).toEqual([]);
+  expect(rowsIn()).toEqual([]);
 });
 
 test('rows are there again as they were', () => {
   write('1');
-  expect(openRowFile(folder).earlier).toEqual([rowWith({ seed: '1' })]);
+  expect(rowsIn()).toEqual([rowWith({ seed: '1', summary: 'read → 1' })]);
 });
 
 test('a last line that was cut off is dropped, and the next row stands on a line of its own', () => {
@@ -40,21 +50,21 @@ property.prop([fc.nat({ max: 2000 })])(
   'wherever it is cut, whole rows stay and nothing else is read',
   (length) => {
     rmSync(path, { force: true });
-    write('1', 'zwölf', '3');
+    write('1', '2', '3');
     const whole = readFileSync(path);
     const cut = whole.subarray(0, Math.min(length, whole.length));
     writeFileSync(path, cut);
     const lines = cut.toString('utf8').split('\n').length - 1;
-    expect(seedsIn()).toEqual(['1', 'zwölf', '3'].slice(0, lines));
+    expect(seedsIn()).toEqual(['1', '2', '3'].slice(0, lines));
     write('4');
-    expect(seedsIn()).toEqual([...['1', 'zwölf', '3'].slice(0, lines), '4']);
+    expect(seedsIn()).toEqual([...['1', '2', '3'].slice(0, lines), '4']);
   },
 );
 
 test('of two rows of one run the first counts', () => {
-  openRowFile(folder).append(rowWith({ summary: 'first' }));
-  openRowFile(folder).append(rowWith({ summary: 'second' }));
-  expect(openRowFile(folder).earlier).toEqual([rowWith({ summary: 'first' })]);
+  appendRow(folder, rowWith({ summary: 'first' }));
+  appendRow(folder, rowWith({ summary: 'second' }));
+  expect(rowsIn()).toEqual([rowWith({ summary: 'first' })]);
 });
 
 test.each([
@@ -64,5 +74,20 @@ test.each([
 ])('a line within that is no row is named: %s', (line, problem) => {
   write('1');
   appendFileSync(path, `${line}\n`);
-  expect(() => openRowFile(folder)).toThrow(`${path}:2${problem}`);
+  expect(rowsIn).toThrow(`${path}:2${problem}`);
+});
+
+test('sorting puts the same lines into the order of the plan, and leaves no other file', () => {
+  const seeds = Array.from({ length: 290 }, (_, at) => String(((at * 77) % 300) + 1));
+  write(...seeds);
+  sortRows(folder, campaign);
+  expect(seedsIn()).toEqual(seeds.toSorted((a, b) => Number(a) - Number(b)));
+  expect(readdirSync(folder)).toEqual(['rows.jsonl']);
+});
+
+test('sorting never drops a line, even one that does not count', () => {
+  write('2', '1', '2', 'other');
+  const before = readFileSync(path, 'utf8');
+  sortRows(folder, campaign);
+  expect(readFileSync(path, 'utf8')).toBe(before);
 });

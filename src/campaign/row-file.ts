@@ -1,72 +1,81 @@
 /**
  * `rows.jsonl`: one line for each finished run, appended at once. This is the only state that a
- * campaign needs to resume.
+ * campaign needs to resume. It is read line by line, so it may be larger than memory.
  *
  * A controller that is killed may leave an incomplete last line. Resuming first removes it from the
  * file, because a row appended to it would be unreadable too; that run is then repeated.
  */
-import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
+import { appendFileSync, existsSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { environmentError, messageOf } from '../core/errors.ts';
-import { parseJson } from '../store/read-json.ts';
-import { runKey } from './campaign.ts';
-import { campaignFiles } from './campaign-folder.ts';
+import { piecesOfFile } from '../store/lines.ts';
+import { checked, parseJson } from '../store/read-json.ts';
+import { runNumberOf, type Campaign } from './campaign.ts';
+import { campaignFiles, readCampaign } from './campaign-folder.ts';
 import { rowSchema } from './campaign-schema.ts';
 import type { Row } from './row.ts';
+import { openRunSet } from './run-set.ts';
 
-export interface RowFile {
-  /** The rows that the file already had. */
-  readonly earlier: readonly Row[];
-  append(row: Row): void;
+export function appendRow(folder: string, row: Row): void {
+  const path = join(folder, campaignFiles.rows);
+  try {
+    appendFileSync(path, `${JSON.stringify(row)}\n`);
+  } catch (cause) {
+    throw environmentError(
+      `${path} cannot be written: ${messageOf(cause)}`,
+      'is the disk full?',
+      cause,
+    );
+  }
 }
 
-/**
- * Opens the rows of the campaign in `folder`, which may have none yet. Throws a data error that
- * names an invalid line.
- */
-export function openRowFile(folder: string): RowFile {
+export function dropIncompleteRow(folder: string): void {
   const path = join(folder, campaignFiles.rows);
-  const earlier = existsSync(path) ? wholeRows(path) : [];
-  return {
-    earlier,
-    append(row) {
-      try {
-        appendFileSync(path, `${JSON.stringify(row)}\n`);
-      } catch (cause) {
-        throw environmentError(
-          `${path} cannot be written: ${messageOf(cause)}`,
-          'is the disk full?',
-          cause,
-        );
-      }
-    },
-  };
+  if (!existsSync(path)) return;
+  let end = 0;
+  for (const piece of piecesOfFile(path)) end += piece.length;
+  if (end < statSync(path).size) truncateSync(path, end);
 }
 
 /** Reads without repairing the file, which a campaign in progress may be writing. */
-export function readRows(folder: string): Row[] {
-  const path = join(folder, campaignFiles.rows);
-  return existsSync(path) ? rowsIn(readFileSync(path, 'utf8'), path) : [];
+export function* readRows(folder: string, campaign = readCampaign(folder)): Generator<Row, void> {
+  for (const { row } of storedRows(folder, campaign)) yield row;
 }
 
-function wholeRows(path: string): Row[] {
-  const bytes = readFileSync(path);
-  const end = bytes.lastIndexOf('\n') + 1;
-  if (end < bytes.length) truncateSync(path, end);
-  return rowsIn(bytes.toString('utf8', 0, end), path);
+export interface StoredRow {
+  readonly row: Row;
+  readonly run: number;
+  /** The line's place in the file, with its line end. */
+  readonly offset: number;
+  readonly bytes: number;
 }
 
 /**
- * If two controllers worked on the same campaign, a run may have two rows: only the first one
- * counts.
+ * The rows of planned runs. If two controllers worked on the same campaign, a run may have two
+ * rows: only the first one counts. Throws a data error that names an invalid line.
  */
-function rowsIn(text: string, path: string): Row[] {
-  const lines = text.split('\n').slice(0, -1);
-  const rows = new Map<string, Row>();
-  for (const [at, line] of lines.entries()) {
-    const row = parseJson(line, rowSchema, `${path}:${at + 1}`);
-    const key = runKey(row.cell, row.seed);
-    if (!rows.has(key)) rows.set(key, row);
+export function* storedRows(folder: string, campaign: Campaign): Generator<StoredRow, void> {
+  const path = join(folder, campaignFiles.rows);
+  if (!existsSync(path)) return;
+  const seen = openRunSet(campaign);
+  let [line, offset] = [0, 0];
+  for (const piece of piecesOfFile(path)) {
+    for (let start = 0, end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
+      const place = `${path}:${(line += 1)}`;
+      const row = checkedRow(parseJson(piece.toString('utf8', start, end), anything, place), place);
+      const run = runNumberOf(campaign, row);
+      if (run !== undefined && seen.add(run))
+        yield { row, run, offset: offset + start, bytes: end + 1 - start };
+    }
+    offset += piece.length;
   }
-  return [...rows.values()];
 }
+
+const anything = z.unknown();
+
+/** Keeps the order of the fields, so that a row that is passed on stays the same text. */
+export const checkedRow = (value: unknown, place: string): Row => ({
+  ...(value as object),
+  ...checked(value, rowSchema, place),
+});

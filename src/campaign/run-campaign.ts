@@ -1,34 +1,50 @@
 /**
- * Makes the runs of a campaign that have no row yet, on several workers, and writes the summary.
+ * Gets the rows that a campaign does not have yet from a source, and writes the summary.
  *
- * A row is written as soon as its run is judged, so an interruption loses only the runs in
- * progress. If a worker crashes or hangs, the row has the verdict `error`, and a new worker makes
- * the next run.
+ * A row is written as soon as it arrives, so an interruption loses only the runs in progress. When
+ * all are there, they are sorted: the results are the same whichever source made them.
  */
 import { readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openWorker, type Worker } from '../workers/worker.ts';
-import { plannedRuns, runKey, type Campaign, type PlannedRun } from './campaign.ts';
+import { runNumberOf, type Campaign } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
-import { makeRun } from './make-run.ts';
 import { runFails, type Policy } from './policy.ts';
-import { workThrough } from './pool.ts';
 import type { Row } from './row.ts';
-import { openRowFile } from './row-file.ts';
-import { memoryMegabytesOf } from './runtime.ts';
+import { appendRow, dropIncompleteRow, readRows, storedRows } from './row-file.ts';
+import { openRunSet } from './run-set.ts';
+import { sortRows } from './sort-rows.ts';
 import { openTally, type CampaignSummary, type Counts } from './summary.ts';
+
+/** Records a row for each missing run, as far as it can. */
+export type RowSource = (work: Work) => Promise<void>;
+
+export interface Work extends Pick<
+  CampaignOptions,
+  'folder' | 'onNote' | 'onActive' | 'signal' | 'stopNow'
+> {
+  readonly campaign: Campaign;
+  /** The numbers of the runs without a row. */
+  readonly missing: Generator<number, void>;
+  readonly missingCount: number;
+  /** Ignores a second row of the same run. */
+  readonly record: (row: Row) => void;
+  /** Aborts to start no more runs: with `signal`, or after a failure with `stopAtFirst`. */
+  readonly noMore: AbortSignal;
+}
 
 export interface CampaignOptions {
   readonly folder: string;
-  readonly workers: number;
+  readonly source: RowSource;
   readonly stopAtFirst: boolean;
   readonly policy: Policy | undefined;
   readonly onRow: (row: Row) => void;
   /** Called with the total of all rows: first of the existing ones, then after each new one. */
   readonly onTally: (total: Counts) => void;
   readonly onNote: (line: string) => void;
+  /** Called with the number of runs in progress on other machines. */
+  readonly onActive: (runs: number) => void;
   /** Aborts to start no more runs and to end those in progress. */
   readonly signal: AbortSignal;
   /** Aborts to end at once. */
@@ -40,43 +56,46 @@ export async function runCampaign(
   campaign: Campaign,
   options: CampaignOptions,
 ): Promise<CampaignSummary> {
-  const { folder, stopNow } = options;
-  const rows = openRowFile(folder);
-  const tally = openTally(campaign, options.policy);
-  for (const row of rows.earlier) tally.add(row);
-  options.onTally(tally.total());
-  const enough = new AbortController();
-  const signal = AbortSignal.any([options.signal, enough.signal]);
-  const perform = async (run: PlannedRun, worker: Worker): Promise<void> => {
-    const row = await makeRun(run, worker, { ...campaign, ...options });
-    // The outcome of a worker that was ended on purpose looks like a crash.
-    if (row === undefined || stopNow.aborted) return;
-    rows.append(row);
+  const { folder, policy } = options;
+  const made = openRunSet(campaign);
+  let tally = openTally(campaign, policy);
+  let [lastRun, isSorted] = [-1, true];
+  const count = (run: number, row: Row): void => {
     tally.add(row);
-    options.onTally(tally.total());
-    options.onRow(row);
-    if (options.stopAtFirst && runFails(row, options.policy)) enough.abort();
+    isSorted &&= run > lastRun;
+    lastRun = run;
   };
-  const made = new Set(rows.earlier.map(({ cell, seed }) => runKey(cell, seed)));
-  await workThrough(remaining(campaign, made), perform, {
-    workers: options.workers,
-    open: () => openWorker({ memoryMegabytes: memoryOf(campaign) }),
-    signal,
-    stopNow,
+  dropIncompleteRow(folder);
+  for (const { run, row } of storedRows(folder, campaign)) if (made.add(run)) count(run, row);
+  const earlier = tally.total();
+  options.onTally(earlier);
+  const enough = new AbortController();
+  await options.source({
+    ...options,
+    campaign,
+    missing: made.missing(),
+    missingCount: earlier.planned - earlier.runs,
+    noMore: AbortSignal.any([options.signal, enough.signal]),
+    record(row) {
+      const run = runNumberOf(campaign, row);
+      if (run === undefined || !made.add(run)) return;
+      appendRow(folder, row);
+      count(run, row);
+      options.onTally(tally.total());
+      options.onRow(row);
+      if (options.stopAtFirst && runFails(row, policy)) enough.abort();
+    },
   });
   tidyRuns(join(folder, campaignFiles.runs));
+  if (!isSorted && tally.total().runs === earlier.planned) {
+    sortRows(folder, campaign);
+    tally = openTally(campaign, policy);
+    for (const row of readRows(folder, campaign)) tally.add(row);
+  }
   const summary = tally.summary();
   writeSummary(campaign, summary, folder);
   return summary;
 }
-
-export function* remaining(campaign: Campaign, made: ReadonlySet<string>): Generator<PlannedRun> {
-  for (const run of plannedRuns(campaign))
-    if (!made.has(runKey(run.cell.name, run.plan.seed))) yield run;
-}
-
-const memoryOf = ({ cells }: Campaign): number =>
-  Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan)));
 
 /**
  * Removes the empty folders left by runs that were not kept, and the link to the newest run, which

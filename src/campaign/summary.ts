@@ -23,7 +23,7 @@ export interface CampaignSummary extends Counts {
   readonly complete: boolean;
   readonly seed: string;
   readonly cells: readonly CellSummary[];
-  /** The first thousand, in the order in which they ended. */
+  /** The first thousand, in the order of `rows.jsonl`. */
   readonly failures: readonly Row[];
   /** The number of further failures, which are only in `rows.jsonl`. */
   readonly failuresBeyond: number;

@@ -36,6 +36,9 @@ function unknownFlag(typed: string, error: ParseError, cause: Error): DspError {
 
 function wrongArguments(args: NonNullable<ParseError['args']>, cause: Error): DspError {
   const [first = ''] = args;
+  // The URL of a queue may have a password, which oclif's own message repeats.
+  if (typeof first === 'string' && /:\/\/.*@/s.test(first))
+    return usageError('unexpected argument: a URL', 'it needs its flag, such as --queue');
   return typeof first === 'string'
     ? usageError(`unexpected argument ${first}`, 'see --help', cause)
     : usageError(`the argument ${first.name.toUpperCase()} is missing`, 'see --help', cause);

@@ -6,6 +6,7 @@ import {
   poolFlags,
   settingFlagsWithout,
 } from '../cli/campaign/flags.ts';
+import { coordinatorFlags } from '../cli/campaign/queue-flags.ts';
 import { DspCommand } from '../cli/command.ts';
 import { gateFlags } from '../cli/gate-flags.ts';
 import { printJson } from '../cli/output.ts';
@@ -17,7 +18,7 @@ export class Campaign extends DspCommand {
   static override summary = summaries.campaign;
   static override description =
     'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each is an entry of the matrix. ' +
-    '--resume continues an interrupted campaign. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
+    '--resume continues an interrupted campaign. With --queue, dsp worker makes the runs on other machines. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
     '64 usage, 130 or 143 interrupted.';
   static override usage = 'campaign [FLAGS]';
   static override examples = [
@@ -25,6 +26,8 @@ export class Campaign extends DspCommand {
     'dsp campaign --runtime sim --nemesis all --seeds 2000 --stop-at-first',
     'dsp campaign --runtime sim --nemesis partition --nemesis kill,pause --seed 1 --shard 1/4',
     'dsp campaign --resume latest',
+    'dsp campaign --merge shards/',
+    'dsp campaign --runtime sim --nemesis all --seeds 100000 --queue redis://queue.internal:6379',
   ];
   static override flags = {
     pattern: patternFlag(
@@ -35,6 +38,7 @@ export class Campaign extends DspCommand {
     ...campaignFlags,
     ...poolFlags,
     ...gateFlags,
+    ...coordinatorFlags,
     'dry-run': Flags.boolean({ summary: 'print the campaign and start nothing' }),
     json: Flags.boolean({ summary: 'print the summary file' }),
     quiet: Flags.boolean({ char: 'q', summary: 'no progress' }),
@@ -44,10 +48,8 @@ export class Campaign extends DspCommand {
     const { flags } = await this.parse(Campaign);
     const { readPolicy } = await import('../campaign/policy.ts');
     const policy = readPolicy(flags.known, flags['fail-on']);
-    const { beginCampaign, resumeCampaign } = await import('../cli/campaign/open.ts');
-    const opened = await (flags.resume === undefined
-      ? beginCampaign(flags)
-      : resumeCampaign(flags, flags.resume));
+    const { openCampaign } = await import('../cli/campaign/open.ts');
+    const opened = await openCampaign(flags);
     if (flags['dry-run']) {
       printJson(opened.campaign);
       return exitStatus.valid;
@@ -55,9 +57,10 @@ export class Campaign extends DspCommand {
     const { conduct } = await import('../cli/campaign/conduct.ts');
     const { json, quiet } = flags;
     const stopAtFirst = flags['stop-at-first'];
-    return conduct(opened.campaign, {
+    using origin = await opened.origin();
+    return await conduct(opened.campaign, {
       folder: opened.folder(),
-      workers: opened.workers,
+      origin,
       stopAtFirst,
       policy,
       json,

@@ -5,6 +5,7 @@ import { type CommandName, summaries } from './summaries.ts';
 const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   test: async () => (await import('./test.ts')).Test,
   campaign: async () => (await import('./campaign.ts')).Campaign,
+  worker: async () => (await import('./worker.ts')).Worker,
   selftest: async () => (await import('./selftest.ts')).Selftest,
   check: async () => (await import('./check.ts')).Check,
   replay: async () => (await import('./replay.ts')).Replay,

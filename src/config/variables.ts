@@ -15,8 +15,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
  */
 export const loadSecondsVariable = 'DSP_LOAD_SECONDS_MAX';
 
-/** `DSP_NODE` has a node's configuration; the others are for dsp's own tests. */
-const others = /^DSP_(LOAD_SECONDS_MAX|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
+/** `DSP_NODE` has a node's configuration; those after it are for dsp's own tests. */
+const others = /^DSP_(LOAD_SECONDS_MAX|QUEUE(_PASSWORD)?|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
 
 /** Throws a usage error that suggests the nearest valid name. An empty variable counts as unset. */
 export function refuseUnknownVariables(environment: Environment): void {

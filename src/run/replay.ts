@@ -121,5 +121,5 @@ const list = (items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : [items.join(',')];
 
 /** Quotes are left out if the text has no special characters for a shell. */
-const quoted = (text: string): string =>
+export const quoted = (text: string): string =>
   /^[\w./:=,@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -342,7 +342,7 @@ describe('help', () => {
     'init',
     'doctor',
   ];
-  test.each([...commands, 'clean', 'toxiproxy'])('dsp %s --help', async (command) => {
+  test.each([...commands, 'clean', 'toxiproxy', 'worker'])('dsp %s --help', async (command) => {
     const { stdout, stderr, exitCode } = await dsp(
       [...command.split(' '), '--help'].filter(Boolean),
     );

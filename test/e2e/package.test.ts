@@ -32,7 +32,13 @@ beforeAll(async () => {
   packed = tarball.files.map(({ path }) => path);
   // npm here passes its strictness on: a user who is as strict says no to the optional parts of
   // others, and dsp does without.
-  const allowScripts = { node: true, ssh2: false, 'cpu-features': false, protobufjs: false };
+  const allowScripts = {
+    node: true,
+    ssh2: false,
+    'cpu-features': false,
+    'msgpackr-extract': false,
+    protobufjs: false,
+  };
   writeFileSync(join(project, 'package.json'), JSON.stringify({ allowScripts }));
   await inProject('npm', 'install', `./${tarball.filename}`, `node@${devDependencies.node}`);
 });

@@ -6,7 +6,7 @@ import { afterAll, test } from 'vitest';
 import { campaignFiles, readCampaign } from '../../src/campaign/campaign-folder.ts';
 import { campaignJunit } from '../../src/campaign/junit.ts';
 import { campaignMarkdown } from '../../src/campaign/markdown.ts';
-import { openRowFile } from '../../src/campaign/row-file.ts';
+import { readRows } from '../../src/campaign/row-file.ts';
 import { openTally } from '../../src/campaign/summary.ts';
 import { campaignClosing } from '../../src/cli/campaign/closing.ts';
 import { campaignOf, rowWith } from '../support/campaign.ts';
@@ -27,7 +27,7 @@ const files: Readonly<Record<string, string>> = {
 function resumed(): void {
   const campaign = readCampaign(folder);
   const tally = openTally(campaign);
-  for (const row of openRowFile(folder).earlier) tally.add(row);
+  for (const row of readRows(folder)) tally.add(row);
   const summary = tally.summary();
   campaignClosing(summary, folder);
   campaignMarkdown(campaign, summary, folder);

@@ -16,7 +16,12 @@ import { table } from '../table.ts';
 
 const groupsShown = 10;
 
-export function campaignClosing(summary: CampaignSummary, folder: string): string[] {
+export function campaignClosing(
+  summary: CampaignSummary,
+  folder: string,
+  resumeFlags: readonly string[] = [],
+): string[] {
+  const resume = [resumeCommand(folder), ...resumeFlags].join(' ');
   const { groups, gate, complete } = summary;
   const beyond = groups.length - groupsShown;
   return [
@@ -28,7 +33,7 @@ export function campaignClosing(summary: CampaignSummary, folder: string): strin
       [
         [paint('dim', 'seed'), summary.seed],
         [paint('dim', 'results'), folder],
-        ...(complete ? [] : [[paint('dim', 'go on'), resumeCommand(folder)]]),
+        ...(complete ? [] : [[paint('dim', 'go on'), resume]]),
       ],
       '  ',
     ),

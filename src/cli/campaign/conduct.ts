@@ -9,18 +9,20 @@ import { kindsOfRun } from '../../campaign/groups.ts';
 import type { Policy } from '../../campaign/policy.ts';
 import { runCampaign } from '../../campaign/run-campaign.ts';
 import type { CampaignSummary, Counts } from '../../campaign/summary.ts';
+import { DspError, exitStatus } from '../../core/errors.ts';
 import { gateStatus } from '../gate-status.ts';
 import { listenForInterruption } from '../interruption.ts';
-import { print, printCommands, printJson } from '../output.ts';
+import { print, printCommands, printJson, say } from '../output.ts';
 import { updateIndex } from '../overview.ts';
 import { progressView } from '../progress/view.ts';
 import { statusOf } from '../verdict-status.ts';
 import { campaignClosing } from './closing.ts';
+import type { Origin } from './origin.ts';
 import { manyRunsLine } from './progress.ts';
 
 export interface ConductOptions {
   readonly folder: string;
-  readonly workers: number;
+  readonly origin: Origin;
   readonly stopAtFirst: boolean;
   readonly policy: Policy | undefined;
   readonly json: boolean;
@@ -31,29 +33,39 @@ const progressMs = 500;
 
 /** Resolves to the exit status of the worst run, including earlier runs of a resumed campaign. */
 export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
-  const { summary, interruptedBy } = await followed(campaign, options);
+  const { summary, interruptedBy, failure } = await followed(campaign, options);
   if (options.json) printJson(summary);
-  else print(campaignClosing(summary, options.folder));
+  else print(campaignClosing(summary, options.folder, options.origin.resumeFlags));
   if (!options.json && process.env['GITHUB_ACTIONS'] === 'true')
     printCommands(campaignAnnotations(summary));
   // A resumed campaign may have been copied out of its results folder.
   const parent = dirname(resolve(options.folder));
   if (basename(parent) === 'campaigns') updateIndex(dirname(parent));
-  return (
-    interruptedBy ?? (summary.gate === undefined ? statusOf(summary) : gateStatus(summary.gate))
-  );
+  const status = summary.gate === undefined ? statusOf(summary) : gateStatus(summary.gate);
+  if (failure !== undefined) {
+    // A violation takes precedence over an error, as among the rows.
+    if (status !== exitStatus.invalid) throw failure;
+    say(`dsp: ${failure.message}`);
+  }
+  return interruptedBy ?? status;
 }
 
-async function followed(
-  campaign: Campaign,
-  options: ConductOptions,
-): Promise<{ summary: CampaignSummary; interruptedBy: number | undefined }> {
+interface Ending {
+  readonly summary: CampaignSummary;
+  readonly interruptedBy: number | undefined;
+  /** Why the origin gave up. The rows up to then are still summarized. */
+  readonly failure: DspError | undefined;
+}
+
+async function followed(campaign: Campaign, options: ConductOptions): Promise<Ending> {
   await using view = progressView(titleOf(campaign, options), options.quiet, manyRunsLine);
   using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
   const beganMs = performance.now();
   const planned = plannedOf(campaign);
   const seen = new Set<string>();
   let madeNow = 0;
+  let active: number | undefined;
+  let failure: DspError | undefined;
   let now: Pick<Counts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
   const tell = (): void =>
     view.update({
@@ -63,11 +75,18 @@ async function followed(
       madeNow,
       planned,
       failed: now.runs - now.valid,
+      active,
     });
   const timer = setInterval(tell, progressMs);
   try {
     const summary = await runCampaign(campaign, {
       ...options,
+      source: (work) =>
+        options.origin.source(work).catch((thrown: unknown) => {
+          if (!(thrown instanceof DspError)) throw thrown;
+          failure = thrown;
+        }),
+      onActive: (runs) => void (active = runs),
       onTally: (counts) => void (now = counts),
       onRow(row) {
         madeNow += 1;
@@ -81,7 +100,7 @@ async function followed(
       signal: interruption.graceful,
       stopNow: interruption.now,
     });
-    return { summary, interruptedBy: interruption.status };
+    return { summary, interruptedBy: interruption.status, failure };
   } finally {
     clearInterval(timer);
   }
@@ -94,14 +113,14 @@ const plannedOf = (campaign: Campaign): number =>
   [...runsPlanned(campaign).values()].reduce((sum, runs) => sum + runs, 0);
 
 /** Begins with the seed, so that it is visible even if the campaign is interrupted. */
-function titleOf(campaign: Campaign, { workers, folder }: ConductOptions): string {
+function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string {
   const { cells, seeds, shard } = campaign;
   const part = shard === undefined ? '' : `, shard ${shard.index} of ${shard.of}`;
   const { timeLimitSeconds, nodes, runtime } = cells[0]!.plan;
   return [
     `seed ${seeds.first}`,
     `${count(cells.length, 'cell')}, ${count(seeds.count, 'seed')}${part}: ${count(plannedOf(campaign), 'run')}`,
-    `${nodes} nodes, ${timeLimitSeconds} s, ${runtime}, ${count(workers, 'worker')}`,
+    `${nodes} nodes, ${timeLimitSeconds} s, ${runtime}, ${origin.name}`,
     folder,
   ].join(' · ');
 }

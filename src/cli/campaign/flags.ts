@@ -9,6 +9,7 @@ import { flagName } from '../../config/fields.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { settingFlags } from '../setting-flags.ts';
 import { trustFlags } from '../trust-flags.ts';
+import { coordinatorFlags } from './queue-flags.ts';
 
 /** Settings that only apply to a single `dsp test`: its number of runs, and what it keeps. */
 const ofOneCommand: readonly ConfigKey[] = [
@@ -80,17 +81,23 @@ export const campaignFlags = {
     helpValue: 'latest',
     summary: 'continue a campaign: its folder, part of its name, or latest',
   }),
+  merge: Flags.string({
+    multiple: true,
+    helpValue: 'FOLDER',
+    summary: 'make one campaign of the shards in or below these folders, and start no run',
+  }),
 };
+
+const ofResults = [...Object.keys(gateFlags), 'out', 'json', 'quiet', 'debug'];
+
+export const besideMerge: ReadonlySet<string> = new Set(['merge', 'config', ...ofResults]);
 
 /** The flags that may be combined with `--resume`. All other settings are part of the campaign. */
 export const besideResume: ReadonlySet<string> = new Set([
   'resume',
   ...Object.keys(trustFlags),
-  ...Object.keys(gateFlags),
+  ...Object.keys(coordinatorFlags),
   'workers',
   'stop-at-first',
-  'out',
-  'json',
-  'quiet',
-  'debug',
+  ...ofResults,
 ]);

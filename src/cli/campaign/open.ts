@@ -8,6 +8,7 @@ import {
   findCampaign,
   readCampaign,
 } from '../../campaign/campaign-folder.ts';
+import { openMerge } from '../../campaign/merge.ts';
 import { workersFor } from '../../campaign/runtime.ts';
 import type { IsFree } from '../../campaign/variation.ts';
 import { flagName } from '../../config/fields.ts';
@@ -19,21 +20,29 @@ import { definitionsWith } from '../../run/definitions.ts';
 import { versions } from '../../run/versions.ts';
 import { wholeNumber } from '../numbers.ts';
 import { say } from '../output.ts';
+import { resultsFolder } from '../results-folder.ts';
 import { withSelection, type ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { trustedPlan } from '../trusted-plan.ts';
-import { besideResume } from './flags.ts';
+import { besideMerge, besideResume } from './flags.ts';
 import { newCampaign, type Usual } from './new-campaign.ts';
+import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
 
 export interface OpenedCampaign {
   readonly campaign: Campaign;
-  readonly workers: number;
+  readonly origin: OpenOrigin;
   /** Creates the folder of a new campaign; returns the existing one of a resumed campaign. */
   readonly folder: () => string;
 }
 
 /** Throws a usage error for invalid flags. */
-export async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
+export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
+  const [resumed, merged] = [text(flags, 'resume'), texts(flags, 'merge')];
+  if (resumed !== undefined) return resumeCampaign(flags, resumed);
+  return merged === undefined ? beginCampaign(flags) : mergeCampaigns(flags, merged);
+}
+
+async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   const resolved = await resolveWithFile(sourcesOf(flags));
   const definitions = definitionsWith(resolved.file);
   const config = withSelection(resolved, flags, definitions);
@@ -69,21 +78,14 @@ export async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign>
   );
   return {
     campaign,
-    workers: workersFrom(flags, campaign),
+    origin: originFrom(flags, workersFrom(flags, campaign)),
     folder: () => createCampaignFolder(config.out, campaign, new Date()),
   };
 }
 
 /** Throws a usage error for flags that would change the campaign. */
-export async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<OpenedCampaign> {
-  const foreign = Object.entries(flags).find(
-    ([name, value]) => value !== undefined && value !== false && !besideResume.has(name),
-  );
-  if (foreign !== undefined)
-    throw usageError(
-      `--${foreign[0]} cannot be combined with --resume: the campaign already defines its runs`,
-      'leave it out, or start a new campaign without --resume',
-    );
+async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<OpenedCampaign> {
+  refuseOthers(flags, 'resume', besideResume);
   const { out } = await resolveConfig(sourcesOf(flags));
   const folder = findCampaign(wanted, out);
   const recorded = readCampaign(folder);
@@ -93,7 +95,40 @@ export async function resumeCampaign(flags: ParsedFlags, wanted: string): Promis
   const campaign = { ...recorded, cells };
   if (campaign.dsp !== versions().dsp)
     say(`dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`);
-  return { campaign, workers: workersFrom(flags, campaign), folder: () => folder };
+  return {
+    campaign,
+    origin: originFrom(flags, workersFrom(flags, campaign)),
+    folder: () => folder,
+  };
+}
+
+/** A new campaign whose rows come from the shards at `paths`. */
+async function mergeCampaigns(
+  flags: ParsedFlags,
+  paths: readonly string[],
+): Promise<OpenedCampaign> {
+  refuseOthers(flags, 'merge', besideMerge);
+  const out = await resultsFolder({
+    out: texts(flags, 'out')?.at(-1),
+    config: text(flags, 'config'),
+  });
+  const { campaign, folders, source } = openMerge(paths);
+  return {
+    campaign,
+    origin: () => plainOrigin(`${folders.length} to merge`, source),
+    folder: () => createCampaignFolder(out, campaign, new Date()),
+  };
+}
+
+function refuseOthers(flags: ParsedFlags, flag: string, allowed: ReadonlySet<string>): void {
+  const foreign = Object.entries(flags).find(
+    ([name, value]) => value !== undefined && value !== false && !allowed.has(name),
+  );
+  if (foreign !== undefined)
+    throw usageError(
+      `--${foreign[0]} cannot be combined with --${flag}: the campaign already defines its runs`,
+      `leave it out, or start a new campaign without --${flag}`,
+    );
 }
 
 /**
@@ -131,11 +166,12 @@ export const variableSettings = (
 const workersMax = 1000;
 
 /** The value of `--workers`, or else the runtime's default. */
-export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number {
+export const workersFrom = (flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number =>
+  workersAsked(flags) ?? workersFor(cells[0]!.plan);
+
+export function workersAsked(flags: ParsedFlags): number | undefined {
   const asked = text(flags, 'workers');
-  return asked === undefined
-    ? workersFor(cells[0]!.plan)
-    : wholeNumber('--workers', asked, 1, workersMax);
+  return asked === undefined ? undefined : wholeNumber('--workers', asked, 1, workersMax);
 }
 
 const text = (flags: ParsedFlags, name: string): string | undefined =>

@@ -12,6 +12,8 @@ export interface ManyRuns extends Snapshot {
   /** Undefined until it can be estimated. */
   readonly planned: number | undefined;
   readonly failed: number;
+  /** Only with a queue: the runs that workers are making. */
+  readonly active?: number | undefined;
 }
 
 /** The rate is the average of this process, because the duration of runs varies widely. */
@@ -23,6 +25,7 @@ export function manyRunsLine(_: ManyRuns | undefined, now: ManyRuns): string {
     planned === undefined ? `${made} runs` : `${made} of ${planned} runs`,
     `${Math.round(perSecond * 60)} a minute`,
     `${failed} not valid`,
+    ...(now.active === undefined ? [] : [`${now.active} in progress`]),
     ...(left === undefined ? [] : [`${duration(left)} left`]),
   ].join(' · ');
 }

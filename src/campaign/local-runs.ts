@@ -1,0 +1,26 @@
+/**
+ * Makes the runs of a campaign on this machine. If a worker crashes or hangs, the row has the
+ * verdict `error`, and a new worker makes the next run.
+ */
+import { openWorker, type Worker } from '../workers/worker.ts';
+import { plannedRun, type Campaign } from './campaign.ts';
+import { makeRun } from './make-run.ts';
+import { workThrough } from './pool.ts';
+import type { RowSource } from './run-campaign.ts';
+import { memoryMegabytesOf } from './runtime.ts';
+
+export const localRuns =
+  (workers: number): RowSource =>
+  ({ campaign, missing, record, noMore, ...options }) => {
+    const { stopNow } = options;
+    const perform = async (run: number, worker: Worker): Promise<void> => {
+      const row = await makeRun(plannedRun(campaign, run), worker, { ...campaign, ...options });
+      // The outcome of a worker that was ended on purpose looks like a crash.
+      if (row !== undefined && !stopNow.aborted) record(row);
+    };
+    const open = (): Worker => openWorkerFor(campaign);
+    return workThrough(missing, perform, { workers, open, signal: noMore, stopNow });
+  };
+
+export const openWorkerFor = ({ cells }: Campaign): Worker =>
+  openWorker({ memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))) });

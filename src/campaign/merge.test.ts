@@ -1,0 +1,65 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { campaignOf, rowWith } from '../../test/support/campaign.ts';
+import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
+import type { Campaign } from './campaign.ts';
+import { createCampaignFolder } from './campaign-folder.ts';
+import { openMerge } from './merge.ts';
+import type { Row } from './row.ts';
+import { appendRow } from './row-file.ts';
+import { runCampaign } from './run-campaign.ts';
+
+let out: string;
+beforeEach(() => {
+  const folder = temporaryFolder();
+  out = folder.path;
+  return () => folder[Symbol.dispose]();
+});
+
+const whole = campaignOf({ seeds: 2 });
+let shards = 0;
+
+function shard(rows: readonly Row[], changes: Partial<Campaign> = {}): void {
+  const folder = createCampaignFolder(out, { ...whole, ...changes }, new Date((shards += 1)));
+  for (const row of rows) appendRow(folder, row);
+}
+
+const ignore = (): void => {};
+
+function merged() {
+  const { campaign, source } = openMerge([out]);
+  const { signal } = new AbortController();
+  const folder = join(out, 'merged');
+  mkdirSync(folder);
+  const callbacks = { onRow: ignore, onTally: ignore, onNote: ignore, onActive: ignore };
+  const stops = { signal, stopNow: signal, stopAtFirst: false };
+  return runCampaign(campaign, { folder, source, policy: undefined, ...stops, ...callbacks });
+}
+
+test('a shard that is there twice does not stand in for one that is missing', async () => {
+  shard([rowWith()]);
+  shard([rowWith(), rowWith({ seed: '3' })]);
+  expect(await merged()).toMatchObject({ verdict: 'unknown', runs: 1, complete: false });
+});
+
+test('a violation counts, though its run passed another time and its folder is gone', async () => {
+  shard([rowWith(), rowWith({ seed: '2' })]);
+  shard([rowWith({ verdict: 'invalid', folder: 'runs/cell/gone' })]);
+  expect(await merged()).toMatchObject({ verdict: 'invalid', runs: 2, valid: 1 });
+});
+
+test.each<[string, Partial<Campaign>]>([
+  ['--seed', { seeds: { first: '2', count: 2 } }],
+  ['the version of dsp', { dsp: '9.0.0' }],
+  ['nodes of cell-1', { cells: [{ name: 'cell-1', plan: { ...whole.cells[0]!.plan, nodes: 9 } }] }],
+])('shards that differ in %s are refused', (what, changes) => {
+  shard([]);
+  shard([], changes);
+  expect(merged).toThrow(`they differ in ${what}`);
+});
+
+test('a path without a campaign is refused', () => {
+  expect(merged).toThrow('has no campaign');
+  expect(() => openMerge([join(out, 'missing')])).toThrow('is not a folder');
+});

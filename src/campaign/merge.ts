@@ -1,0 +1,104 @@
+/** Makes one campaign of its shards. Their folders are only read, and nothing in them is run. */
+import { cpSync, existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { dataError, messageOf, usageError } from '../core/errors.ts';
+import type { Campaign } from './campaign.ts';
+import { campaignFiles, readCampaign } from './campaign-folder.ts';
+import { adoptRun, dataFilesIn, withoutFolder } from './foreign-run.ts';
+import type { Row } from './row.ts';
+import { storedRows } from './row-file.ts';
+import type { RowSource, Work } from './run-campaign.ts';
+import { openRunSet } from './run-set.ts';
+
+export interface Merge {
+  /** The whole of which the folders are parts. */
+  readonly campaign: Campaign;
+  readonly folders: readonly string[];
+  readonly source: RowSource;
+}
+
+/** Throws a usage error for parts of different campaigns, and a data error for a damaged one. */
+export function openMerge(paths: readonly string[]): Merge {
+  const folders = [...new Set(paths.flatMap(campaignsAt))];
+  const { shard: _, ...campaign } = readCampaign(folders[0]!);
+  const invalid = new Set<number>();
+  for (const folder of folders) {
+    const difference = differenceOf(campaign, readCampaign(folder));
+    if (difference !== undefined)
+      throw usageError(
+        `--merge: ${folders[0]} and ${folder} are not parts of one campaign: they differ in ${difference}`,
+        'all shards need the same flags, except for --shard',
+      );
+    for (const { run, row } of storedRows(folder, campaign))
+      if (row.verdict === 'invalid') invalid.add(run);
+  }
+  const source: RowSource = async (work) => {
+    const taken = openRunSet(campaign);
+    for (const folder of folders)
+      for (const { run, row } of storedRows(folder, campaign)) {
+        if (work.noMore.aborted) return;
+        // A shard that was made twice may have passed once: that must not hide its violation.
+        if (invalid.has(run) && row.verdict !== 'invalid') continue;
+        if (taken.add(run)) work.record(await withCopiedFolder(row, folder, work));
+      }
+  };
+  return { campaign, folders, source };
+}
+
+/** As deep as `artifacts/shard-1/results/campaigns/NAME`. */
+const depthMax = 4;
+
+function campaignsAt(path: string): string[] {
+  const isFolder = existsSync(path) && statSync(path).isDirectory();
+  const found = isFolder ? campaignsBelow(path, depthMax) : [];
+  if (found.length > 0) return found;
+  throw usageError(
+    `--merge: ${path} ${isFolder ? 'has no campaign' : 'is not a folder'}`,
+    `name folders that have a ${campaignFiles.campaign}, or a folder above them`,
+  );
+}
+
+function campaignsBelow(folder: string, depth: number): string[] {
+  if (existsSync(join(folder, campaignFiles.campaign))) return [folder];
+  if (depth === 0) return [];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => campaignsBelow(join(folder, name), depth - 1))
+    .toSorted();
+}
+
+function differenceOf(one: Campaign, other: Campaign): string | undefined {
+  const [a, b] = [aspectsOf(one), aspectsOf(other)];
+  return Object.keys({ ...a, ...b }).find((name) => !isDeepStrictEqual(a[name], b[name]));
+}
+
+/** `given` says where settings came from, which may differ from machine to machine. */
+const aspectsOf = ({ dsp, seeds, cells }: Campaign): Record<string, unknown> => ({
+  'the version of dsp': dsp,
+  '--seed': seeds.first,
+  '--seeds': seeds.count,
+  'their cells': cells.map(({ name }) => name),
+  ...Object.fromEntries(
+    cells.flatMap(({ name, plan, variation }) =>
+      Object.entries({ ...plan, given: null, variation }).map(([key, value]) => [
+        `${key} of ${name}`,
+        value,
+      ]),
+    ),
+  ),
+});
+
+async function withCopiedFolder(row: Row, shard: string, work: Work): Promise<Row> {
+  if (row.folder === undefined) return row;
+  const from = join(realpathSync(shard), row.folder);
+  try {
+    return await adoptRun(work.folder, row, (to) => {
+      if (realpathSync(from) !== from) throw dataError('it is a link');
+      for (const file of dataFilesIn(from)) cpSync(join(from, file), join(to, file));
+    });
+  } catch (thrown) {
+    work.onNote(`the folder of ${row.cell} seed ${row.seed} is left out: ${messageOf(thrown)}`);
+    return withoutFolder(row);
+  }
+}

@@ -1,0 +1,69 @@
+/** Where the rows of a campaign come from: this machine, workers behind a queue, or shards. */
+import { localRuns } from '../../campaign/local-runs.ts';
+import type { RowSource } from '../../campaign/run-campaign.ts';
+import { usageError } from '../../core/errors.ts';
+import { lostSecondsMax } from '../../queue/messages.ts';
+import { quoted } from '../../run/replay.ts';
+import { wholeNumber } from '../numbers.ts';
+import { say } from '../output.ts';
+import type { ParsedFlags } from '../select-pattern.ts';
+import { coordinatorFlags } from './queue-flags.ts';
+import { takeQueueSettings, type QueueSettings } from './queue-settings.ts';
+
+export interface Origin extends Disposable {
+  /** For the title of the progress: `4 workers`. */
+  readonly name: string;
+  readonly source: RowSource;
+  /** What the command that resumes the campaign needs besides its folder. */
+  readonly resumeFlags: readonly string[];
+}
+
+export type OpenOrigin = () => Origin | Promise<Origin>;
+
+export const plainOrigin = (name: string, source: RowSource): Origin => ({
+  name,
+  source,
+  resumeFlags: [],
+  [Symbol.dispose]: () => {},
+});
+
+/** Checks the flags at once; the function that it returns connects to the queue, if any. */
+export function originFrom(flags: ParsedFlags, workers: number): OpenOrigin {
+  const settings = takeQueueSettings(flags);
+  if (settings !== undefined) return queueOrigin(flags, settings);
+  const stray = Object.keys(coordinatorFlags).find((name) => flags[name] !== undefined);
+  if (stray !== undefined) throw usageError(`--${stray} needs --queue`);
+  return () => plainOrigin(`${workers} worker${workers === 1 ? '' : 's'}`, localRuns(workers));
+}
+
+function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
+  if (flags['workers'] !== undefined)
+    throw usageError(
+      '--workers cannot be combined with a queue: this machine makes no runs',
+      'give it to dsp worker',
+    );
+  const { address, idleSeconds = 600 } = settings;
+  const lost = (flags['lost-seconds'] as string | undefined) ?? '30';
+  const lostSeconds = wholeNumber('--lost-seconds', lost, 1, lostSecondsMax, 30);
+  const resumeFlags = Object.keys(coordinatorFlags)
+    .filter((name) => flags[name] !== undefined)
+    .map(
+      (name) => `--${name} ${quoted(name === 'queue' ? address.shown : (flags[name] as string))}`,
+    );
+  return async () => {
+    const { connect } = await import('../../queue/server.ts');
+    const { coordinate } = await import('../../queue/coordinator.ts');
+    let note: (line: string) => void = say;
+    const onNote = (line: string): void => note(line);
+    const server = await connect(address, { awaySecondsMax: idleSeconds, onNote });
+    return {
+      name: `workers at ${address.shown}`,
+      source(work) {
+        note = work.onNote;
+        return coordinate(work, { server, idleSeconds, lostSeconds });
+      },
+      resumeFlags,
+      [Symbol.dispose]: () => server[Symbol.dispose](),
+    };
+  };
+}

@@ -1,0 +1,28 @@
+/** Reads the flags and variables that coordinator and workers share. Loads no client of Redis. */
+import { present } from '../../core/present.ts';
+import { queueAddress, type QueueAddress } from '../../queue/address.ts';
+import { wholeNumber } from '../numbers.ts';
+import type { ParsedFlags } from '../select-pattern.ts';
+
+export interface QueueSettings {
+  readonly address: QueueAddress;
+  readonly idleSeconds: number | undefined;
+}
+
+/**
+ * Undefined if no queue is named. Removes the variables from the environment: nodes inherit it, and
+ * may write it to their logs.
+ */
+export function takeQueueSettings(flags: ParsedFlags): QueueSettings | undefined {
+  const texts = flags as Readonly<Record<string, string | undefined>>;
+  const { DSP_QUEUE: variable, DSP_QUEUE_PASSWORD: password } = process.env;
+  delete process.env['DSP_QUEUE'];
+  delete process.env['DSP_QUEUE_PASSWORD'];
+  const url = texts['queue'] ?? (variable || undefined);
+  if (url === undefined) return undefined;
+  const { 'queue-ca': ca, 'queue-cert': cert, 'queue-key': key, 'idle-seconds': idle } = texts;
+  return {
+    address: queueAddress(url, password, present({ ca, cert, key })),
+    idleSeconds: idle === undefined ? undefined : wholeNumber('--idle-seconds', idle, 1, 1e6, 600),
+  };
+}

@@ -1,0 +1,58 @@
+/** Runs `dsp worker` for the command line: its settings, what it trusts, and its signals. */
+import { hostname } from 'node:os';
+import { resolveConfig } from '../../config/resolve.ts';
+import { exitStatus, usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/plan.ts';
+import { serve } from '../../queue/serve.ts';
+import { connect } from '../../queue/server.ts';
+import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
+import { listenForInterruption } from '../interruption.ts';
+import { say } from '../output.ts';
+import type { ParsedFlags } from '../select-pattern.ts';
+import { typedSettings } from '../setting-flags.ts';
+import { trustedPlan } from '../trusted-plan.ts';
+import { workersAsked } from './open.ts';
+import { takeQueueSettings } from './queue-settings.ts';
+
+/** Resolves to the exit status, which says nothing about verdicts. */
+export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
+  const settings = takeQueueSettings(flags);
+  if (settings === undefined)
+    throw usageError('--queue is missing', '--queue redis://HOST:6379, or DSP_QUEUE');
+  const { address, idleSeconds } = settings;
+  const workers = workersAsked(flags);
+  const { out } = await resolveConfig({
+    flags: typedSettings(flags),
+    environment: process.env,
+    path: flags['config'] as string | undefined,
+    folder: process.cwd(),
+  });
+  const onProgress = flags['quiet'] === true ? (): void => {} : say;
+  using server = await connect(address, { awaySecondsMax: idleSeconds, onNote: say });
+  using interruption = listenForInterruption((first) => say(first ? onFirst : 'stopping at once'));
+  await removeLeftovers(onProgress);
+  const name = `${hostname()}/${process.pid}`;
+  onProgress(`worker ${name} waits for campaigns at ${address.shown}`);
+  await serve({
+    server,
+    name,
+    workers,
+    idleSeconds,
+    outFolder: out,
+    trust: (plan) => ownPlan(plan, flags),
+    onNote: say,
+    onProgress,
+    signal: interruption.graceful,
+    stopNow: interruption.now,
+  });
+  return interruption.status ?? exitStatus.valid;
+}
+
+const onFirst = 'interrupted: unfinished runs go back to the queue; once more to stop at once';
+
+/** The coordinator's path of the configuration means nothing here; the contents are compared. */
+function ownPlan(plan: Plan, flags: ParsedFlags): Promise<Plan> {
+  if (plan.given === undefined) return trustedPlan(plan, flags);
+  const { config: _, ...given } = plan.given;
+  return trustedPlan({ ...plan, given }, flags);
+}

@@ -1,0 +1,117 @@
+/**
+ * Identifies the user's code that a campaign runs: the configuration, the files of the project that
+ * its servers' commands name, what these import, and the versions of the packages among that. Each
+ * machine makes its own list; no path is taken from the queue.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative } from 'node:path';
+import type { Campaign } from '../campaign/campaign.ts';
+import { nodeIds } from '../core/ids.ts';
+import { isFileOfDsp } from '../core/origin.ts';
+import type { Plan } from '../core/plan.ts';
+import type { ServerNode } from '../core/seams/system.ts';
+import { definitionsFor, type Definitions } from '../run/definitions.ts';
+import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
+import { isNodeJs } from '../runtimes/sim/node-command.ts';
+import { addressOf } from '../runtimes/sim/servers.ts';
+
+/** Digests by path from the configuration's folder, and versions by `package NAME`. */
+export async function userFiles({ cells }: Campaign): Promise<Record<string, string>> {
+  const named = new Set<string>();
+  let home = '';
+  for (const { plan } of cells) {
+    const definitions = await definitionsFor(plan, process.cwd());
+    if (definitions.file === undefined) continue;
+    const config = realpathSync(definitions.file);
+    home = dirname(config);
+    named.add(config);
+    for (const path of commandWords(plan, definitions).flatMap(asFile))
+      if (isScript(path) || [home, process.cwd()].some((folder) => path.startsWith(`${folder}/`)))
+        named.add(path);
+  }
+  const found: Record<string, string> = {};
+  for (const path of [...(await withImports(named))].toSorted()) {
+    const [folder, name] = inPackage.exec(path) ?? [];
+    if (folder === undefined) found[relative(home, path)] = await digestOf(path);
+    else found[`package ${name}`] = versionIn(folder);
+  }
+  return found;
+}
+
+const inPackage = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
+const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
+
+/** A command may write files to its node's folders. They are gone when this returns. */
+function commandWords({ system, nodes, seed, options }: Plan, { systems }: Definitions): string[] {
+  const server = systems[system]?.node;
+  if (server?.kind !== 'server') return [];
+  using scratch = temporaryFolder();
+  const members = nodeIds(nodes);
+  const node: ServerNode = {
+    id: members[0]!,
+    members,
+    listenHost: '127.0.0.1',
+    clientAddress: addressOf('127.0.0.1', server),
+    dataFolder: scratch.path,
+    temporaryFolder: scratch.path,
+    seed,
+    options,
+  };
+  return [server, server.next].flatMap((version) => {
+    try {
+      // Also the words of a line for `sh -c`, and the values in `--flag=value`.
+      const words = version?.command?.(node) ?? [];
+      return words.flatMap((word) => word.split(/[\s='";]/).concat(word));
+    } catch {
+      // The runs report this failure.
+      return [];
+    }
+  });
+}
+
+function asFile(word: string): string[] {
+  const isFile = !isNodeJs(word) && existsSync(word) && statSync(word).isFile();
+  return isFile ? [realpathSync(word)] : [];
+}
+
+async function withImports(files: ReadonlySet<string>): Promise<Set<string>> {
+  const all = new Set(files);
+  const input = [...files].filter((path) => isScript(path) && !inPackage.test(path));
+  if (input.length === 0) return all;
+  const { rolldown } = await import('rolldown');
+  await using build = await rolldown({
+    input,
+    platform: 'node',
+    logLevel: 'silent',
+    external: ['dsp-harness'],
+    plugins: {
+      name: 'list-imports',
+      async resolveId(id, importer, { kind }) {
+        if (importer === undefined) return null;
+        const path = (await this.resolve(id, importer, { kind, skipSelf: true }))?.id ?? '';
+        if (!isAbsolute(path) || !existsSync(path) || isFileOfDsp(path)) return false;
+        all.add(path);
+        return isScript(path) && !inPackage.test(path) && path;
+      },
+    },
+  });
+  // A program with a syntax error is reported by its runs, as without a queue.
+  await build.generate().catch(() => undefined);
+  return all;
+}
+
+async function digestOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  return hash.digest('hex');
+}
+
+function versionIn(folder: string): string {
+  try {
+    const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
+    return String((JSON.parse(manifest) as { version?: string }).version);
+  } catch {
+    return 'unknown';
+  }
+}
