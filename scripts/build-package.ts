@@ -26,7 +26,7 @@ export async function buildPackage(folder: string): Promise<void> {
 }
 
 async function bundle(folder: string): Promise<void> {
-  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude: ['src/report/page'] }));
+  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude: ['src/*/page'] }));
   await using build = await rolldown({
     cwd: root,
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),

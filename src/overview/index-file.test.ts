@@ -7,7 +7,7 @@ import { hostileTexts, invalidRun, judgedRun } from '../../test/support/judged-r
 import { createCampaignFolder } from '../campaign/campaign-folder.ts';
 import { createRunFolder, writeVerdict } from '../store/run-folder.ts';
 import { readOverview, writeIndex } from './index-file.ts';
-import { overviewIn } from './page.ts';
+import { overviewIn } from './render.ts';
 
 let out: string;
 beforeEach(() => void (out = mkdtempSync(join(tmpdir(), 'dsp-index-'))));

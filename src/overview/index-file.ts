@@ -2,7 +2,7 @@
 import { lstatSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Overview } from './model.ts';
-import { overviewIn, pageOf, pageStart } from './page.ts';
+import { overviewIn, pageOf, pageStart } from './render.ts';
 import { scan } from './scan.ts';
 
 const indexIn = (outFolder: string): string => join(outFolder, 'index.html');

@@ -1,6 +1,8 @@
 /** What `index.html` and `dsp list runs` know of a results folder. */
-import type { CellSummary } from '../campaign/summary.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
+
+/** Raise it when a folder is listed differently, so that no page's cached data is used. */
+export const overviewVersion = 2;
 
 /** Both lists have the oldest first. */
 export interface Overview {
@@ -36,7 +38,10 @@ export interface ListedCampaign extends Listed {
   readonly groups: readonly string[];
 }
 
-export interface MatrixCell extends Omit<CellSummary, 'groups'> {
+export interface MatrixCell extends Readonly<Record<VerdictFile['verdict'], number>> {
+  readonly planned: number;
+  readonly runs: number;
+  readonly confidence?: string;
   /** System and workload. */
   readonly row: string;
   /** Nemeses. */

@@ -17,9 +17,13 @@ import { viteSingleFile } from 'vite-plugin-singlefile';
 const defaultPath = fileURLToPath(new URL('../../dist/report/page.html', import.meta.url));
 
 /** Writes the template and returns its path. */
-export async function buildPage(path = defaultPath): Promise<string> {
+export const buildPage = async (path = defaultPath): Promise<string> =>
+  writePage(path, await withNotice(await bundlePage(new URL('page/', import.meta.url))));
+
+/** The `index.html` of a folder, with its script and styles inside. */
+export async function bundlePage(folder: URL): Promise<string> {
   const result = await build({
-    root: fileURLToPath(new URL('page/', import.meta.url)),
+    root: fileURLToPath(folder),
     configFile: false,
     logLevel: 'warn',
     plugins: [viteSingleFile()],
@@ -29,8 +33,13 @@ export async function buildPage(path = defaultPath): Promise<string> {
   const page = outputs.find((output) => output.fileName === 'index.html');
   if (outputs.length !== 1 || page?.type !== 'asset')
     throw new Error(`the page is not one file: ${outputs.map((each) => each.fileName).join(', ')}`);
+  return String(page.source);
+}
+
+/** Adds the policy, and returns the path. */
+export async function writePage(path: string, html: string): Promise<string> {
   await mkdir(dirname(path), { recursive: true });
-  await writeFile(path, withPolicy(await withNotice(String(page.source))));
+  await writeFile(path, withPolicy(html));
   return path;
 }
 
