@@ -5,6 +5,7 @@
  */
 import type { CheckResult, Finding } from '../core/verdict.ts';
 import { visibleLine } from '../core/visible-text.ts';
+import { isIgnored } from '../gate/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface FailureKind {
@@ -16,7 +17,10 @@ export interface FailureKind {
 type BriefFinding = Pick<Finding, 'type' | 'kind' | 'summary'>;
 type Words = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
-interface BriefCheck extends Pick<CheckResult, 'checker' | 'verdict' | 'summary'> {
+interface BriefCheck extends Pick<
+  CheckResult,
+  'checker' | 'verdict' | 'summary' | 'notApplicable'
+> {
   readonly findings?: readonly BriefFinding[];
 }
 
@@ -28,7 +32,7 @@ interface Judged extends Words, Pick<VerdictFile, 'error'> {
 export function failureKindsOf(run: Judged): FailureKind[] {
   if (run.verdict === 'valid') return [];
   if (run.verdict === 'error') return [kindFromWords(run)];
-  const kinds = run.checks.flatMap(kindsOfCheck);
+  const kinds = run.checks.filter((check) => !isIgnored(run, check)).flatMap(kindsOfCheck);
   if (!kinds.some(({ fingerprint }) => verdictIn(fingerprint) === run.verdict))
     kinds.unshift(kindFromWords(run));
   if (run.error !== undefined)

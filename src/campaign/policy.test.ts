@@ -87,6 +87,22 @@ test('the junit.xml of a run fails only for what is not excused', () => {
   expect(xml()).toContain('<failure');
 });
 
+test.each([
+  ['valid', false],
+  ['invalid', false],
+  ['unknown', true],
+] as const)('whether a check that does not apply fails a run that is %s: %s', (word, fails) => {
+  const vacuous = { verdict: 'unknown', reason: 'vacuous' } as const;
+  const check = { checker: 'converged', verdict: vacuous, summary: '', findings: [] };
+  const file: VerdictFile = {
+    ...verdict,
+    verdict: word,
+    checks: [{ ...check, notApplicable: true }],
+  };
+  expect(junitXml([{ ...invalidRun(''), verdict: file }]).includes('<error')).toBe(fails);
+  expect(failureKindsOf(file).some((kind) => kind.fingerprint.includes('converged'))).toBe(fails);
+});
+
 test('a log line is known by its words', () => {
   const summary = 'node n2 wrote on line 7 of stderr.log: panic: index 0x1f out of range';
   expect(

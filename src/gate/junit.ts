@@ -9,6 +9,7 @@
  */
 import { visibleLine } from '../core/visible-text.ts';
 import { type CheckResult, describeVerdict } from '../core/verdict.ts';
+import { isIgnored } from './ignored-check.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
 
@@ -65,7 +66,8 @@ export const outcomes = {
 } as const;
 
 function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, isExcused: IsExcused): Case {
-  const excused = check.verdict.verdict !== 'valid' && isExcused(check);
+  const outcome = isIgnored(verdict, check) ? 'passed' : outcomes[check.verdict.verdict];
+  const excused = outcome !== 'passed' && isExcused(check);
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${finding.kind}): ${visibleLine(finding.summary)}`].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
@@ -74,7 +76,7 @@ function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, isExcused: IsEx
   return {
     name: excused ? `excused: ${check.checker}` : check.checker,
     seconds: 0,
-    outcome: excused ? 'passed' : outcomes[check.verdict.verdict],
+    outcome: excused ? 'passed' : outcome,
     type: describeVerdict(check.verdict),
     message: check.summary,
     text: [...findings, `repeat: ${verdict.replay}`, `re-check: ${verdict.recheck}`].join('\n'),
