@@ -88,7 +88,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   });
   const { accept, fromPeers } = acceptedConnections({ others, receiver, readCall, serve });
   const held = () => ({
-    'connections from peers': { count: fromPeers.count, max: others.length },
+    'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: own.log.size, max: logEntriesMax(options, 0) },
   });
   await listen(env, incarnation, {

@@ -28,7 +28,7 @@ test('resolves with undefined when no answer comes in time', async () => {
 test('does not wait for an answer if nothing was sent', async () => {
   const { waiting } = waitingList();
   expect(await ask(waiting, 1, () => false)).toBeUndefined();
-  expect(waiting.size).toBe(0);
+  expect(waiting.size()).toBe(0);
 });
 
 test('sends nothing if the list is full', async () => {

@@ -83,7 +83,7 @@ export function forwarder<C extends Call>(
   );
   const batches: RequestBatch<Request<C>, Reply> = parts.requestBatch(env, {
     ...limits,
-    hasRoom: () => pipeline.hasRoom,
+    hasRoom: () => pipeline.hasRoom(),
     send: (requests, { receive, lost }) =>
       pipeline.send((batch) => send({ kind: 'forward', incarnation, batch, requests }), {
         receive,

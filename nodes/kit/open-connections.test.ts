@@ -13,15 +13,15 @@ test('a connection counts until either end closes it', () => {
     own = admitted;
     return events;
   });
-  expect(open.count).toBe(2);
+  expect(open.count()).toBe(2);
   other?.closed('reset');
-  expect(open.count).toBe(1);
+  expect(open.count()).toBe(1);
   own.close();
-  expect(open.count).toBe(0);
+  expect(open.count()).toBe(0);
 });
 
 test('a connection that is refused does not count', () => {
   const open = openConnections();
   expect(open.admit(connection(), () => undefined)).toBeUndefined();
-  expect(open.count).toBe(0);
+  expect(open.count()).toBe(0);
 });

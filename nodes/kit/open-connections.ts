@@ -2,7 +2,7 @@
 import type { Connection, ConnectionEvents } from '../sdk/network.ts';
 
 export interface OpenConnections {
-  readonly count: number;
+  count(): number;
   /**
    * Passes the connection to `take`, which refuses it with undefined, and counts it until it
    * closes.
@@ -16,9 +16,7 @@ export interface OpenConnections {
 export function openConnections(): OpenConnections {
   const open = new Set<Connection>();
   return {
-    get count() {
-      return open.size;
-    },
+    count: () => open.size,
     admit(connection, take) {
       open.add(connection);
       const owner = take({

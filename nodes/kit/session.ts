@@ -54,6 +54,7 @@ export async function openRequestSession<C extends Call>(
   return {
     request(call, signal) {
       const frame: RequestFrame = { kind: 'request', id: ++requests, client: name, ...call };
+      if (retries.countMax === 0) return askAt(home, frame, signal);
       return withRetries(env, retries, signal, (other, attempt) =>
         other === undefined ? askAt(home, frame, attempt) : askOther(other, frame, attempt),
       );

@@ -79,7 +79,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const held = () => ({
     'unfinished transactions': { count: roles.coordinator.size, max: 0 },
     'transactions that hold keys': { count: roles.locks.size, max: 0 },
-    'connections from peers': { count: fromPeers.count, max: others.length },
+    'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: storage.log.size, max: logEntriesMax(options, 0) },
   });
   await listen(env, incarnation, {

@@ -20,11 +20,11 @@ export interface Holding {
 }
 
 export const heldBy = (options: Options, node: Holding): Readonly<Record<string, Held>> => ({
-  'waiting requests': { count: node.waiting.size, max: 0 },
-  'changes that wait to be chosen': { count: node.proposals.size, max: 0 },
+  'waiting requests': { count: node.waiting.size(), max: 0 },
+  'changes that wait to be chosen': { count: node.proposals.size(), max: 0 },
   /** The reply to the last client is kept in addition to the limit. */
-  'remembered replies': { count: node.replies.clients, max: options['reply-kept-for-slots'] + 1 },
-  'connections from peers': { count: node.fromPeers.count, max: node.others.length },
+  'remembered replies': { count: node.replies.clients(), max: options['reply-kept-for-slots'] + 1 },
+  'connections from peers': { count: node.fromPeers.count(), max: node.others.length },
   'accepted values': { count: node.acceptor.size, max: options['values-kept'] + slotsOpenMax },
   'journal records': { count: node.journal.size, max: logEntriesMax(options, 0) },
 });

@@ -96,8 +96,8 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     }),
   });
   const held = () => ({
-    'questions to replicas': { count: waiting.size, max: 0 },
-    'connections from peers': { count: fromPeers.count, max: others.length },
+    'questions to replicas': { count: waiting.size(), max: 0 },
+    'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: replica.log.size, max: logMax(options) },
   });
   await listen(env, incarnation, {

@@ -23,13 +23,16 @@ export interface Holding {
 
 export const heldBy = (options: Options, node: Holding): Readonly<Record<string, Held>> => ({
   // Clients renew their leases until they close their sessions.
-  'waiting requests': { count: node.waiting.size, max: node.leases.held.size },
-  'changes that wait for a quorum': { count: node.proposals.size, max: node.leases.held.size },
+  'waiting requests': { count: node.waiting.size(), max: node.leases.held.size },
+  'changes that wait for a quorum': { count: node.proposals.size(), max: node.leases.held.size },
   /** The reply to the last client is kept in addition to the limit. */
-  'remembered replies': { count: node.replies.clients, max: options['reply-kept-for-entries'] + 1 },
-  'connections from peers': { count: node.fromPeers.count, max: node.others.length },
+  'remembered replies': {
+    count: node.replies.clients(),
+    max: options['reply-kept-for-entries'] + 1,
+  },
+  'connections from peers': { count: node.fromPeers.count(), max: node.others.length },
   /** A watch ends with its connection. */
-  watches: { count: node.stateWatch.watchers, max: node.watching.count },
+  watches: { count: node.stateWatch.watchers(), max: node.watching.count() },
   leases: { count: node.leases.held.size, max: options['leases-max'] },
   'log entries': {
     count: node.log.last.index - node.log.first + 1,

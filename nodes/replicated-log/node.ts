@@ -156,7 +156,7 @@ const serviceOf = (
   const valueOf = (request: Request<Read>): unknown => {
     if (request.call === 'newest-entry') return committed.mark;
     if (request.call === 'get') return store.get(request.key);
-    return { revision: stateWatch.newest, values: store.getAll(request.key) } satisfies AllValues;
+    return { revision: stateWatch.newest(), values: store.getAll(request.key) } satisfies AllValues;
   };
   return leaderService<Read, Change>({
     env,

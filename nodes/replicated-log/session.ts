@@ -44,25 +44,20 @@ export async function openSession(
     options.reads === 'follower'
       ? movingSession<StoreCall | SuspectedNodes>([env, ...others], client)
       : await openRequestSession<StoreCall | SuspectedNodes>(env, client, retries);
-  const get = async (key: string, signal: AbortSignal): Promise<Value> => {
+  const get = (key: string, signal: AbortSignal): Promise<Value> => {
     const token = options.reads === 'follower' ? { seen: session.seen() } : {};
-    return valueOf(await request({ call: 'get', key, ...token }, signal));
+    return request({ call: 'get', key, ...token }, signal).then(valueOf);
   };
   const { request, isOpen, close } = session;
   const leases = leaseSession(env, client, request);
   const watch = watchClient(env, { match: 'prefix', key: '' });
-  return {
-    get answeredBy() {
-      return session.answeredBy();
-    },
+  return Object.assign(new Answering(session.answeredBy), {
     get,
-    async put(key, value, signal) {
-      await request({ call: 'put', key, value }, signal);
-    },
+    put: (key, value, signal) => request({ call: 'put', key, value }, signal).then(() => {}),
     // Only false means that the value was another one: a planted bug may answer before the outcome
     // is known.
-    'compare-and-set': async (key, from, to, signal) =>
-      (await request({ call: 'compare-and-set', key, from, to }, signal)) !== false,
+    'compare-and-set': (key, from, to, signal) =>
+      request({ call: 'compare-and-set', key, from, to }, signal).then((set) => set !== false),
     async 'add-to-counter'(key, amount, signal) {
       await request({ call: 'add', key, amount }, signal);
     },
@@ -83,7 +78,20 @@ export async function openSession(
       watch.close();
       return close();
     },
-  };
+  } satisfies Omit<StoreSession, 'answeredBy'>);
+}
+
+/** A class, because a getter in an object literal is costly (see ADR 10). */
+class Answering {
+  readonly #node: () => string | undefined;
+
+  constructor(node: () => string | undefined) {
+    this.#node = node;
+  }
+
+  get answeredBy(): string | undefined {
+    return this.#node();
+  }
 }
 
 /** A node that mixes up answers may send that of another call. */

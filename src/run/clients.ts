@@ -59,16 +59,6 @@ export function clientsOf(
   const failures = new Map<NodeId, unknown>();
   const lastNodes = new Map<number, NodeId>();
   const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
-  const noted = async <T>(node: NodeId, work: () => Promise<T>): Promise<T> => {
-    try {
-      const result = await run(work);
-      if (isOperationError(result)) failures.set(node, result);
-      return result;
-    } catch (thrown) {
-      failures.set(node, thrown);
-      throw thrown;
-    }
-  };
   /**
    * Whether the server refused because it is not the leader. If so, the thread's next client uses
    * another node.
@@ -90,19 +80,20 @@ export function clientsOf(
       lastNodes.set(thread, node);
       if (goesRound) fixedOffset! += 1;
       const client = { client: `${seed}/${process}`, node, options };
-      const session = await noted(node, () => cluster.connect(client)).catch((thrown: unknown) => {
+      let session: Session;
+      try {
+        session = await run(() => cluster.connect(client));
+      } catch (thrown) {
+        failures.set(node, thrown);
         isRefused(thread, thrown);
         throw thrown;
-      });
+      }
       const calls = checkedCalls(system.name, session, fit.calls);
       const performs = workload.client(fit.build(calls), session);
       const openedIn = generation;
       let isSpoiled = false;
-      return {
+      return Object.assign(new SessionNode(session, node), {
         ...(areReplaced ? { isOver: ages.begin(thread) } : {}),
-        get node() {
-          return (session.answeredBy as NodeId | undefined) ?? node;
-        },
         async invoke(operation, signal) {
           const perform = typeof performs === 'function' ? performs : performs[operation.f];
           if (perform === undefined)
@@ -110,9 +101,12 @@ export function clientsOf(
               `the workload ${workload.name} generates ${operation.f} and its client cannot perform it`,
             );
           try {
-            const value = await noted(node, () => perform(operation, signal));
-            return isOperationError(value) ? value : ok(value);
+            const value = await run(() => perform(operation, signal));
+            if (!isOperationError(value)) return ok(value);
+            failures.set(node, value);
+            return value;
           } catch (thrown) {
+            failures.set(node, thrown);
             isSpoiled = isRefused(thread, thrown) || session.isOpen === undefined;
             throw thrown;
           }
@@ -122,9 +116,24 @@ export function clientsOf(
         async close() {
           await run(() => session.close?.());
         },
-      };
+      } satisfies Client);
     },
   };
+}
+
+/** A class, because a getter in an object literal is costly (see ADR 10). */
+class SessionNode {
+  readonly #session: Session;
+  readonly #connectedTo: NodeId;
+
+  constructor(session: Session, connectedTo: NodeId) {
+    this.#session = session;
+    this.#connectedTo = connectedTo;
+  }
+
+  get node(): NodeId {
+    return (this.#session.answeredBy as NodeId | undefined) ?? this.#connectedTo;
+  }
 }
 
 const isOpen = ({ isOpen: open }: Session): boolean =>

@@ -14,6 +14,7 @@
  * Calls that change the clock must not overlap; the update queue ensures that.
  */
 import type { NodeId } from '../../../src/core/ids.ts';
+import type { Writable } from '../../../src/core/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import { DiskDamaged } from '../../sdk/small-file.ts';
 import { readBallot, writeBallot, type Ballot } from './ballot-file.ts';
@@ -64,28 +65,25 @@ export function generationClock(
   keep: (ballot: Ballot) => Promise<void>,
   check: CheckGeneration = checkWhenUsed,
 ): GenerationClock {
-  let ballot = kept;
   const change = async (next: Ballot): Promise<void> => {
     await keep(next);
-    const entered = next.generation !== ballot.generation;
-    ballot = next;
+    const entered = next.generation !== clock.current;
     const { generation, votedFor } = next;
+    clock.current = generation;
+    clock.votedFor = votedFor;
     if (entered) env.trace('generation-entered', { generation });
     if (votedFor !== undefined) env.trace('vote-granted', { generation, to: votedFor });
   };
   env.trace('generation-entered', { generation: kept.generation });
-  return {
-    get current() {
-      return ballot.generation;
-    },
-    get votedFor() {
-      return ballot.votedFor;
-    },
-    ageOf: (generation) => check(generation, () => ballot.generation),
+  const clock: Writable<GenerationClock> = {
+    current: kept.generation,
+    votedFor: kept.votedFor,
+    ageOf: (generation) => check(generation, () => clock.current),
     enter: (generation) => change({ generation, votedFor: undefined }),
-    vote: (candidate) => change({ ...ballot, votedFor: candidate }),
+    vote: (candidate) => change({ generation: clock.current, votedFor: candidate }),
     enterAndVote: (generation, candidate) => change({ generation, votedFor: candidate }),
   };
+  return clock;
 }
 
 /**

@@ -6,6 +6,7 @@
  * applied again to the snapshot's state.
  */
 import { crc32 } from 'node:zlib';
+import type { Writable } from '../../../src/core/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import type { HighWaterMark } from './high-water-mark.ts';
@@ -30,31 +31,29 @@ export function committedLog<Command>(
   apply: (entry: LogEntry<Command>) => void,
   reached: (mark: LogIndex) => void = () => {},
 ): CommittedLog {
-  let mark = noEntry;
-  const moveTo = (to: LogIndex, current: Generation): void => {
-    if (to <= mark) return;
-    const from = mark;
-    mark = to;
+  const moveTo = (mark: LogIndex, current: Generation): void => {
+    const from = committed.mark;
+    if (mark <= from) return;
+    committed.mark = mark;
     env.trace('high-water-mark-moved', { mark, generation: current });
-    for (let index = from + 1; index <= to; index++) applyOne(log.entryAt(logIndex(index)));
-    reached(mark);
+    for (let index = from + 1; index <= mark; index++) applyOne(log.entryAt(logIndex(index)));
+    reached(committed.mark);
   };
   const applyOne = (entry: LogEntry<Command>): void => {
     const { index, generation } = entry;
     env.trace('entry-applied', { index, generation, digest: digestOf(entry.command) });
     apply(entry);
   };
-  return {
-    get mark() {
-      return mark;
-    },
+  const committed: Writable<CommittedLog> = {
+    mark: noEntry,
     advance: (followers, current) => moveTo(rule.advance(followers, log, current), current),
     follow: (leadersMark, verified, current) => moveTo(rule.follow(leadersMark, verified), current),
     skipTo(index) {
-      mark = index;
-      reached(mark);
+      committed.mark = index;
+      reached(index);
     },
   };
+  return committed;
 }
 
 /** Invariants compare the entries of two nodes by this checksum. */

@@ -4,7 +4,6 @@
  * A request arrives twice when a client retries it, or when a gateway sends it to the next leader
  * and the entry of the first one survives.
  */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import {
   correlationId,
@@ -24,7 +23,7 @@ export const idempotentReceiverBugs = {
     part: () => ({
       receive: (_at, _request, execute) => execute(),
       replyTo: () => undefined,
-      clients: 0,
+      clients: () => 0,
       save: () => [],
       load: () => {},
     }),
@@ -57,12 +56,13 @@ export const idempotentReceiverBugs = {
 /** Entries are discarded once the state that they produced has been saved. */
 function forgottenWithEntries<Reply>(options: ReceiverOptions<Reply>): IdempotentReceiver<Reply> {
   const receiver = idempotentReceiver(options);
-  return withMembers(receiver, {
+  return {
+    ...receiver,
     save() {
       receiver.load([]);
       return receiver.save();
     },
-  });
+  };
 }
 
 /**
@@ -71,12 +71,13 @@ function forgottenWithEntries<Reply>(options: ReceiverOptions<Reply>): Idempoten
 function rememberedWhereAsked<Reply>(options: ReceiverOptions<Reply>): IdempotentReceiver<Reply> {
   const receiver = idempotentReceiver(options);
   const asked = new Set<string>();
-  return withMembers(receiver, {
+  return {
+    ...receiver,
     receive: (at, request, execute) =>
       asked.has(correlationId(request)) ? receiver.receive(at, request, execute) : execute(),
     replyTo(request) {
       asked.add(correlationId(request));
       return receiver.replyTo(request);
     },
-  });
+  };
 }

@@ -43,9 +43,9 @@ describe('idempotent receiver', () => {
     const { request, receiver } = counterBehind(idempotentReceiver, 10);
     request('silent', 1);
     for (let n = 1; n <= 10; n++) request('busy', n);
-    expect(receiver.clients).toBe(2);
+    expect(receiver.clients()).toBe(2);
     request('busy', 11);
-    expect(receiver.clients).toBe(1);
+    expect(receiver.clients()).toBe(1);
   });
 
   test('a retry counts as a sign of life of its client', () => {
@@ -65,7 +65,7 @@ describe('idempotent receiver', () => {
     const after = counterBehind();
     after.request('gone', 1);
     after.receiver.load(saved as ReturnType<typeof after.receiver.save>);
-    expect(after.receiver.clients).toBe(1);
+    expect(after.receiver.clients()).toBe(1);
     expect([after.request('a', 1), after.request('a', 2)]).toEqual([1, 2]);
     expect(after.sum()).toBe(2);
   });
@@ -95,7 +95,7 @@ describe('idempotent receiver', () => {
       ];
       for (const { client, number } of given)
         expect(one.request(client, number)).toBe(other.request(client, number));
-      expect(one.receiver.clients).toBe(other.receiver.clients);
+      expect(one.receiver.clients()).toBe(other.receiver.clients());
     },
   );
 

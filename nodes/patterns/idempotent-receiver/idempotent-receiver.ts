@@ -34,7 +34,7 @@ export interface IdempotentReceiver<Reply> extends ReplicatedState<SavedReplies<
    */
   replyTo(request: RequestId): Reply | undefined;
   /** How many clients' last replies are kept. */
-  readonly clients: number;
+  clients(): number;
 }
 
 /** Each client's last reply, ordered by the age of its last request, oldest first. */
@@ -88,8 +88,6 @@ export function idempotentReceiver<Reply>(
       const kept = last.get(client);
       return kept?.number === number ? kept.reply : undefined;
     },
-    get clients() {
-      return last.size;
-    },
+    clients: () => last.size,
   };
 }

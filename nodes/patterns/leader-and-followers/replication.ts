@@ -85,7 +85,7 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
     // The entries it needs are discarded: a snapshot is sent in place of an append, and no append
     // follows until it is answered.
     if (to.state === 'aligned' && to.next < log.first) goBackTo(to, to.next);
-    while (to.state !== 'asked' && to.next <= log.last.index && to.pipeline.hasRoom) {
+    while (to.state !== 'asked' && to.next <= log.last.index && to.pipeline.hasRoom()) {
       const entries = log.entriesFrom(to.next, options.batch);
       if (!append(id, to, entries)) return;
       if (to.state === 'aligned') to.next = logIndex(to.next + entries.length);

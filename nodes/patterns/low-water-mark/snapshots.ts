@@ -7,6 +7,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { replaceFile, type Files } from '../../sdk/files.ts';
+import type { Writable } from '../../../src/core/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import { beforeFirst, type LogPosition } from '../write-ahead-log/entry.ts';
 import { LogDamaged } from '../write-ahead-log/log-damaged.ts';
@@ -55,19 +56,18 @@ export function keptSnapshots(
 ): Snapshots {
   let last = Promise.resolve();
   const replace = async (snapshot: Snapshot): Promise<void> => {
-    if (snapshot.at.index <= indexOf(newest)) return;
+    if (snapshot.at.index <= indexOf(snapshots.newest)) return;
     await write(snapshot);
-    newest = snapshot;
+    snapshots.newest = snapshot;
     traceDurable(env, snapshot);
   };
   if (newest !== undefined) traceDurable(env, newest);
-  return {
-    get newest() {
-      return newest;
-    },
+  const snapshots: Writable<Snapshots> = {
+    newest,
     // Sequential, because all write the same file.
     keep: (snapshot) => (last = last.then(() => replace(snapshot))),
   };
+  return snapshots;
 }
 
 const indexOf = (snapshot: Snapshot | undefined): number => (snapshot?.at ?? beforeFirst).index;

@@ -1,16 +1,20 @@
 /** Wrong on purpose: pipelines that mix up answers, or never stop sending. */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { requestPipeline, type MakeRequestPipeline } from './request-pipeline.ts';
+import {
+  requestPipeline,
+  type MakeRequestPipeline,
+  type RequestPipeline,
+} from './request-pipeline.ts';
 
 export const requestPipelineBugs = {
   'match-by-arrival-order': {
     mistake: 'matches each answer to its oldest request',
     shows: { under: ['partition', 'kill'], as: ['not-linearizable'] },
-    part: (env, options) => {
-      const pipeline = requestPipeline<never>(env, options);
+    part: <Answer>(...given: Parameters<MakeRequestPipeline>): RequestPipeline<Answer> => {
+      const pipeline = requestPipeline<Answer>(...given);
       let sent: number[] = [];
-      return withMembers(pipeline, {
+      return {
+        ...pipeline,
         send: (transmit, request) =>
           pipeline.send((number) => transmit(number) && sent.push(number) > 0, request),
         receive: (_number, answer) => pipeline.receive(sent.shift() ?? 0, answer),
@@ -18,7 +22,7 @@ export const requestPipelineBugs = {
           sent = [];
           pipeline.cancelAll();
         },
-      });
+      };
     },
   },
   'unbounded-in-flight': {
@@ -41,13 +45,14 @@ export const requestPipelineBugs = {
       as: ['not-linearizable'],
       options: { 'request-expiry-ms': '300' },
     },
-    part: (env, options) => {
-      const pipeline = requestPipeline<never>(env, options);
+    part: <Answer>(...given: Parameters<MakeRequestPipeline>): RequestPipeline<Answer> => {
+      const pipeline = requestPipeline<Answer>(...given);
       /** Numbers that were cancelled, and may be reused. */
       const free: number[] = [];
       /** By the number that was sent, the request that uses it now. */
       const owners = new Map<number, number>();
-      return withMembers(pipeline, {
+      return {
+        ...pipeline,
         send: (transmit, request) =>
           pipeline.send((owner) => {
             const number = free[0] ?? owner;
@@ -65,7 +70,7 @@ export const requestPipelineBugs = {
           free.push(number);
           pipeline.cancel(owners.get(number) ?? 0);
         },
-      });
+      };
     },
   },
 } satisfies PlantedBugs<MakeRequestPipeline>;

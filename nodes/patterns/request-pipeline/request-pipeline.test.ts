@@ -35,7 +35,7 @@ describe('a request pipeline', () => {
   test('takes no more requests than its limit, until one is answered', () => {
     const { pipeline, send } = pipelineOfTwo();
     expect([send('a'), send('b'), send('c')]).toEqual([true, true, false]);
-    expect(pipeline.hasRoom).toBe(false);
+    expect(pipeline.hasRoom()).toBe(false);
     pipeline.receive(1, '');
     expect(send('c')).toBe(true);
   });
@@ -54,7 +54,7 @@ describe('a request pipeline', () => {
     const { pipeline } = pipelineOfTwo();
     const request = { receive: () => {}, overdue: () => {} };
     for (let n = 0; n < 3; n++) expect(pipeline.send(() => false, request)).toBe(false);
-    expect(pipeline.hasRoom).toBe(true);
+    expect(pipeline.hasRoom()).toBe(true);
   });
 
   test('says when an answer is overdue, and again after as long', async () => {

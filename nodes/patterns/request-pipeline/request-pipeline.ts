@@ -16,7 +16,7 @@ import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 
 export interface RequestPipeline<Answer> {
   /** Whether another request may be sent before an answer arrives. */
-  readonly hasRoom: boolean;
+  hasRoom(): boolean;
   /** Sends a request by its number. False if there is no room, or if `transmit` cannot send it. */
   send(transmit: (number: number) => boolean, request: PipelinedRequest<Answer>): boolean;
   /** Receives an answer. It is ignored if its request is no longer in flight. */
@@ -83,9 +83,7 @@ export function requestPipeline<Answer>(
   };
 
   return {
-    get hasRoom() {
-      return inFlight.size < inFlightMax;
-    },
+    hasRoom: () => inFlight.size < inFlightMax,
     send(transmit, request) {
       if (inFlight.size >= inFlightMax || !transmit(lastNumber + 1)) return false;
       add(++lastNumber, request);

@@ -2,7 +2,6 @@
  * Traces how many requests a pipeline has in flight. It counts them itself, from the requests and
  * answers, so that a pipeline without a bound cannot hide it.
  */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { Env } from '../../sdk/env.ts';
 import type {
   MakeRequestPipeline,
@@ -27,7 +26,8 @@ export function tracedPipeline<Answer>(
     env.trace('requests-in-flight', { peer, count, limit });
   };
 
-  return withMembers(pipeline, {
+  return {
+    ...pipeline,
     send: (transmit, request) =>
       pipeline.send((number) => {
         const isSent = transmit(number);
@@ -46,5 +46,5 @@ export function tracedPipeline<Answer>(
       inFlight.clear();
       pipeline.cancelAll();
     },
-  });
+  };
 }

@@ -1,5 +1,4 @@
 /** Wrong on purpose: waiting lists that answer too early, twice, or the wrong request. */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Correlation } from './correlation.ts';
@@ -21,12 +20,13 @@ export const requestWaitingListBugs = {
     },
     part: (env, options) => {
       const list = requestWaitingList<unknown, typeof options.done>(env, options);
-      return withMembers(list, {
+      return {
+        ...list,
         add(id, request) {
           request.answer(options.done);
           return list.add(id, { answer: () => {}, expire: () => {} });
         },
-      });
+      };
     },
   },
   'double-reply': {
@@ -63,7 +63,8 @@ function answeredAndKept<Id, Reply>(
 ): RequestWaitingList<Id, Reply> {
   const list = requestWaitingList<Id, Reply>(env, options);
   const requests = new Map<Id, WaitingRequest<Reply>>();
-  return withMembers(list, {
+  return {
+    ...list,
     add(id, request) {
       requests.set(id, request);
       const expire = (): void => {
@@ -77,5 +78,5 @@ function answeredAndKept<Id, Reply>(
       requests.delete(id);
       list.drop(id);
     },
-  });
+  };
 }

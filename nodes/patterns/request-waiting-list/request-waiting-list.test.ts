@@ -59,7 +59,7 @@ describe('request waiting list', () => {
   test('a full list refuses requests', () => {
     const { list, add } = listWith(requestWaitingList, 2);
     expect([add('a'), add('b'), add('c'), add('a')]).toEqual([true, true, false, true]);
-    expect(list.size).toBe(2);
+    expect(list.size()).toBe(2);
   });
 
   test('a request that is dropped gets no answer', async () => {
@@ -85,7 +85,7 @@ describe('request waiting list', () => {
         if (what === 'wait') await simulation.run(300);
       }
       await simulation.run(1001);
-      expect(list.size).toBe(0);
+      expect(list.size()).toBe(0);
       for (const [id, times] of asked)
         expect(seen.filter((each) => each.startsWith(id)).length).toBeLessThanOrEqual(times);
     },
@@ -100,7 +100,7 @@ describe('reply-before-quorum', () => {
     expect(seen).toEqual(['a: done']);
     list.answer('a', 'yes');
     await simulation.run(5000);
-    expect([seen, list.size]).toEqual([['a: done'], 0]);
+    expect([seen, list.size()]).toEqual([['a: done'], 0]);
   });
 });
 
@@ -110,7 +110,7 @@ describe('double-reply', () => {
     add('a');
     list.answer('a', 'yes');
     await simulation.run(5000);
-    expect([seen, list.size]).toEqual([['a: yes', 'a: done'], 0]);
+    expect([seen, list.size()]).toEqual([['a: yes', 'a: done'], 0]);
   });
 });
 
@@ -132,5 +132,5 @@ test('never-expire keeps a request whose condition is not met', async () => {
   const { list, add, seen, simulation } = listWith(requestWaitingListBugs['never-expire'].part);
   add('a');
   await simulation.run(60_000);
-  expect([seen, list.size]).toEqual([[], 1]);
+  expect([seen, list.size()]).toEqual([[], 1]);
 });

@@ -24,7 +24,7 @@ export interface RequestWaitingList<Id, Reply> {
   answer(id: Id, reply: Reply): void;
   /** Removes the request without an answer, because its caller already has one or is gone. */
   drop(id: Id): void;
-  readonly size: number;
+  size(): number;
 }
 
 export interface WaitingListOptions<Reply> {
@@ -82,8 +82,6 @@ export function requestWaitingList<Id, Reply>(
     },
     answer: (id, reply) => remove(id)?.answer(reply),
     drop: (id) => void held.delete(id),
-    get size() {
-      return held.size;
-    },
+    size: () => held.size,
   };
 }

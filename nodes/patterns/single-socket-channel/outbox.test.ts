@@ -25,7 +25,7 @@ describe('outbox', () => {
     for (const message of ['a', 'b', 'c']) box.push(message);
     box.acknowledge(2);
     expect(box.acknowledge(received)).toBe(false);
-    expect(box.acknowledged).toBe(2);
+    expect(box.acknowledged()).toBe(2);
   });
 
   const step = fc.oneof(
@@ -42,7 +42,7 @@ describe('outbox', () => {
         else if (box.push(taken + 1) !== undefined) taken++;
         const kept = box.unacknowledged();
         expect(kept.length).toBeLessThanOrEqual(sizeMax);
-        expect(box.acknowledged + kept.length).toBe(taken);
+        expect(box.acknowledged() + kept.length).toBe(taken);
         expect(kept.every(({ number, message }) => number === message)).toBe(true);
       }
     },

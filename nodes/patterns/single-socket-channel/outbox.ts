@@ -16,8 +16,8 @@ export interface Outbox<Message> {
   /** Every message that is still kept, with its number. */
   unacknowledged(): readonly { readonly number: number; readonly message: Message }[];
   /** Every message up to this number is acknowledged. */
-  readonly acknowledged: number;
-  readonly size: number;
+  acknowledged(): number;
+  size(): number;
 }
 
 export function outbox<Message>(sizeMax: number): Outbox<Message> {
@@ -36,11 +36,7 @@ export function outbox<Message>(sizeMax: number): Outbox<Message> {
     },
     unacknowledged: () =>
       kept.map((message, place) => ({ number: acknowledged + place + 1, message })),
-    get acknowledged() {
-      return acknowledged;
-    },
-    get size() {
-      return kept.length;
-    },
+    acknowledged: () => acknowledged,
+    size: () => kept.length,
   };
 }

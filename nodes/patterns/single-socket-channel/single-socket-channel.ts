@@ -109,7 +109,7 @@ class Sender<Message> implements Channel<Message> {
 
   #send(frame: Streamed<Message> | Datagram<Message> | Hello): boolean {
     const sent = this.#connection?.send(frame) ?? false;
-    if (sent && frame.kind === 'streamed' && this.#outbox.size === 1) this.#watch();
+    if (sent && frame.kind === 'streamed' && this.#outbox.size() === 1) this.#watch();
     return sent;
   }
 
@@ -166,7 +166,7 @@ class Sender<Message> implements Channel<Message> {
   /** Restarts the timeout, if an answer is expected. */
   #watch(): void {
     this.#cancelWatch();
-    if (this.#connection === undefined || (this.#resumed && this.#outbox.size === 0)) return;
+    if (this.#connection === undefined || (this.#resumed && this.#outbox.size() === 0)) return;
     this.#cancelWatch = this.#env.after(this.#limits.silenceMsMax, () => this.#redial());
   }
 }

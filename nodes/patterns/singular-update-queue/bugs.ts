@@ -1,5 +1,4 @@
 /** Wrong on purpose: queues that run updates concurrently, or accept more than their limit. */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { updateQueue, type MakeUpdateQueue } from './singular-update-queue.ts';
 
@@ -10,9 +9,7 @@ export const singularUpdateQueueBugs = {
     part(options) {
       const queues = { request: updateQueue(options), protocol: updateQueue(options) };
       return {
-        get length() {
-          return queues.request.length + queues.protocol.length;
-        },
+        length: () => queues.request.length() + queues.protocol.length(),
         submit: (update, kind) => queues[kind].submit(update, kind),
       };
     },
@@ -35,12 +32,13 @@ export const singularUpdateQueueBugs = {
     },
     part(options) {
       const queue = updateQueue(options);
-      return withMembers(queue, {
+      return {
+        ...queue,
         submit(update, kind) {
           queue.submit(update, kind);
           return true;
         },
-      });
+      };
     },
   },
 } satisfies PlantedBugs<MakeUpdateQueue>;

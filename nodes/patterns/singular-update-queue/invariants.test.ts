@@ -25,7 +25,7 @@ async function violatedBy(part: MakeUpdateQueue): Promise<readonly string[]> {
   for (let round = 0; round < 3; round++) {
     queue.submit(turn, 'protocol');
     for (let n = 0; n < 5; n++) queue.submit(() => {}, 'request');
-    while (queue.length > 0) await turn();
+    while (queue.length() > 0) await turn();
   }
   const trace = traceFrom(...events);
   return invariants.filter((each) => each.check(trace).kind !== 'held').map(({ name }) => name);

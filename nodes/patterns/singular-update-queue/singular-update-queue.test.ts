@@ -68,7 +68,7 @@ describe('singular update queue', () => {
     const taken = Array.from({ length: 5 }, () => queue.submit(() => void made++, 'request'));
     expect(taken).toEqual([true, true, true, false, false]);
     await turn();
-    expect([made, queue.length]).toEqual([3, 0]);
+    expect([made, queue.length()]).toEqual([3, 0]);
     expect(queue.submit(() => {}, 'request')).toBe(true);
   });
 
@@ -115,7 +115,7 @@ describe('singular update queue', () => {
           for (let n = 0; n < turns; n++) await Promise.resolve();
           counter = read + 1;
         }, 'request');
-      while (queue.length > 0) await turn();
+      while (queue.length() > 0) await turn();
       expect(counter).toBe(waits.length);
     },
   );

@@ -16,7 +16,7 @@ export interface UpdateQueue {
   /** False if there is no room for an update of this kind. */
   submit(update: Update, kind: 'request' | 'protocol'): boolean;
   /** The number of updates that wait or run. */
-  readonly length: number;
+  length(): number;
 }
 
 export interface UpdateQueueOptions {
@@ -58,9 +58,7 @@ export function updateQueue(options: UpdateQueueOptions): UpdateQueue {
   };
 
   return {
-    get length() {
-      return waiting.length + running;
-    },
+    length: () => waiting.length + running,
     submit(update, kind) {
       const lengthMax = options.requestsMax + (kind === 'protocol' ? options.protocolRoom : 0);
       if (state === 'failed' || waiting.length + running >= lengthMax) return false;

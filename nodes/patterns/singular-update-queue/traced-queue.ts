@@ -2,7 +2,6 @@
  * Traces how many updates wait in a queue, and the order in which they run. It counts them itself,
  * so that a queue cannot hide a dropped update.
  */
-import { withMembers } from '../../../src/core/with-members.ts';
 import type { Env } from '../../sdk/env.ts';
 import type {
   MakeUpdateQueue,
@@ -46,16 +45,17 @@ export function tracedQueue(
       return made;
     };
 
-  return withMembers(queue, {
+  return {
+    ...queue,
     submit(update, kind) {
       if (!queue.submit(numbered(accepted + 1, update), kind)) return false;
       accepted++;
-      const count = queue.length;
+      const count = queue.length();
       if (count > most[kind]) {
         most[kind] = count;
         env.trace('updates-waiting', { count, limit: limits[kind] });
       }
       return true;
     },
-  });
+  };
 }

@@ -21,7 +21,7 @@ export interface ChangeHistory extends ReplicatedState<SavedChanges> {
   /** The events from this revision on; undefined if some of them are no longer kept. */
   since(revision: number): readonly ChangeEvent[] | undefined;
   /** The revision of the newest event; 0 before the first. */
-  readonly newest: number;
+  newest(): number;
 }
 
 /** Keeps the last `eventsMax` events. The events of one revision are kept or dropped together. */
@@ -40,9 +40,7 @@ export function changeHistory(eventsMax: number): ChangeHistory {
       const from = events.findIndex(([at]) => at >= revision);
       return from < 0 ? [] : events.slice(from);
     },
-    get newest() {
-      return events.at(-1)?.[0] ?? compacted;
-    },
+    newest: () => events.at(-1)?.[0] ?? compacted,
     save: () => ({ compacted, events: [...events] }),
     load(saved) {
       compacted = saved.compacted;

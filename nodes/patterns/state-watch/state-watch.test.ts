@@ -68,7 +68,7 @@ describe('a state watch', () => {
     const { watch, from, change } = watched();
     const { got } = from(0, everything, 1);
     change(event(1), event(2), event(3));
-    expect([got, watch.watchers]).toEqual([[1], 0]);
+    expect([got, watch.watchers()]).toEqual([[1], 0]);
   });
 
   test('goes on over a snapshot, with the events that it carries', () => {

@@ -40,8 +40,8 @@ export interface StateWatch extends ReplicatedState<SavedChanges> {
    */
   watch(watcher: Watcher): (() => void) | undefined;
   /** The revision of the newest change; 0 before the first. */
-  readonly newest: number;
-  readonly watchers: number;
+  newest(): number;
+  watchers(): number;
 }
 
 export interface StateWatchOptions {
@@ -89,19 +89,15 @@ export function stateWatchBy(
       });
     },
     watch(watcher) {
-      const from = begin(watcher.from, history.newest);
+      const from = begin(watcher.from, history.newest());
       const missed = history.since(from);
       if (missed === undefined) return undefined;
       watchers.set(watcher, { from, sent: 0 });
       send(watcher, missed);
       return () => void watchers.delete(watcher);
     },
-    get newest() {
-      return history.newest;
-    },
-    get watchers() {
-      return watchers.size;
-    },
+    newest: () => history.newest(),
+    watchers: () => watchers.size,
     save: () => history.save(),
     // Watches continue after a snapshot is loaded: it includes the events of the entries that it
     // replaces.

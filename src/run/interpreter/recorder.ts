@@ -10,6 +10,7 @@ import {
 } from '../../core/history/entry.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { Clock } from '../../core/time.ts';
+import type { Writable } from '../../core/writable.ts';
 import type { Outcome } from './performer.ts';
 
 export class Recorder {
@@ -37,7 +38,7 @@ export class Recorder {
     const timeNs = this.nowNs();
     const { value, error, node } = rest;
     // Written out instead of spread: this runs twice for every operation, and shows in its profile.
-    const entry: { -readonly [Field in keyof Entry]: Entry[Field] } =
+    const entry: Writable<Entry> =
       key === undefined
         ? { index, timeNs, process, type, f, value }
         : { index, timeNs, process, type, f, key, value };
