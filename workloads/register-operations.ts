@@ -56,6 +56,9 @@ export const registerClient = (session: RegisterCalls): Readonly<Record<string, 
   async 'compare-and-set'({ key, value }, signal) {
     const [from, to] = value as [Value, Value];
     const isSwapped = await session['compare-and-set'](String(key), from, to, signal);
-    return isSwapped ? value : fail('other value');
+    return isSwapped ? value : otherValue;
   },
 });
+
+/** Shared, because each new error captures a stack, and most comparisons fail. */
+const otherValue = fail('other value');

@@ -4,7 +4,11 @@
  * Requests are identified by the client, its connection and a number, so no two sessions share an
  * id. A session may retry a request that got no answer under the same number; see `retries.ts`.
  */
-import { isSessionErrorCode, SessionError } from '../../src/core/error-registry.ts';
+import {
+  isSessionErrorCode,
+  SessionError,
+  type SessionErrorCode,
+} from '../../src/core/error-registry.ts';
 import { NodeConnection, type Answer, type ClientEnv } from './node-connection.ts';
 import type { Call, RequestFrame } from './requests.ts';
 import { neverRetried, withRetries, type Retries } from './retries.ts';
@@ -72,6 +76,14 @@ export async function openRequestSession<C extends Call>(
 function valueOf(answer: Answer): unknown {
   const { ok, value, code } = answer as unknown as Readonly<Record<string, unknown>>;
   if (ok === true) return value;
-  if (isSessionErrorCode(code)) throw new SessionError(code);
+  if (isSessionErrorCode(code)) throw refusal(code);
   throw new SessionError('bad-answer', `the node answered ${JSON.stringify(answer)}`);
+}
+
+/** Shared, because a cluster without a leader refuses thousands of requests with a few codes. */
+const refusals = new Map<SessionErrorCode, SessionError>();
+
+function refusal(code: SessionErrorCode): SessionError {
+  if (!refusals.has(code)) refusals.set(code, new SessionError(code));
+  return refusals.get(code)!;
 }

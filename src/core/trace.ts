@@ -126,11 +126,14 @@ export class TornTrace extends Error {
 
 /** A trace held in memory; `events` need not be sorted. */
 export function traceOf(events: readonly Traced[]): Trace {
-  const sorted = events.toSorted((a, b) => a.timeNs - b.timeNs);
+  const isSorted = events.every((each, i) => i === 0 || events[i - 1]!.timeNs <= each.timeNs);
+  const sorted = isSorted ? [...events] : events.toSorted((a, b) => a.timeNs - b.timeNs);
   return {
-    of: <Name extends TraceEventName>(...names: readonly Name[]) =>
-      sorted.filter((each) =>
-        (names as readonly string[]).includes(each.event),
-      ) as Iterable<unknown> as Iterable<Traced<Name>>,
+    of<Name extends TraceEventName>(...names: readonly Name[]) {
+      const wanted = new Set<string>(names);
+      return sorted.filter((each) => wanted.has(each.event)) as Iterable<unknown> as Iterable<
+        Traced<Name>
+      >;
+    },
   };
 }

@@ -14,23 +14,25 @@ export function any(...generators: readonly Generator[]): Generator {
 function sideBySide(generators: readonly Generator[]): Generator {
   const self: Generator = {
     step(context) {
-      const waiting: Generator[] = [];
-      let hasChanged = false;
+      /** Undefined while all that were asked are unchanged, which is the usual case. */
+      let waiting: Generator[] | undefined;
       let untilNs: number | undefined;
+      const { timeNs } = context;
       for (let place = 0; place < generators.length; place++) {
         const step = generators[place]!.step(context);
-        if (step.kind === 'operation') {
-          const unasked = generators.slice(place + 1);
-          return operationStep(step.operation, sideBySide([...unasked, ...waiting, step.next]));
-        }
-        hasChanged ||= step.kind === 'done' || step.next !== generators[place];
-        if (step.kind === 'pending') {
-          waiting.push(step.next);
-          untilNs = earliest(context.timeNs, untilNs, step.untilNs);
-        }
+        if (step.kind !== 'pending' || step.next !== generators[place])
+          waiting ??= generators.slice(0, place);
+        if (step.kind === 'done') continue;
+        waiting?.push(step.next);
+        if (step.kind === 'operation')
+          return operationStep(
+            step.operation,
+            sideBySide([...generators.slice(place + 1), ...waiting!]),
+          );
+        untilNs = earliest(timeNs, untilNs, step.untilNs);
       }
-      if (waiting.length === 0) return done;
-      return pending(hasChanged ? sideBySide(waiting) : self, untilNs);
+      if ((waiting ?? generators).length === 0) return done;
+      return pending(waiting === undefined ? self : sideBySide(waiting), untilNs);
     },
     update(context, entry) {
       const informed = informAll(generators, context, entry);

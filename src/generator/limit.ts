@@ -8,7 +8,9 @@ export function limit(count: number, generator: Generator): Generator {
   if (!(count > 0)) return nothing;
   const self: Generator = {
     step: (context) =>
-      passOn(generator.step(context), (next, taken) => limit(taken ? count - 1 : count, next)),
+      passOn(generator.step(context), (next, taken) =>
+        !taken && next === generator ? self : limit(taken ? count - 1 : count, next),
+      ),
     update: (context, entry) =>
       inform(self, generator, context, entry, (next) => limit(count, next)),
   };

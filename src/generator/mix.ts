@@ -45,6 +45,7 @@ function blend(
             blend(random, n + 1, replaceAt(generators, drawn, step.next), weights),
           );
         case 'pending':
+          if (step.next === generators[drawn]) return pending(self, step.untilNs);
           return pending(
             blend(random, n, replaceAt(generators, drawn, step.next), weights),
             step.untilNs,

@@ -4,7 +4,7 @@
  */
 import { harnessError } from '../core/errors.ts';
 import { nemesisProcess, type ProcessId } from '../core/history/entry.ts';
-import type { Generator, GeneratorContext, ThreadId } from '../core/seams/generator.ts';
+import type { Generator, GeneratorContext, Step, ThreadId } from '../core/seams/generator.ts';
 import { inform, operationStep, passOn, pending } from './step.ts';
 
 /** `place` is the thread's index in the context, from 0. */
@@ -20,7 +20,9 @@ export function onThreads(chosen: ThreadChoice, generator: Generator, who = 'cho
 
 /** Client threads only. */
 export const onClients = (generator: Generator): Generator =>
-  onThreads((thread) => typeof thread === 'number', generator, 'client');
+  onThreads(isClient, generator, 'client');
+
+const isClient = (thread: ThreadId): boolean => typeof thread === 'number';
 
 /** The thread of one nemesis only. */
 export function onNemesis(family: string, generator: Generator): Generator {
@@ -36,15 +38,15 @@ export function onNemesis(family: string, generator: Generator): Generator {
  * waits for seconds, and would otherwise be asked several times for each operation of a client.
  */
 function dormant(nemesis: ProcessId, generator: Generator, untilNs?: number): Generator {
+  const ask = (context: GeneratorContext): Step => {
+    const step = generator.step(context);
+    const wakeNs = step.kind === 'pending' ? step.untilNs : undefined;
+    return passOn(step, (next) =>
+      next === generator && wakeNs === untilNs ? self : dormant(nemesis, next, wakeNs),
+    );
+  };
   const self: Generator = {
-    step(context) {
-      if (untilNs !== undefined && context.timeNs < untilNs) return waiting;
-      const step = generator.step(context);
-      const wakeNs = step.kind === 'pending' ? step.untilNs : undefined;
-      return passOn(step, (next) =>
-        next === generator && wakeNs === untilNs ? self : dormant(nemesis, next, wakeNs),
-      );
-    },
+    step: (context) => (untilNs !== undefined && context.timeNs < untilNs ? waiting : ask(context)),
     update: (context, entry) =>
       entry.process === nemesis ? dormant(nemesis, generator.update(context, entry)) : self,
   };
@@ -124,7 +126,9 @@ function selector(chosen: ThreadChoice, who: string): Selector {
     const members = new Set(selected);
     const others = threads.filter((thread) => !members.has(thread));
     from = threads;
-    return (selection = { threads: selected, others, has: (thread) => members.has(thread) });
+    const areClients = threads.every((thread) => members.has(thread) === isClient(thread));
+    const has = areClients ? isClient : (thread: ThreadId) => members.has(thread);
+    return (selection = { threads: selected, others, has });
   };
 }
 

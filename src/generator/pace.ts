@@ -80,7 +80,9 @@ function paced(pace: Pace, state: Paced): Generator {
           return step;
         case 'pending':
           return pending(
-            paced(pace, { generator: step.next, n, dueNs }),
+            step.next === generator && dueNs === state.dueNs
+              ? self
+              : paced(pace, { generator: step.next, n, dueNs }),
             step.untilNs === undefined ? undefined : Math.max(step.untilNs, dueNs),
           );
         case 'operation':

@@ -20,7 +20,8 @@ export function route(allows: Route, generator: Generator): Generator {
   const self: Generator = {
     step(context) {
       const step = generator.step(context);
-      if (step.kind !== 'operation') return passOn(step, (next) => route(allows, next));
+      if (step.kind !== 'operation')
+        return passOn(step, (next) => (next === generator ? self : route(allows, next)));
       const { threads, free } = context;
       const allowed = (thread: ThreadId) =>
         allows(step.operation, placeOf(threads, thread), threads.length);

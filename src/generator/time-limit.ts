@@ -24,7 +24,9 @@ function limited(lengthNs: number, endNs: number | undefined, generator: Generat
           return operationStep(step.operation, limited(lengthNs, deadlineNs, step.next));
         case 'pending':
           return pending(
-            limited(lengthNs, deadlineNs, step.next),
+            step.next === generator && endNs !== undefined
+              ? self
+              : limited(lengthNs, deadlineNs, step.next),
             earliest(context.timeNs, step.untilNs, deadlineNs),
           );
         case 'done':

@@ -33,10 +33,11 @@ export const missingIn = (table: CallTable<object>, offers: readonly string[]): 
  */
 export function checkedCalls(system: string, session: Session, calls: CallTable<object>): Session {
   const own = session as Readonly<Record<string, unknown>>;
-  const checked = Object.entries<CallInfo>(calls as CallTable<Record<string, unknown>>)
-    .filter(([name, { optional }]) => optional !== true || own[name] !== undefined)
-    .map(([name, info]) => [name, checkedCall(system, own, name, info)]);
-  return Object.fromEntries(checked) as Session;
+  const checked: Record<string, unknown> = {};
+  for (const [name, info] of Object.entries<CallInfo>(calls as CallTable<Record<string, unknown>>))
+    if (info.optional !== true || own[name] !== undefined)
+      checked[name] = checkedCall(system, own, name, info);
+  return checked;
 }
 
 function checkedCall(

@@ -59,7 +59,7 @@ export async function simulate(
     originNs: header.originNs,
     runFolder: '',
     keepDisks: false,
-    record: (entry) => void entries.push(jsonCopy(entry)),
+    record: (entry) => void entries.push(asStored(entry)),
     say: () => {},
     onStart: () => {},
     signal,
@@ -74,6 +74,15 @@ export async function simulate(
     failure,
   };
 }
+
+/** The entry as it would be read from a file. Entries never change, but their values may. */
+function asStored(entry: Entry): Entry {
+  const { key = null, value } = entry;
+  return isUnchangedByJson(key) && isUnchangedByJson(value) ? entry : jsonCopy(entry);
+}
+
+const isUnchangedByJson = (value: unknown): boolean =>
+  value === null || typeof value === 'string' || (Number.isFinite(value) && !Object.is(value, -0));
 
 /** The content of `verdict.json` for such a run, including its failure, if any. */
 export async function judgeSimulated(

@@ -3,6 +3,7 @@
  *
  * Ctrl-C reaches the whole process group, but the parent decides how a task ends.
  */
+import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../core/errors.ts';
 import { leaveLastWords } from '../judge/last-words.ts';
 import { endWithParent } from '../judge/orphan-watch.ts';
@@ -11,7 +12,7 @@ import { perform } from './perform.ts';
 import type { FromWorker, Task, ToWorker } from './task.ts';
 
 leaveLastWords();
-const watched = endWithParent();
+const watched = endWithParent().then(tuneForManyRuns);
 // Resources that a user's driver did not close may cause errors even between two runs.
 interceptUncaughtErrors();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
@@ -41,6 +42,15 @@ async function answer(task: Task): Promise<void> {
   } catch (thrown) {
     say({ kind: 'failed', message: messageOf(thrown) });
   }
+}
+
+/**
+ * Entries and events last as long as their run, so V8 would begin to allocate them in the old
+ * generation, which costs 5 % of a campaign. Not on the command line, where a flag that a later
+ * Node.js does not know would be fatal.
+ */
+function tuneForManyRuns(): void {
+  setFlagsFromString('--no-allocation-site-pretenuring');
 }
 
 /** If sending fails, the parent has ended. */

@@ -68,7 +68,7 @@ export function leadership(
       if (before === undefined) return;
       before.round = Math.max(before.round, round);
       before.at = env.monotonicNow();
-      release();
+      if (round > confirmedRound) release();
     },
     confirm(confirmed) {
       waiting.push({ round: begun + 1, confirmed });

@@ -4,10 +4,11 @@
  */
 export function reachedByQuorum(values: readonly number[], quorumSize: number): number {
   let highest: number | undefined;
-  for (const candidate of values) {
+  for (let place = 0; place < values.length; place++) {
+    const candidate = values[place]!;
     if (highest !== undefined && candidate <= highest) continue;
     let count = 0;
-    for (const value of values) if (value >= candidate) count++;
+    for (let other = 0; other < values.length; other++) if (values[other]! >= candidate) count++;
     if (count >= quorumSize) highest = candidate;
   }
   return highest ?? 0;

@@ -76,13 +76,18 @@ export function readRecord(bytes: Buffer, offset: number, length: number): LogRe
     index: logIndex(bytes.readUInt32BE(offset + 12)),
     generation: generation(bytes.readUInt32BE(offset + 16)),
   };
-  const json = bytes.toString('utf8', offset + headerBytes, offset + length);
   return {
     at,
     entry:
-      json === ''
+      length === headerBytes
         ? undefined
-        : { index: at.index, generation: at.generation, command: JSON.parse(json) as unknown },
+        : {
+            index: at.index,
+            generation: at.generation,
+            command: JSON.parse(
+              bytes.toString('utf8', offset + headerBytes, offset + length),
+            ) as unknown,
+          },
     durable: logIndex(bytes.readUInt32BE(offset + 20)),
     length,
   };

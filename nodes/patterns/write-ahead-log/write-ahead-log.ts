@@ -99,8 +99,8 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
   /** The position before the first entry that is kept. */
   #before: LogPosition;
   readonly #entries: LogEntry<Command>[];
-  /** The size of each entry's record in bytes. */
-  readonly #bytes: number[];
+  /** The size of each entry's record in bytes; for replayed entries, once it was needed. */
+  readonly #bytes: (number | undefined)[];
   #unwritten: EntryRecord[] = [];
   #durable: LogIndex;
 
@@ -114,7 +114,7 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
     this.#segments = segments;
     this.#before = before;
     this.#entries = [...entries];
-    this.#bytes = entries.map((entry) => encodeRecord(entry, noEntry).length);
+    this.#bytes = entries.map(() => undefined);
     this.#durable = this.last.index;
   }
 
@@ -147,7 +147,7 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
     const endMax = Math.min(this.#entries.length, from + limits.entriesMax);
     let end = from;
     let bytes = 0;
-    while (end < endMax && (bytes += this.#bytes[end]!) <= limits.bytesMax) end++;
+    while (end < endMax && (bytes += this.#bytesAt(end)) <= limits.bytesMax) end++;
     return this.#entries.slice(from, Math.max(end, from + 1));
   }
 
@@ -195,6 +195,10 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
     this.#unwritten = [];
     this.#durable = index;
     await this.#segments.restartAfter(this.#before);
+  }
+
+  #bytesAt(place: number): number {
+    return (this.#bytes[place] ??= encodeRecord(this.#entries[place]!, noEntry).length);
   }
 
   #forgetBefore(first: LogIndex): void {

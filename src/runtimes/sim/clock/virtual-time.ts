@@ -32,6 +32,12 @@ export class VirtualTime {
 
   /** Schedules a callback, which never runs before this method returns. */
   after(delayMs: number, callback: () => void): Cancel {
+    const event = this.schedule(delayMs, callback);
+    return () => this.cancel(event);
+  }
+
+  /** Like `after`, for frequent events: no function is created to cancel them. */
+  schedule(delayMs: number, callback: () => void): ScheduledEvent {
     const atMs = toWholeNs(this.#nowMs + Math.max(0, delayMs));
     const event: ScheduledEvent = {
       atMs,
@@ -41,7 +47,11 @@ export class VirtualTime {
     };
     this.#events.insert(event);
     this.#wake?.();
-    return () => this.#events.cancel(event);
+    return event;
+  }
+
+  cancel(event: ScheduledEvent): void {
+    this.#events.cancel(event);
   }
 
   /**

@@ -167,18 +167,14 @@ class Endpoint implements NetworkConnection {
   /** Delivers a frame, or the close, after everything that was sent earlier. */
   #transmit(frame: Frame | undefined, before = 0): void {
     const sentMs = this.#connection.network.time.nowMs;
-    let bytes: number | undefined;
-    this.inFlight.send(
-      () => (bytes ??= bytesOf(frame)),
-      () => this.#arrive(frame, sentMs),
-      before,
-    );
+    const bytes = this.#link.needsSizes ? bytesOf(frame) : 0;
+    this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), before);
   }
 
   #arrive(frame: Frame | undefined, sentMs: number): void {
     const { peer } = this;
     const isOpen = peer !== undefined && peer.state === 'open';
-    const lose = isOpen ? this.#lossOf(frame) : undefined;
+    const lose = isOpen && this.#link.isLossy ? this.#lossOf(frame) : undefined;
     if (frame !== undefined) this.#report(frame, sentMs, isOpen && lose === undefined);
     if (!isOpen) return;
     if (lose === undefined) peer.process.run(() => peer.#receive(frame));

@@ -24,13 +24,17 @@ export class InFlight {
    * Calls `arrive` when the link has carried this many bytes, after everything sent earlier.
    * `before`: the bytes of the same message that were sent just before.
    */
-  send(bytes: () => number, arrive: () => void, before = 0): void {
+  send(bytes: number, arrive: () => void, before = 0): void {
     const { nowMs } = this.#time;
     const afterMs = this.#lastArrivalMs;
-    const transitMs = this.#link.transitMs(nowMs, before === 0 ? bytes : () => before + bytes());
+    const transitMs = this.#link.transitMs(nowMs, before + bytes);
     this.#lastArrivalMs = Math.max(afterMs, nowMs + transitMs) + this.#link.sendingMs(bytes);
     const delayMs = this.#lastArrivalMs - nowMs;
-    if (!this.#link.isSlow) return void this.#time.after(delayMs, arrive);
+    if (this.#link.isSlow) this.#holdBack(delayMs, afterMs, arrive);
+    else this.#time.schedule(delayMs, arrive);
+  }
+
+  #holdBack(delayMs: number, afterMs: number, arrive: () => void): void {
     const cancel = this.#time.after(delayMs, () => {
       this.#heldBack.shift();
       arrive();

@@ -17,8 +17,10 @@ function copy(value: unknown): unknown {
 
 /** Holes and values that JSON cannot express become null in an array … */
 function copyArray(values: readonly unknown[]): unknown[] {
-  const copied: unknown[] = [];
-  for (let i = 0; i < values.length; i++) copied.push(copy(values[i]) ?? null);
+  // An array that grows by `push` reserves 17 places, and most have one.
+  // oxlint-disable-next-line unicorn/no-new-array
+  const copied = new Array<unknown>(values.length);
+  for (let i = 0; i < values.length; i++) copied[i] = copy(values[i]) ?? null;
   return copied;
 }
 

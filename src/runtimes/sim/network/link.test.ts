@@ -14,14 +14,12 @@ function linkWith(conditions: Partial<NetworkConditions> = {}, seed = 1, [from, 
   return new SimulatedLink(from, to, random, { ...quietConditions, ...latency, ...conditions });
 }
 
-const bytes = (count: number) => () => count;
-const none = bytes(0);
 const times = (count: number) => Array.from({ length: count }, (_, n) => n * 0.25);
 
 describe('a link without a fault', () => {
   test.prop([fc.nat()])('takes a time between the bounds, drawn uniformly', (seed) => {
     const link = linkWith({ latencyMsMin: 2, latencyMsMax: 4 }, seed);
-    const durations = times(200).map((ms) => link.transitMs(ms, none));
+    const durations = times(200).map((ms) => link.transitMs(ms, 0));
     expect(Math.min(...durations)).toBeGreaterThanOrEqual(2);
     expect(Math.min(...durations)).toBeLessThan(2.5);
     expect(Math.max(...durations)).toBeLessThan(4);
@@ -30,7 +28,7 @@ describe('a link without a fault', () => {
 
   test('takes up to ten times as long for the slow share of frames, and for no other', () => {
     const link = linkWith({ slowShare: 0.1 });
-    const durations = times(2000).map((ms) => link.transitMs(ms, none));
+    const durations = times(2000).map((ms) => link.transitMs(ms, 0));
     const slow = durations.filter((each) => each > 1);
     expect(slow.length / durations.length).toBeCloseTo(0.1, 1);
     expect(Math.max(...slow)).toBeGreaterThan(8);
@@ -45,9 +43,9 @@ describe('a link without a fault', () => {
       linkWith(conditions, 1, [n2, n1]),
     ];
     for (const ms of times(50)) {
-      busy.transitMs(ms + 0.1, none);
-      expect(busy.transitMs(ms, none)).toBe(idle.transitMs(ms, none));
-      expect(back.transitMs(ms, none)).not.toBe(idle.transitMs(ms, none));
+      busy.transitMs(ms + 0.1, 0);
+      expect(busy.transitMs(ms, 0)).toBe(idle.transitMs(ms, 0));
+      expect(back.transitMs(ms, 0)).not.toBe(idle.transitMs(ms, 0));
     }
   });
 });
@@ -56,38 +54,38 @@ describe('a link with a fault', () => {
   test('delay adds the latency plus or minus the jitter, and never less than nothing', () => {
     const link = linkWith();
     link.install({ kind: 'delay', latencyMs: 100, jitterMs: 20 });
-    const durations = times(500).map((ms) => link.transitMs(ms, none));
+    const durations = times(500).map((ms) => link.transitMs(ms, 0));
     expect(Math.min(...durations)).toBeGreaterThanOrEqual(81);
     expect(Math.min(...durations)).toBeLessThan(85);
     expect(Math.max(...durations)).toBeLessThanOrEqual(121);
     link.install({ kind: 'delay', latencyMs: 0, jitterMs: 1000 });
-    for (const ms of times(100)) expect(link.transitMs(ms, none)).toBeGreaterThanOrEqual(1);
+    for (const ms of times(100)) expect(link.transitMs(ms, 0)).toBeGreaterThanOrEqual(1);
   });
 
   test('limit takes time for every byte', () => {
     const link = linkWith();
     link.install({ kind: 'limit', kilobytesPerSec: 10 });
-    expect(link.sendingMs(bytes(1000))).toBe(100);
-    expect(link.sendingMs(none)).toBe(0);
+    expect(link.sendingMs(1000)).toBe(100);
+    expect(link.sendingMs(0)).toBe(0);
   });
 
   test('is slow until the last fault that holds frames back is healed', () => {
     const link = linkWith();
     link.install({ kind: 'limit', kilobytesPerSec: 10 });
     link.install({ kind: 'delay', latencyMs: 100, jitterMs: 0 });
-    expect(link.transitMs(0, none)).toBe(101);
+    expect(link.transitMs(0, 0)).toBe(101);
     link.heal('delay');
-    expect([link.isSlow, link.transitMs(0, none)]).toEqual([true, 1]);
+    expect([link.isSlow, link.transitMs(0, 0)]).toEqual([true, 1]);
     link.heal('limit');
-    expect([link.isSlow, link.sendingMs(bytes(1000))]).toEqual([false, 0]);
+    expect([link.isSlow, link.sendingMs(1000)]).toEqual([false, 0]);
   });
 
   test('slice waits between slices, and not for a single one', () => {
     const link = linkWith();
     link.install({ kind: 'slice', bytesAverage: 100, bytesVariation: 0, delayUs: 5000 });
-    expect(link.transitMs(0, bytes(1000))).toBe(46);
-    expect(link.transitMs(0, bytes(100))).toBe(1);
-    expect(link.transitMs(0, none)).toBe(1);
+    expect(link.transitMs(0, 1000)).toBe(46);
+    expect(link.transitMs(0, 100)).toBe(1);
+    expect(link.transitMs(0, 0)).toBe(1);
   });
 
   test.each([
@@ -97,6 +95,6 @@ describe('a link with a fault', () => {
   ] as const)('$kind takes no extra time: the network drops the frame when it is due', (fault) => {
     const link = linkWith();
     link.install(fault);
-    expect(link.transitMs(0, bytes(1_000_000))).toBe(1);
+    expect(link.transitMs(0, 1_000_000)).toBe(1);
   });
 });

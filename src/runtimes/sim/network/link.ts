@@ -84,11 +84,19 @@ export class SimulatedLink {
     return this.#faults.delay !== undefined || this.#faults.limit !== undefined;
   }
 
-  /**
-   * The latency of a frame that is sent at `nowMs`. Its size is only computed if a fault depends on
-   * it.
-   */
-  transitMs(nowMs: number, bytes: () => number): number {
+  /** Whether a fault may lose frames. */
+  get isLossy(): boolean {
+    const { blackhole, reset, break: limited } = this.#faults;
+    return (blackhole ?? reset ?? limited) !== undefined;
+  }
+
+  /** Whether a fault depends on the size of frames, which is costly to compute. */
+  get needsSizes(): boolean {
+    return this.#faults.slice !== undefined || this.#faults.limit !== undefined;
+  }
+
+  /** The latency of a frame that is sent at `nowMs`. */
+  transitMs(nowMs: number, bytes: number): number {
     const nowUs = Math.round(nowMs * usPerMs);
     const { delay, slice } = this.#faults;
     let transitMs = this.#latencyMs(nowUs);
@@ -97,16 +105,16 @@ export class SimulatedLink {
       transitMs += Math.max(0, delay.latencyMs + jitterMs);
     }
     if (slice !== undefined) {
-      const slices = Math.max(1, Math.ceil(bytes() / slice.bytesAverage));
+      const slices = Math.max(1, Math.ceil(bytes / slice.bytesAverage));
       transitMs += ((slices - 1) * slice.delayUs) / usPerMs;
     }
     return transitMs;
   }
 
   /** How long a limited bandwidth takes for a frame after the previous one has arrived. */
-  sendingMs(bytes: () => number): number {
+  sendingMs(bytes: number): number {
     const { limit } = this.#faults;
-    return limit === undefined ? 0 : bytes() / limit.kilobytesPerSec;
+    return limit === undefined ? 0 : bytes / limit.kilobytesPerSec;
   }
 
   #latencyMs(nowUs: number): number {

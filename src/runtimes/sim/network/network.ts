@@ -64,7 +64,7 @@ export class SimulatedNetwork {
   readonly #losses: ConnectionLosses;
   readonly #links = new Map<SimulatedHostId, Map<SimulatedHostId, SimulatedLink>>();
   /** By host and port. */
-  readonly #listeners = new Map<string, Listener>();
+  readonly #listeners = new Map<SimulatedHostId, Map<number, Listener>>();
   readonly #connections = new Set<SimulatedConnection>();
   #dialled = 0;
 
@@ -91,16 +91,17 @@ export class SimulatedNetwork {
     port = framesPort,
     isLocal = false,
   ): void {
-    this.#listeners.set(placeOf(process.host, port), { process, accept, isLocal });
+    const ports = this.#listeners.get(process.host) ?? new Map<number, Listener>();
+    this.#listeners.set(process.host, ports.set(port, { process, accept, isLocal }));
   }
 
   /** Refuses new connections at the port from now on. */
   stopListening(process: NetworkProcess, port: number): void {
-    this.#listeners.delete(placeOf(process.host, port));
+    this.#listeners.get(process.host)?.delete(port);
   }
 
   isListening(host: SimulatedHostId, port: number): boolean {
-    return this.#listeners.has(placeOf(host, port));
+    return this.#listeners.get(host)?.has(port) === true;
   }
 
   dial(
@@ -114,8 +115,8 @@ export class SimulatedNetwork {
     const connection = new SimulatedConnection(this, process, to, events, diallerPort);
     this.#connections.add(connection);
     const { forward } = connection;
-    this.time.after(forward.transitMs(this.time.nowMs, noBytes), () => {
-      const listener = this.#listeners.get(placeOf(to, port));
+    this.time.schedule(forward.transitMs(this.time.nowMs, 0), () => {
+      const listener = this.#listeners.get(to)?.get(port);
       const isRefused =
         forward.faults.disconnect !== undefined ||
         (listener?.isLocal === true && process.host !== to);
@@ -161,8 +162,8 @@ export class SimulatedNetwork {
   /** Closes the ports and all connections of a process that has ended. */
   processEnded(process: NetworkProcess): void {
     this.datagrams.processEnded(process);
-    for (const [place, listener] of this.#listeners)
-      if (listener.process === process) this.#listeners.delete(place);
+    for (const [port, listener] of this.#listeners.get(process.host) ?? [])
+      if (listener.process === process) this.stopListening(process, port);
     for (const connection of this.#connections) connection.processEnded(process);
   }
 
@@ -183,7 +184,3 @@ const framesPort = 0;
 
 /** The first of the ports that diallers get, and how many there are. */
 const [ephemeralPort, ephemeralPorts] = [32_768, 28_232];
-
-const placeOf = (host: SimulatedHostId, port: number): string => `${host}:${port}`;
-
-const noBytes = (): number => 0;

@@ -24,12 +24,12 @@ export function nodeEnv(parts: NodeEnvParts): Env {
     monotonicNow: () => clock.monotonicNow(),
     after(delayMs, callback) {
       let isCancelled = false;
-      const cancel = time.after(clock.trueDurationMs(delayMs), () =>
+      const event = time.schedule(clock.trueDurationMs(delayMs), () =>
         process.run(() => isCancelled || callback()),
       );
       return () => {
         isCancelled = true;
-        cancel();
+        time.cancel(event);
       };
     },
     random,
