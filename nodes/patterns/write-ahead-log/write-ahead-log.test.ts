@@ -102,6 +102,15 @@ describe('write-ahead log', () => {
     expect(log.entriesFrom(logIndex(11), { entriesMax: 1, bytesMax: 1 })).toEqual([]);
   });
 
+  test('a slice of replayed entries stays below its limit of bytes too', async () => {
+    const node = simulatedNode();
+    const log = await open(node);
+    for (let n = 0; n < 10; n++) log.append(g1, 'x'.repeat(100));
+    await node.settle(log.sync());
+    const again = await open(node);
+    expect(again.entriesFrom(logIndex(3), { entriesMax: 100, bytesMax: 300 })).toHaveLength(2);
+  });
+
   test('damage before the last write keeps the log from opening', async () => {
     const node = simulatedNode();
     const log = await open(node);
