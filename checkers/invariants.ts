@@ -9,6 +9,9 @@ import { TornTrace, type Trace } from '../src/core/trace.ts';
 import { type CheckResult, invalid, unknown, valid } from '../src/core/verdict.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type Outcome } from './trace-pass.ts';
+import { present } from '../src/core/present.ts';
+
+export { clueFinders } from '../nodes/patterns/registry.ts';
 
 export const invariantCheckers: readonly NamedChecker[] =
   invariantsOf(patternNames).map(invariantChecker);
@@ -54,7 +57,13 @@ function toResult(checker: string, judgement: Judgement): CheckResult {
   const { kind, summary } = judgement;
   switch (kind) {
     case 'held':
-      return { checker, verdict: valid, summary, findings: [] };
+      return {
+        checker,
+        verdict: valid,
+        summary,
+        findings: [],
+        ...present({ judged: judgement.judged }),
+      };
     case 'vacuous':
       return { checker, verdict: unknown('vacuous'), summary, findings: [] };
     case 'violated':

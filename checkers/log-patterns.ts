@@ -142,6 +142,7 @@ function resultOf(
     summary:
       findings[0]?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs matches`,
     findings,
+    judged: figures.lines,
     figures,
   };
 }

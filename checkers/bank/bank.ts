@@ -8,7 +8,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { usageError } from '../../src/core/errors.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import {
   aNumber,
   type GivenOptions,
@@ -79,10 +79,30 @@ function judge(
     ...(negativeBalances ? [] : overdrawnFindings(read)),
   ]);
   return {
-    findings,
+    findings: findings.map((each, place) => (place === 0 ? withTransfers(each, reads, ok) : each)),
     figures: { reads: reads.length, transfersOk },
     ...vacuityOf(reads.length, transfersOk),
   };
+}
+
+/** A total that is right again points to the read, and one that stays wrong to the transfers. */
+function withTransfers(
+  finding: Finding,
+  reads: readonly Balances[],
+  ok: readonly Operation[],
+): Finding {
+  if (finding.type !== 'wrong-total') return finding;
+  const { operation } = reads.find((read) => read.operation.invokeIndex === finding.entries[0])!;
+  const during = ok.filter(
+    ({ f, invokeIndex, completeIndex }) =>
+      f === 'transfer' &&
+      invokeIndex < operation.completeIndex! &&
+      completeIndex! > operation.invokeIndex,
+  );
+  return withStory(
+    finding,
+    `${counted(during.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`,
+  );
 }
 
 function vacuityOf(reads: number, transfersOk: number): Pick<Judgement, 'vacuous'> {

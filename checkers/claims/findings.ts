@@ -16,6 +16,9 @@ export const violation = (
   ...(details === undefined ? {} : { details }),
 });
 
+export const withStory = (finding: Finding, ...story: readonly string[]): Finding =>
+  story.length === 0 ? finding : { ...finding, story };
+
 export const note = (type: string, summary: string, evidence: readonly Operation[]): Finding => ({
   type,
   kind: 'note',

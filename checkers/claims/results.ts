@@ -18,7 +18,7 @@ export function resultOf(
   judged: readonly JudgedObject[],
   count: number,
 ): CheckResult {
-  const findings = judged.flatMap(keyedFindings);
+  const findings = earliestFirst(judged.flatMap(keyedFindings));
   const violations = findings.filter(({ kind }) => kind !== 'note');
   const empty = judged.filter(({ judgement }) => judgement.vacuous !== undefined);
   const figures = figuresOf(judged, count, empty.length);
@@ -51,9 +51,17 @@ export function resultOf(
     const alike = others.filter(({ type }) => type === first!.type).length + 1;
     const count = violated?.[first!.type]?.(alike, figures);
     if (alike > 1 && count !== undefined) return `${count}, for example ${first!.summary}`;
-    return `${first!.summary}${others.length > 0 ? ` (and ${grouped(others.length)} more)` : ''}`;
+    return `${first!.summary}${others.length > 0 ? `; ${grouped(others.length + 1)} violations in all` : ''}`;
   }
 }
+
+/** Within each type, by the last operation of the evidence: the first is nearest to the cause. */
+const earliestFirst = (findings: readonly Finding[]): Finding[] =>
+  [...Map.groupBy(findings, ({ type }) => type).values()].flatMap((alike) =>
+    alike.toSorted((a, b) => provedAt(a) - provedAt(b)),
+  );
+
+const provedAt = ({ entries }: Finding): number => entries.reduce((a, b) => Math.max(a, b), 0);
 
 function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
   return judgement.findings.map((finding) =>

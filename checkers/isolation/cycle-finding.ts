@@ -9,6 +9,7 @@ import type { Words } from './findings.ts';
 export interface Evidence {
   readonly key?: string;
   readonly values?: readonly string[];
+  readonly neverRead?: true;
   readonly description: string;
 }
 

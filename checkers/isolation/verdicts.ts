@@ -104,7 +104,7 @@ function findingsOf(found: Found, violates: (name: AnomalyName) => boolean): Fin
       const descriptions = details.steps.map((step) => step.description);
       const more =
         descriptions.length > stepsListedMax
-          ? `; and ${descriptions.length - stepsListedMax} more`
+          ? `; the cycle has ${descriptions.length} steps in all`
           : '';
       return {
         type: cycle.name,

@@ -23,7 +23,39 @@ export function withCause(finding: Finding, model: Model, recorded: readonly Ope
     const causes = causesOf(model, read, byRegister.get(read.register)!);
     if (causes.length > 0) return { ...finding, summary: [finding.summary, ...causes].join('; ') };
   }
-  return finding;
+  const story = registers.has(model.name) ? unfinishedWrite(finding, blocked, accesses) : [];
+  return story.length === 0 ? finding : { ...finding, story };
+}
+
+/** A read saw a write that was still in progress, and a later read did not. */
+function unfinishedWrite(
+  { entries }: Finding,
+  blocked: Operation,
+  accesses: readonly Access[],
+): string[] {
+  const [later, ...more] = accesses.filter(({ operation }) => operation === blocked);
+  if (later?.kind !== 'read' || more.length > 0) return [];
+  const named = new Set(entries);
+  const own = accesses.filter(({ register }) => register === later.register);
+  const hasReturned = ({ operation }: Access) =>
+    operation.outcome === 'ok' && operation.completeIndex! < blocked.invokeIndex;
+  const earlier = own.findLast(
+    (each) =>
+      each.kind === 'read' &&
+      each.value !== later.value &&
+      named.has(each.operation.invokeIndex) &&
+      hasReturned(each),
+  );
+  const writes = own.filter(
+    ({ kind, value, operation }) =>
+      kind === 'write' && value === earlier?.value && operation.outcome !== 'fail',
+  );
+  if (earlier === undefined || writes.length !== 1 || hasReturned(writes[0]!)) return [];
+  const state =
+    writes[0]!.operation.outcome === 'ok' ? 'was still in progress' : 'was never acknowledged';
+  return [
+    `Client ${earlier.operation.process} read ${describeAtom(earlier.value)}, whose write ${state}; afterwards client ${blocked.process} read ${describeAtom(later.value)}.`,
+  ];
 }
 
 const registers = new Set(['register', 'cas-register', 'multi-register']);

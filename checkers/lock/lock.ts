@@ -23,10 +23,11 @@ import type { Period } from '../../src/core/period.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, oneOf, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
+import { offsetText } from '../../src/core/duration.ts';
 
 /**
  * `leaseMs`: how long a client may rely on the lock, from its request [unlimited].
@@ -185,11 +186,32 @@ const staleTokens = (holds: readonly Hold[]): Finding[] =>
 /** A store that has seen a newer token must refuse a write. */
 const staleWrites = (operations: readonly Operation[]): Finding[] =>
   outOfOrder(acceptedWrites(operations), (token, newest) => token < newest).map(
-    ({ newest, stale }) => {
+    ({ newest, stale }, place) => {
       const summary = `a write of client ${stale.operation.process} with the fencing token ${stale.token} was accepted after one with ${newest.token}`;
-      return violation('stale-token-accepted', summary, [newest.operation, stale.operation]);
+      const finding = violation('stale-token-accepted', summary, [
+        newest.operation,
+        stale.operation,
+      ]);
+      return place < storiesMax
+        ? withStory(finding, ...grantsOf(operations, stale, newest))
+        : finding;
     },
   );
+
+const storiesMax = 5;
+
+function grantsOf(operations: readonly Operation[], stale: TokenUse, newest: TokenUse): string[] {
+  const [old, next] = [stale, newest].map(({ token }) =>
+    operations.find(
+      ({ f, outcome, output }) => f === 'acquire' && outcome === 'ok' && output === token,
+    ),
+  );
+  if (old === undefined || next === undefined) return [];
+  const ago = ({ returnNs }: Operation) => offsetText(returnNs, stale.operation.callNs);
+  return [
+    `Client ${old.process} had got the lock ${ago(old)} this write, and client ${next.process} ${ago(next)} it.`,
+  ];
+}
 
 /** The value of an accepted write is its token. */
 const acceptedWrites = (operations: readonly Operation[]): TokenUse[] =>

@@ -4,6 +4,7 @@ import { nsPerMs } from '../../src/core/time.ts';
 import type { Meter } from '../meter.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import type { Element, Elements, SetRead } from './elements.ts';
+import { firstWhere } from '../../src/core/sorted.ts';
 
 export interface Fate {
   readonly element: Atom;
@@ -15,6 +16,9 @@ export interface Fate {
   readonly known?: Operation;
   /** The last read without it that was invoked after that. */
   readonly late?: Operation;
+  /** Of a lost element: the last read with it, and the first of the reads that all lack it. */
+  readonly lastSeen?: Operation | undefined;
+  readonly firstMissed?: Operation;
   /** From when it was known to the invocation of that read; 0 without such a read. */
   readonly staleMs: number;
 }
@@ -43,7 +47,11 @@ function fateOf(
     return { element, kind: seen === undefined ? 'never-read' : 'stable', known, staleMs: 0 };
   const isBack = seen !== undefined && seen.completeIndex! > late.invokeIndex;
   const staleMs = Math.round((late.callNs - known.returnNs) / nsPerMs);
-  return { element, kind: isBack ? 'stable' : 'lost', known, late, staleMs };
+  if (isBack) return { element, kind: 'stable', known, late, staleMs };
+  const since = Math.max(known.completeIndex!, seen?.completeIndex ?? 0);
+  const first = reads[firstWhere(0, reads.length, (i) => reads[i]!.operation.invokeIndex > since)];
+  const firstMissed = first?.operation ?? late;
+  return { element, kind: 'lost', known, late, staleMs, lastSeen: seen, firstMissed };
 }
 
 /**

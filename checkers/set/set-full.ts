@@ -11,7 +11,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
@@ -72,9 +72,14 @@ function judge(operations: readonly Operation[], meter: Meter, violatesFromMs: n
   const fates = fatesOf(elements, reads, meter);
   const of = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
   const stale = of('stable').filter(({ late }) => late !== undefined);
+  const rivals = survivingRivals(fates);
   const staleFindings = stale.filter(({ staleMs }) => staleMs >= violatesFromMs).map(staleFinding);
   return {
-    findings: [...of('lost').map(lostFinding), ...staleFindings, ...strangersIn(reads, elements)],
+    findings: [
+      ...of('lost').map((fate) => lostFinding(fate, rivals.get(fate))),
+      ...staleFindings,
+      ...strangersIn(reads, elements),
+    ],
     figures: {
       elementsAttempted: elements.size,
       elementsStable: of('stable').length,
@@ -95,14 +100,40 @@ function vacuityOf(fates: readonly Fate[], reads: number): Pick<Judgement, 'vacu
     : {};
 }
 
+/** For a lost add, a neighbouring one that overlapped it and stayed: the mark of a lost update. */
+function survivingRivals(fates: readonly Fate[]): Map<Fate, Fate | undefined> {
+  const rivals = new Map<Fate, Fate | undefined>();
+  for (const [at, fate] of fates.entries()) {
+    if (fate.kind !== 'lost') continue;
+    const { invokeIndex, completeIndex } = fate.known!;
+    const overlaps = ({ kind, known }: Fate) =>
+      kind === 'stable' &&
+      known?.f === 'add' &&
+      known.invokeIndex < completeIndex! &&
+      known.completeIndex! > invokeIndex;
+    rivals.set(fate, fates.slice(Math.max(0, at - neighbours), at + neighbours).find(overlaps));
+  }
+  return rivals;
+}
+
+const neighbours = 10;
+
 const provedBy = (known: Operation): string =>
   `${known.f === 'add' ? 'added' : 'seen'} by ${whoAndWhen(known)}`;
 
-const lostFinding = ({ element, known, late }: Fate): Finding =>
-  violation(
-    'lost-element',
-    `element ${describeAtom(element)}, ${provedBy(known!)}, is in no read after operation ${late!.invokeIndex}`,
-    [late!, known!],
+const lostFinding = (
+  { element, known, lastSeen, firstMissed }: Fate,
+  rival: Fate | undefined,
+): Finding =>
+  withStory(
+    violation(
+      'lost-element',
+      `element ${describeAtom(element)}, ${provedBy(known!)}, is in no read after operation ${firstMissed!.invokeIndex}`,
+      [firstMissed!, known!, ...(lastSeen === undefined || lastSeen === known ? [] : [lastSeen])],
+    ),
+    lastSeen === undefined
+      ? `No read ever had it${rival ? `; the concurrent add of ${describeAtom(rival.element)} by client ${rival.known!.process} survived` : ''}.`
+      : `It was last in a read of ${whoAndWhen(lastSeen)}, and gone for ${whoAndWhen(firstMissed!)}.`,
   );
 
 const staleFinding = ({ element, known, late, staleMs }: Fate): Finding =>

@@ -16,7 +16,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { type Claim, claimChecker, type Judgement } from '../claims/claim.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -92,7 +92,14 @@ function replacedIn({ operation, writes }: Answer, meter: Meter): Finding[] {
   const replaced = replacedBy(writes, meter, oldest);
   return writes.flatMap((write) => {
     const by = replaced.get(write);
-    return by === undefined ? [] : [replacedFinding(operation, write, by)];
+    return by === undefined
+      ? []
+      : [
+          withStory(
+            replacedFinding(operation, write, by),
+            `The read has ${writes.length} siblings: the old value beside one that succeeds it.`,
+          ),
+        ];
   });
 }
 
@@ -108,7 +115,7 @@ const replacedFinding = (read: Operation, write: Write, by: Write): Finding =>
  * nodes.
  */
 function inTheEnd(
-  { writes }: KeyHistory,
+  { writes, answers }: KeyHistory,
   acknowledged: readonly Write[],
   last: Answer,
   meter: Meter,
@@ -125,9 +132,11 @@ function inTheEnd(
   const lost = acknowledged.filter(
     (write) => write.value !== undefined && !isLeft(write) && !explained.has(write),
   );
+  const most = answers.reduce((max, answer) => Math.max(max, answer.writes.length), 0);
+  const story = `Concurrent writes must be kept side by side; reads of this key had at most ${counted(most, 'value')} at once.`;
   return [
     ...back.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),
-    ...lost.map((write) => lostFinding(last.operation, write)),
+    ...lost.map((write) => withStory(lostFinding(last.operation, write), story)),
   ];
 }
 

@@ -12,7 +12,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import { counted, shown } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
@@ -86,10 +86,17 @@ function wentBack(all: readonly Snapshot[]): Finding[] {
     if (value !== last) replaced.add(last);
     if (before !== undefined && replaced.has(value))
       return [
-        violation(
-          'stale-snapshot',
-          `the registers were ${shown(value)} again at time ${each.time}, after ${shown(last)} had replaced it`,
-          [each.operation, before.operation],
+        withStory(
+          violation(
+            'stale-snapshot',
+            `the registers were ${shown(value)} again at time ${each.time}, after ${shown(last)} had replaced it`,
+            [each.operation, before.operation],
+          ),
+          ...(value === null
+            ? [
+                `The read at that time found no version at all, though ${shown(last)} was read at the earlier time ${before.time}.`,
+              ]
+            : []),
         ),
       ];
     before = each;

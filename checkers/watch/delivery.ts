@@ -66,7 +66,11 @@ function judge(entries: Iterable<Entry>, boundSeconds: number): Judged {
     if (!hasNothingNew(value, asked) || late.has(process)) continue;
     const dueNs = asked.timeNs - boundSeconds * nsPerSecond;
     const missed = written.find((write) => write.timeNs < dueNs && isWatched(write, asked));
-    if (missed !== undefined) late.set(process, lateEvent(asked, missed, boundSeconds));
+    if (missed !== undefined)
+      late.set(process, {
+        ...lateEvent(asked, missed, boundSeconds),
+        story: [laterWrites(written, missed)],
+      });
   }
   return { answers, findings: [...late.values()] };
 }
@@ -87,6 +91,13 @@ function isWatched({ key, value: revision }: Entry, { key: watched, value }: Ent
     Number(revision) >= from &&
     (watched === undefined || watched === key)
   );
+}
+
+function laterWrites(written: readonly Entry[], missed: Entry): string {
+  const later = written.filter(({ value }) => Number(value) > Number(missed.value)).length;
+  return later === 0
+    ? 'That was the last write: no further event followed it.'
+    : `${counted(later, 'write')} followed it.`;
 }
 
 const lateEvent = (asked: Entry, write: Entry, boundSeconds: number): Finding => ({

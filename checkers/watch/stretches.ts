@@ -3,7 +3,7 @@
  * one answer, and with none missing in between.
  */
 import type { Finding } from '../../src/core/verdict.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import type { KnownEvents } from './events.ts';
 import type { Stretch } from './answers.ts';
@@ -44,13 +44,16 @@ export function gapsIn(stretch: Stretch, known: KnownEvents, meter: Meter): Find
   const findings: Finding[] = [];
   for (const [revision, ofRevision] of known) {
     if (revision < begin || revision > end) continue;
-    for (const { key, operation } of ofRevision.values()) {
+    for (const { key, value, operation } of ofRevision.values()) {
       meter.step();
       if (stretch.key !== undefined && stretch.key !== key) continue;
       if (seen.has(JSON.stringify([revision, key]))) continue;
       const after = events.find((event) => event.revision >= revision)!;
       const summary = `watch ${watch} goes from ${begin} to ${end} but misses revision ${revision} of ${key}`;
-      findings.push(violation('missing-event', summary, [after.operation, operation]));
+      const story = `The missing event is ${value === 'null' ? 'a deletion' : 'a write'}${revision < first.revision ? `; the watch asked to resume at revision ${begin}, and its first event has ${first.revision}` : ''}.`;
+      findings.push(
+        withStory(violation('missing-event', summary, [after.operation, operation]), story),
+      );
     }
   }
   return findings;

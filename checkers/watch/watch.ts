@@ -14,6 +14,7 @@ import { disagreements } from './agreement.ts';
 import { stretchesOf } from './answers.ts';
 import { knownEvents } from './events.ts';
 import { gapsIn, disorderIn } from './stretches.ts';
+import { withStory } from '../claims/findings.ts';
 
 export const watch: Claim = {
   name: 'watch',
@@ -30,10 +31,16 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
   const stretches = stretchesOf(operations);
   const events = stretches.flatMap((stretch) => stretch.events);
   const known = knownEvents(operations, events);
+  const starts = earlyStarts(stretches);
+  const disorder = stretches
+    .flatMap((stretch) => disorderIn(stretch))
+    .map((each) => (each.type === 'event-before-start' ? withStory(each, starts) : each));
+  const gaps = stretches.flatMap((stretch) => gapsIn(stretch, known, meter));
+  // Events out of order leave gaps as well, so gaps lead only where they are far more.
+  const isMostlyGaps = gaps.length > 10 * disorder.length;
   const findings = [
     ...disagreements(operations, events, known),
-    ...stretches.flatMap((stretch) => disorderIn(stretch)),
-    ...stretches.flatMap((stretch) => gapsIn(stretch, known, meter)),
+    ...(isMostlyGaps ? [...gaps, ...disorder] : [...disorder, ...gaps]),
   ];
   const figures = {
     events: events.length,
@@ -42,4 +49,14 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
   return events.length === 0
     ? { findings, figures, vacuous: 'no event was seen' }
     : { findings, figures };
+}
+
+/** Tells a start that is always off by one from a node that is sometimes behind. */
+function earlyStarts(stretches: ReturnType<typeof stretchesOf>): string {
+  const leads = stretches.flatMap(({ from, events: [first] }) =>
+    from === undefined || first === undefined ? [] : [from - first.revision],
+  );
+  const early = leads.filter((lead) => lead > 0);
+  const most = early.reduce((a, b) => Math.max(a, b), 0);
+  return `${early.length} of ${leads.length} answers began before the requested revision, by at most ${counted(most, 'revision')}.`;
 }

@@ -15,6 +15,7 @@ import type {
   MakeRequestBatch,
   RequestBatch,
 } from '../patterns/request-batch/request-batch.ts';
+import { tracedBatch } from '../patterns/request-batch/traced-batch.ts';
 import type {
   MakeRequestPipeline,
   RequestPipeline,
@@ -81,7 +82,7 @@ export function forwarder<C extends Call>(
     parts.requestPipeline,
     { peer, inFlightMax, answerMsMax },
   );
-  const batches: RequestBatch<Request<C>, Reply> = parts.requestBatch(env, {
+  const batches: RequestBatch<Request<C>, Reply> = tracedBatch(env, parts.requestBatch, peer, {
     ...limits,
     hasRoom: () => pipeline.hasRoom(),
     send: (requests, { receive, lost }) =>

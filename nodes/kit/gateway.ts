@@ -17,6 +17,7 @@ import {
   type RequestId,
 } from '../patterns/idempotent-receiver/idempotent-receiver.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
+import type { Env } from '../sdk/env.ts';
 import type { LeaderService } from './leader-service.ts';
 import type { Serve } from './request-server.ts';
 import type { Call, Reply, Request } from './requests.ts';
@@ -31,7 +32,7 @@ export interface Gateway<C extends Call> {
 }
 
 export interface GatewayOptions<C extends Call> {
-  readonly self: NodeId;
+  readonly env: Pick<Env, 'node' | 'trace'>;
   leader(): NodeId | undefined;
   /** Serves requests while this node leads. */
   readonly service: LeaderService<C>;
@@ -48,7 +49,7 @@ interface Pending<C extends Call> {
 }
 
 export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> {
-  const { self, service, waiting } = options;
+  const { env, service, waiting } = options;
   const pending = new Map<string, Pending<C>>();
 
   const attempt = (id: string, one: Pending<C>): void => {
@@ -57,8 +58,12 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
     const { request } = one;
     const number = ++one.attempts;
     one.uncertain.add(number);
-    (leader === self ? service : options.forwarder(leader)).serve(request, {
-      answer: (reply) => waiting.answer(id, reply),
+    (leader === env.node ? service : options.forwarder(leader)).serve(request, {
+      answer(reply) {
+        if (leader !== env.node && pending.has(id))
+          env.trace('answer-relayed', { request: id, leader });
+        waiting.answer(id, reply);
+      },
       refuse: (code) => refused(id, number, code),
     });
   };

@@ -3,6 +3,7 @@
  * shell completion, the registry of checkers, the report's labels and the tables in `docs/` are
  * generated from it.
  */
+import type { ClueFinder } from '../../src/core/seams/clue.ts';
 import type { Invariant } from '../../src/core/seams/invariant.ts';
 import type { Pattern } from '../../src/core/seams/pattern.ts';
 import { nodeEvents, type EventLabel, type TraceEventName } from '../../src/core/trace.ts';
@@ -85,6 +86,10 @@ export const invariantsOf = (names: readonly string[]): readonly Invariant[] =>
 /** The names that a run's plan uses. */
 export const invariantNamesOf = (names: readonly string[]): readonly string[] =>
   invariantsOf(names).map(({ name }) => name);
+
+export const clueFinders: readonly ClueFinder[] = Object.values(all).flatMap(
+  ({ clues = [] }) => clues,
+);
 
 type Labelled =
   | keyof typeof nodeEvents

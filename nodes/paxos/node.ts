@@ -79,7 +79,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   );
   const service = serviceOf(env, log, state);
   const clients = gateway<RegisterCall>({
-    self: env.node,
+    env,
     leader: () => log.leader,
     service,
     waiting: state.waiting,

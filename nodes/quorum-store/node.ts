@@ -84,7 +84,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     receiver: channelReceiver<PeerMessage>(env, receiverLimits, receive),
     readCall,
     serve: serveClients({
-      node: env.node,
+      env,
       members,
       options,
       parts,

@@ -10,9 +10,10 @@ import type { Parts } from './parts.ts';
 import type { Replica } from './replica.ts';
 import { readSiblings, writeSibling } from './sibling-calls.ts';
 import { nameOf, type Kind, type VersionsOf } from './versions.ts';
+import type { Env } from '../sdk/env.ts';
 
 export interface ServiceOptions {
-  readonly node: NodeId;
+  readonly env: Pick<Env, 'node' | 'trace'>;
   readonly members: readonly NodeId[];
   readonly options: Options;
   readonly parts: Parts;
@@ -35,11 +36,13 @@ const kinds: Readonly<Record<StoreCall['call'], Kind>> = {
 
 /** Answers each request when its quorum has answered, or with the reason why it has not. */
 export function serveClients(service: ServiceOptions): Serve<StoreCall> {
-  const { node, members, options, parts, clock, own, replicas, versionsOf } = service;
+  const { env, members, options, parts, clock, own, replicas, versionsOf } = service;
+  const { node } = env;
   const quorums = parts.chooseQuorums(members.length, {
     read: options['read-quorum'],
     write: options['write-quorum'],
   });
+  env.trace('quorums-chosen', { ...quorums, members: members.length });
   const phases = { own, replicas, quorums, merging: versionsOf };
   const consistent = { read: parts.quorumRead(phases), write: quorumWrite };
   const available = { read: (name: string) => readSiblings(phases, name), write: writeSibling };

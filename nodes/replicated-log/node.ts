@@ -40,6 +40,7 @@ import { appendPipelines, connectPeers, receivePeers } from './peers.ts';
 import { stateMachine, type StateMachine } from './state-machine.ts';
 import { openStorage } from './storage.ts';
 import { replicaLimits, replicaTiming, suspicion } from './tuning.ts';
+import { tracedReceiver } from '../patterns/idempotent-receiver/traced-receiver.ts';
 
 /** The node program. It refuses to start from a damaged disk. */
 export const replicatedLogNode: NodeProgram = (env, settings) =>
@@ -94,7 +95,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   );
   const service = serviceOf(env, parts, replica, { ...state, ...machine });
   const clients = gateway({
-    self: env.node,
+    env,
     leader: () => replica.leader,
     service,
     waiting: state.waiting,
@@ -193,8 +194,10 @@ function stateOf(
   const proposals = parts.requestWaitingList<string, Reply>(env, lists);
   const waiting = requestWaitingList<string, Reply>(env, lists);
   const stateWatch = parts.stateWatch(env, { eventsMax: options['watch-events-max'] });
-  const store = keyValueStore(replies, performLeaseCalls(leases, fencing, leaseLimits), (event) =>
-    stateWatch.changed(event),
+  const store = keyValueStore(
+    tracedReceiver(env, replies),
+    performLeaseCalls(leases, fencing, leaseLimits),
+    (event) => stateWatch.changed(event),
   );
   return {
     store,

@@ -20,6 +20,8 @@ export interface IsolationSummary {
  */
 export interface IsolationCycle {
   readonly steps: readonly IsolationStep[];
+  /** A cycle of two transactions that also violates the claimed level, where `steps` are more. */
+  readonly shortProof?: readonly IsolationStep[];
 }
 
 /**
@@ -38,6 +40,8 @@ export interface IsolationStep {
    * what the third transaction read.
    */
   readonly values?: readonly string[];
+  /** For `rw` on a list: no read shows what `to` appended. */
+  readonly neverRead?: true;
   /** One sentence: `T1 appended 3 to key 5 after T2 had appended 2`. */
   readonly description: string;
 }

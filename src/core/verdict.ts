@@ -87,6 +87,8 @@ export interface Finding {
   readonly summary: string;
   /** Sentences that stand under the summary: who answered, the faults, what the nodes recorded. */
   readonly story?: readonly string[];
+  /** The sentences of the story that come from traces, with their moments for the picture. */
+  readonly clues?: readonly Clue[];
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An
    * operation is identified by the index of its invocation, which is its number in all output.
@@ -94,6 +96,18 @@ export interface Finding {
   readonly entries: readonly number[];
   /** Further data that the report can draw; its shape depends on `type`. */
   readonly details?: unknown;
+}
+
+export interface Clue {
+  /** Its kind, such as `shortened-log`; a story has one of each at most. */
+  readonly name: string;
+  readonly sentence: string;
+  /** `timeNs` counts from the run's origin, as in the history. */
+  readonly moments: readonly {
+    readonly timeNs: number;
+    readonly node: string;
+    readonly text: string;
+  }[];
 }
 
 export interface CheckResult {
@@ -107,6 +121,8 @@ export interface CheckResult {
    * clients. The verdict is `unknown (vacuous)`, and does not affect a run that others judged.
    */
   readonly notApplicable?: true;
+  /** How many cases a valid check judged, where that may be none: the report greys it out then. */
+  readonly judged?: number;
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;
   /** Figures for the report, each with its unit in its name. */

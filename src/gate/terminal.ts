@@ -34,7 +34,7 @@ export function closingText(
 ): string[] {
   const { folder, verdict } = run;
   const report = join(folder, runFiles.report);
-  const opening = openingLines(run, paint, columns);
+  const opening = openingLines(run, paint, columns, briefly(explanationOf(verdict)));
   if (verdict.verdict === 'valid')
     return [
       ...opening,
@@ -53,14 +53,23 @@ export function closingText(
   ];
 }
 
-function openingLines({ plan, verdict }: JudgedRun, paint: Paint, columns: number): string[] {
+/** The sentences nearest to the cause, and the last one, which names the faults. */
+const briefly = (sentences: readonly string[]): string[] =>
+  sentences.filter((_, place) => place < 2 || place === sentences.length - 1);
+
+function openingLines(
+  { plan, verdict }: JudgedRun,
+  paint: Paint,
+  columns: number,
+  sentences: readonly string[],
+): string[] {
   const words = verdictWords(verdict);
   const [first = '', ...rest] = wrapAtWords(`${words}: ${verdict.summary}`, columns);
   return [
     first.replace(words, () => paint(['bold', colours[verdict.verdict]], words)),
     ...rest,
     ...failureLines(verdict, paint),
-    ...explanationOf(verdict).flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
+    ...sentences.flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
     ...(plan.nemeses.length === 0
       ? [field('faults', 'none were injected: choose --nemesis', paint)]
       : []),
@@ -97,7 +106,7 @@ export function showText(run: JudgedRun, paint: Paint): string[] {
   const { counts } = verdict;
   const nemeses = plan.nemeses.join(', ') || 'none';
   return [
-    ...openingLines(run, paint, Infinity),
+    ...openingLines(run, paint, Infinity, explanationOf(verdict)),
     ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint) : []),
     field('seed', verdict.seed, paint),
     field('repeat', verdict.replay, paint),

@@ -28,7 +28,7 @@ export function withCircumstances(
     // For a lost element, the node that acknowledged the write and the faults at that time are more
     // informative than those of the read.
     const isLoss = type === 'lost-element' && entries.length > 1;
-    const index = entries[isLoss ? 1 : 0];
+    const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
     const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
     if (!invoke || !isClient(invoke.process)) return '';
     const answer = answerTo(invoke, history);
@@ -36,7 +36,7 @@ export function withCircumstances(
     const inForce = faults
       .filter(({ fromNs, toNs }) => fromNs < (answer?.timeNs ?? Infinity) && toNs > invoke.timeNs)
       .map((fault) => faultInWords(fault, nodes));
-    const wasWritten = isLoss && !invoke.f.includes('read');
+    const wasWritten = (isLoss || type === 'lost-value') && !invoke.f.includes('read');
     const known = [
       ...(node === undefined
         ? []
@@ -46,6 +46,9 @@ export function withCircumstances(
     return known.length === 0 ? '' : ` (${known.join(', ')})`;
   }
 }
+
+/** Their evidence begins with the rightful holder of a lock. */
+const blamesSecond = new Set(['held-by-two', 'stale-token', 'stale-token-accepted']);
 
 const isViolation = ({ kind }: Finding): boolean => kind === 'safety';
 

@@ -1,7 +1,11 @@
-/** Which leader a node believed in during an operation, according to the nodes' traces. */
-import type { Trace, Traced } from '../core/trace.ts';
+/** Which node answered an operation, and which leader it believed in, according to the traces. */
+import { durationText } from '../core/duration.ts';
+import { only } from '../core/seams/clue.ts';
+import { firstWhere } from '../core/sorted.ts';
+import type { Traced } from '../core/trace.ts';
+import type { Call } from './occurrence.ts';
 
-const roleEvents = [
+export const roleEvents = [
   'started',
   'leader-elected',
   'leader-followed',
@@ -9,26 +13,49 @@ const roleEvents = [
   'leader-stepped-down',
 ] as const;
 
-export type RoleEvent = Traced<(typeof roleEvents)[number]>;
+type RoleEvent = Traced<(typeof roleEvents)[number]>;
 
-export interface Leadership {
+interface Leadership {
   /** The node itself, or the one that it followed. */
   readonly leader: string;
   /** The first election of another node in a later generation, if it preceded the operation. */
   readonly successor: Traced<'leader-elected'> | undefined;
 }
 
-/** Empty for a damaged trace: a missing event could reverse what the others say. */
-export function roleEventsIn(trace: Trace): readonly RoleEvent[] {
-  try {
-    return [...trace.of(...roleEvents)];
-  } catch {
-    return [];
-  }
+/** `Client 7 asked n3, answered by n5, which no longer led; n2 had been elected 0.28 s before.` */
+export function whoAnswered(call: Call, events: readonly Traced[], originNs: number): string[] {
+  const { invoke, answer } = call;
+  const reached = answer.node ?? invoke.node;
+  if (reached === undefined) return [];
+  const node = relayedFrom(call, events, originNs) ?? reached;
+  const first = invoke.node ?? reached;
+  const asked = `Client ${invoke.process} asked ${first}${first === node ? '' : `, answered by ${node}`}`;
+  const fromNs = originNs + invoke.timeNs;
+  const known = leadershipAt(only(events, ...roleEvents), node, fromNs, originNs + answer.timeNs);
+  if (known === undefined) return [`${asked}.`];
+  const { leader, successor } = known;
+  if (successor === undefined)
+    return [`${asked}, which ${leader === node ? 'acted as the leader' : `followed ${leader}`}.`];
+  const belief = leader === node ? 'no longer led' : `still believed that ${leader} led`;
+  const election = `${successor.node} had been elected ${durationText(fromNs - successor.timeNs)} before`;
+  return [`${asked}, which ${belief}; ${election}.`];
+}
+
+/** The leader whose answer the client's node passed on. A request's id has `/CLIENT@` in it. */
+export function relayedFrom(
+  { invoke, answer }: Call,
+  events: readonly Traced[],
+  originNs: number,
+): string | undefined {
+  const after = (timeNs: number) =>
+    firstWhere(0, events.length, (i) => events[i]!.timeNs > originNs + timeNs);
+  return only(events.slice(after(invoke.timeNs), after(answer.timeNs)), 'answer-relayed').findLast(
+    ({ node, request }) => node === answer.node && request.includes(`/${invoke.process}@`),
+  )?.leader;
 }
 
 /** Undefined unless `node` believed in one leader from `fromNs` to `toNs`, in true time. */
-export function leadershipAt(
+function leadershipAt(
   events: readonly RoleEvent[],
   node: string,
   fromNs: number,

@@ -16,7 +16,7 @@ const checkOf = (finding: Finding): CheckResult => ({
 });
 
 /** A write, a power loss, and a read at n3 from second 6 to second 7. */
-function storyWith(trace: Trace, faultOutcome = 'ok'): readonly string[] {
+function storyWith(trace: Trace, faultOutcome = 'ok', finding = stale): readonly string[] {
   const evidence = { after: { n1: 'dead', n2: 'dead' } };
   const entries = [
     [1, 'invoke', 'write', 5, 'n1'],
@@ -33,7 +33,7 @@ function storyWith(trace: Trace, faultOutcome = 'ok'): readonly string[] {
   );
   const header = { format: 'dsp-history', version: 1, originNs, startedAt: '' } as const;
   const input = { history: { header, entries, torn: false }, trace, nodes: nodeIds(3) };
-  return withStories(checkOf(stale), input).findings[0]!.story!;
+  return withStories(checkOf(finding), input).findings[0]!.story!;
 }
 
 const at = (seconds: number, node: string, event: string, generation: number): Traced =>
@@ -54,7 +54,7 @@ test.each([
   [', which followed n1', [follows, replaced, at(5, 'n1', 'leader-elected', 3)]],
   [', which acted as the leader', [leads]],
   [', which still believed that n1 led; n2 had been elected 2 s before', [follows, replaced]],
-  [', which still believed that it led; n2 had been elected 2 s before', [leads, replaced]],
+  [', which no longer led; n2 had been elected 2 s before', [leads, replaced]],
   ['', [leads, replaced, at(5, 'n3', 'started', 0)]],
   ['', [leads, replaced, at(6.5, 'n3', 'leader-followed', 3)]],
 ])('the client asked n3%s (%#)', (rest, events) => {
@@ -95,4 +95,36 @@ test('broken invariants come before a cycle, and directly after any other first 
   expect(causesFirst([cycle, late, early])).toEqual([early, late, cycle]);
   expect(causesFirst([stale, cycle, late])).toEqual([stale, late, cycle]);
   expect(causesFirst([cycle, stale])).toEqual([cycle, stale]);
+});
+
+test.each([
+  [7, ', answered by n1, which no longer led; n2 had been elected 2 s before'],
+  [17, ''],
+])('an answer that was relayed to client %d', (client, rest) => {
+  const relayed = { ...at(6.5, 'n3', 'answer-relayed', 0), request: `1/${client}@n3.1.2#4` };
+  const trace = traceOf([at(0, 'n1', 'leader-elected', 1), replaced, relayed as Traced]);
+  expect(storyWith(trace)[0]).toBe(`Client 7 asked n3${rest}.`);
+});
+
+test('a broken invariant names the restart and the faults of its node', () => {
+  const events = [at(1, 'n1', 'generation-entered', 4), at(6, 'n1', 'generation-entered', 0)];
+  const restart = { ...at(5, 'n1', 'started', 0), incarnation: 2 };
+  expect(storyWith(traceOf([restart]), 'ok', { ...early, details: { events } })).toEqual([
+    'n1 had restarted in between.',
+    'Faults until then: power loss of n1 n2, ended 1 s before.',
+  ]);
+});
+
+test('a stall names the leader that stayed', () => {
+  const details = { fromNs: 2e9, toNs: 4e9 };
+  const stall: Finding = { ...early, type: 'stall', kind: 'liveness', details };
+  expect(storyWith(traceOf([leads]), 'ok', stall)[0]).toContain('n3 did not step down');
+  expect(storyWith(traceOf([leads, replaced]), 'ok', stall)).toHaveLength(1);
+});
+
+test('an exit leads the violations of liveness, but not one of safety', () => {
+  const waiting: Finding = { ...stale, type: 'not-recovered', kind: 'liveness' };
+  const exit = { ...waiting, type: 'unexpected-exit' };
+  expect(causesFirst([waiting, exit])).toEqual([exit, waiting]);
+  expect(causesFirst([stale, exit])).toEqual([stale, exit]);
 });

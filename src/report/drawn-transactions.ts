@@ -15,7 +15,7 @@ export function drawnTransactions(
   shown: ShownOperations,
 ): DrawnTransactions | undefined {
   const found = (details ?? {}) as Readonly<Record<string, unknown>>;
-  const steps = stepsIn(found['steps']);
+  const steps = stepsIn(found['shortProof'] ?? found['steps']);
   if (steps !== undefined)
     return drawn(
       steps.map(({ from }) => from),

@@ -12,7 +12,7 @@ test.each([
 test.each([
   [{ after: { n1: 'dead' }, struck: { n1: { bytesLost: 18 } } }, 'lost 18 unsynced bytes'],
   [{ after: { n1: { aheadMsMin: -50, aheadMsMax: -50, rate: 1 } } }, 'off by -50 ms'],
-  [{ struck: { n1: 'bit 2 of log' } }, 'bit 2 of log'],
+  [{ struck: { n1: 'bit 2 of log' } }, 'bit 2 of log flipped'],
 ])('the evidence %j is shown at its node', (evidence, text) => {
   expect(effectsOf({ evidence })).toEqual([{ node: 'n1', text }]);
 });

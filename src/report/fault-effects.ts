@@ -1,28 +1,13 @@
 /** Where a fault struck and what it did there, from the value of its entry in the history. */
+import { effectsIn, effectText, fields } from '../core/fault-effect.ts';
 import type { FaultEffect } from './node-model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 
-export const fields = (value: unknown): Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Record<string, unknown>)
-    : {};
-
-export function effectsOf(value: unknown): FaultEffect[] {
-  const { after, struck } = fields(fields(value)['evidence']);
-  return Object.entries({ ...fields(after), ...fields(struck) }).map(([node, effect]) => ({
+export const effectsOf = (value: unknown): FaultEffect[] =>
+  Object.entries(effectsIn(value)).map(([node, effect]) => ({
     node: textOfLine(node, 40),
-    text: effectText(effect),
+    text: textOfFact(effectText(effect) ?? effect, 80),
   }));
-}
-
-function effectText(effect: unknown): string {
-  const { bytesLost, aheadMsMin: min, aheadMsMax: max, rate } = fields(effect);
-  if (typeof bytesLost === 'number') return `lost ${bytesLost} unsynced bytes`;
-  if (typeof min !== 'number' || typeof max !== 'number') return textOfFact(effect, 80);
-  const offset = [...new Set([Math.round(min), Math.round(max)])].join(' to ');
-  const speed = typeof rate === 'number' ? Number(rate.toFixed(3)) : 1;
-  return `off by ${offset} ms${speed === 1 ? '' : `, at ${speed} times the speed`}`;
-}
 
 /** `n1 n2 | n3` if the cut links divide all nodes into groups; otherwise the links. */
 export function cutOf(value: unknown): string {

@@ -5,9 +5,10 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
+import { fields } from '../core/fault-effect.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { pairsOf, toOperation } from '../core/history/operation.ts';
-import { cutOf, effectsOf, fields } from './fault-effects.ts';
+import { cutOf, effectsOf } from './fault-effects.ts';
 import { toUs } from './micros.ts';
 import type { Fact, ReportFault, ReportPhase } from './model.ts';
 import { textOfFact, textOfLine, textOfValue } from './text-table.ts';

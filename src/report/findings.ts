@@ -2,6 +2,7 @@
  * Findings with their evidence: the operations and faults that they refer to, and the details that
  * can be drawn. All lists are bounded; omitted items are counted.
  */
+import { fields } from '../core/fault-effect.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
@@ -14,6 +15,7 @@ import type { LogsAround } from './logs.ts';
 import { markOf, runMarkOf } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { ReportFault, ReportFinding } from './model.ts';
+import type { StoryMoment } from './node-model.ts';
 import type { ShownOperations } from './shown-operations.ts';
 import { type Evidence, spaceTimeOf, type SpaceTimeSources } from './space-time/make-space-time.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
@@ -23,6 +25,7 @@ export const findingsMax = 200;
 export const diagramsMax = 10;
 const operationsMax = 500;
 const sentencesMax = 12;
+const momentsMax = 4;
 const eventsMax = 100;
 const jsonLengthMax = 4000;
 
@@ -91,6 +94,7 @@ function toReportFinding(
     kind: finding.kind,
     summary: textOfLine(finding.summary, 2000),
     story: (finding.story ?? []).slice(0, sentencesMax).map((sentence) => textOfLine(sentence)),
+    moments: storyMoments(finding),
     logs: context.logs?.(moments.momentsUs) ?? [],
     operations: [...places].slice(0, operationsMax),
     operationsLeftOut: Math.max(0, places.size - operationsMax),
@@ -98,6 +102,23 @@ function toReportFinding(
     evidence,
     spaceTime: context.spaceTime && spaceTimeOf(moments, context.spaceTime),
   };
+}
+
+function storyMoments({ type, details, clues = [] }: Finding): StoryMoment[] {
+  const { fromNs, toNs } = fields(details);
+  if (type === 'stall' && typeof fromNs === 'number' && typeof toNs === 'number')
+    return [
+      { name: 'clients', text: 'no operation succeeds', startUs: toUs(fromNs), endUs: toUs(toNs) },
+    ];
+  const distinct = new Map(
+    clues.flatMap(({ moments }) => moments).map((moment) => [JSON.stringify(moment), moment]),
+  );
+  return [...distinct.values()].slice(0, momentsMax).map(({ node, text, timeNs }) => ({
+    name: textOfLine(node, 40),
+    text: textOfLine(text, 160),
+    startUs: toUs(timeNs),
+    endUs: toUs(timeNs),
+  }));
 }
 
 /** Supporting operations may be much older, so they do not affect the diagram's range. */

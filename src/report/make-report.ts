@@ -112,7 +112,7 @@ function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
     ],
     particulars: [
       `seed ${textOfLine(verdict.seed, 120)}`,
-      `${plan.nodes} nodes`,
+      `${plan.nodes} ${plan.nodes === 1 ? 'node' : 'nodes'}`,
       `${plan.concurrency} clients`,
       `${Math.round(seconds)} s`,
       ...(startedAt === undefined ? [] : [`started ${stamp(startedAt)}`]),

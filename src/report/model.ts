@@ -9,7 +9,7 @@
  */
 import type { RunCounts } from '../store/verdict-file.ts';
 import type { FindingEvidence } from './evidence-model.ts';
-import type { FaultEffect, Leadership, LogLine } from './node-model.ts';
+import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 
 export interface Report {
@@ -186,6 +186,8 @@ export interface ReportFinding {
   readonly summary: string;
   /** The sentences under the summary. */
   readonly story: readonly string[];
+  /** What its clues refer to, and the time of a stall. */
+  readonly moments: readonly StoryMoment[];
   readonly logs: readonly LogLine[];
   /** Indexes in the operation columns, the most important first. */
   readonly operations: readonly number[];

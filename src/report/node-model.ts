@@ -20,3 +20,11 @@ export interface FaultEffect {
   readonly node: string;
   readonly text: string;
 }
+
+/** A row of a finding's picture that is not among its evidence. */
+export interface StoryMoment {
+  readonly name: string;
+  readonly text: string;
+  readonly startUs: number;
+  readonly endUs: number;
+}

@@ -1,5 +1,4 @@
 /** Shared by the reports of runs and of history files. */
-import { invariantNamesOf, patternNames } from '../../nodes/patterns/registry.ts';
 import { type CheckResult, describeVerdict } from '../core/verdict.ts';
 import type { Fact, ReportCheck, TimeRange } from './model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
@@ -33,15 +32,26 @@ export const reportCheck = (check: CheckResult): ReportCheck => ({
   ],
 });
 
-/** Their summaries count what they judged. In that of another check, 0 may count violations. */
-const countingChecks = new Set([...invariantNamesOf(patternNames), 'log-patterns']);
-
-/** Also true of a valid check such as `0 leases were revoked, none before its time`. */
-function hasJudgedNothing({ checker, verdict, summary }: CheckResult): boolean {
+function hasJudgedNothing({ checker, verdict, summary, judged }: CheckResult): boolean {
   if (verdict.verdict === 'unknown') return verdict.reason === 'vacuous';
-  const countsNothing = /\b0 /.test(summary) && !/[1-9]|at most/.test(summary);
-  return verdict.verdict === 'valid' && countingChecks.has(checker) && countsNothing;
+  if (verdict.verdict !== 'valid') return false;
+  return judged === undefined ? countedInWords.has(checker) && /\b0 /.test(summary) : judged === 0;
 }
+
+/** In verdict files of earlier versions, these have no `judged`, and count in their summaries. */
+const countedInWords = new Set([
+  'discarded-entries-are-covered',
+  'joins-move-their-share',
+  'leases-last-their-time',
+  'log-patterns',
+  'movers-have-leases',
+  'owners-serve',
+  'ranges-do-not-overlap',
+  'snapshots-agree',
+  'times-come-from-dates',
+  'told-times-are-over',
+  'versions-never-go-back',
+]);
 
 const levels = (name: string, excluded: readonly string[] = []): Fact[] =>
   excluded.length === 0 ? [] : [fact(name, excluded)];

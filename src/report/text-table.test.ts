@@ -51,3 +51,9 @@ describe('a fact', () => {
     expect(textOfFact(value)).toBe(text);
   });
 });
+
+test('a long list keeps its last elements', () => {
+  expect(textOfValue(Array.from({ length: 1000 }, (_, at) => at))).toMatch(
+    /^\[0,1,.{100,150}… 997,998,999]$/,
+  );
+});

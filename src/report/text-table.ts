@@ -9,6 +9,7 @@ import { shortened, visibleLine } from '../core/visible-text.ts';
 
 const lengthMax = 160;
 const lengthSumMax = 6_000_000;
+const tailLength = 3;
 const leftOut = '… (in history.jsonl)';
 
 export interface TextTable {
@@ -40,7 +41,12 @@ export function textOfValue(value: unknown, max = lengthMax): string {
   if (value === undefined) return '';
   // A long list is truncated before it is formatted, because the rest is not needed.
   const bounded = Array.isArray(value) && value.length > max ? value.slice(0, max) : value;
-  return shortened(visibleLine(JSON.stringify(bounded)), max);
+  const text = visibleLine(JSON.stringify(bounded));
+  if (text.length <= max || !Array.isArray(value) || value.length <= tailLength)
+    return shortened(text, max);
+  // The newest elements of a list are at its end.
+  const tail = ` ${visibleLine(JSON.stringify(value.slice(-tailLength))).slice(1)}`;
+  return tail.length > max / 2 ? shortened(text, max) : shortened(text, max - tail.length) + tail;
 }
 
 /** A name or a sentence on one line, shortened and with control characters made visible. */

@@ -7,11 +7,14 @@ import type { VerdictFile } from './verdict-file.ts';
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
 export const findingName = text.transform(currentFindingName);
 
+const moment = object({ timeNs: z.number('a number'), node: text, text });
+const clue = object({ name: text, sentence: text, moments: z.array(moment, 'a list of moments') });
 const finding = object({
   type: findingName,
   kind: oneOf('safety', 'liveness', 'note'),
   summary: text,
   story: texts.exactOptional(),
+  clues: z.array(clue, 'a list of clues').exactOptional(),
   entries: z.array(count, 'a list of indexes'),
   details: z.unknown().exactOptional(),
 });
@@ -42,6 +45,7 @@ const check = object({
   summary: text,
   findings,
   notApplicable: z.literal(true, 'true').exactOptional(),
+  judged: count.exactOptional(),
   isolation: object({ anomalyTypes: texts, not: texts, alsoNot: texts }).exactOptional(),
   figures: figures.exactOptional(),
 });

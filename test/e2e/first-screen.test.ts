@@ -1,11 +1,12 @@
 /** The top of the report in a real browser: story, picture, commands, checks, links and logs. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readHistory } from '../../src/store/read-history.ts';
 import { readVerdict } from '../../src/store/read-run.ts';
 import { writeVerdict } from '../../src/store/run-folder.ts';
 import { hasBrowser } from '../support/browser.ts';
+import { hostileTexts } from '../support/judged-run.ts';
 import { eventually, reportInBrowser } from '../support/report-page.ts';
 
 const hostile = '</script><img src=x onerror="document.title=1"><b>';
@@ -16,7 +17,16 @@ function addStoryAndLog(folder: string): void {
   const quiet = { summary: 'nothing', findings: [] };
   writeVerdict(folder, {
     ...verdict,
-    findings: [{ ...first!, story: [hostile] }, ...others],
+    findings: [
+      {
+        ...first!,
+        story: [hostile],
+        clues: [
+          { name: 'any', sentence: hostile, moments: [{ timeNs: 1e9, node: 'n2', text: hostile }] },
+        ],
+      },
+      ...others,
+    ],
     checks: [
       { ...quiet, checker: 'content', verdict: { verdict: 'valid' } },
       { ...quiet, checker: 'unused', verdict: { verdict: 'unknown', reason: 'vacuous' } },
@@ -25,9 +35,38 @@ function addStoryAndLog(folder: string): void {
   });
   const { header, entries } = readHistory(folder);
   const timeNs = header.originNs + [...entries][first!.entries[0]!]!.timeNs;
-  const line = `\u001B[31m${hostile}\n`;
+  const line = `\u001B[31m${hostile} promoted\n`;
   writeFileSync(join(folder, 'nodes/n2/stderr.log'), line);
   writeFileSync(join(folder, 'nodes/n2/stderr.times'), `${Math.round(timeNs)} ${line.length}\n`);
+}
+
+/** A file with another value in one of these fields is refused. */
+const closedFields = /^(format|verdict|kind|reason|outcome|process|event)$/;
+const keywords = /^(invoke|ok|fail|info|start|stop|not-linearizable)$/;
+
+const poisoned = (json: string): string =>
+  JSON.stringify(JSON.parse(json), (field, value: unknown) =>
+    typeof value === 'string' && !closedFields.test(field) && !keywords.test(value)
+      ? `${value}${hostile}${hostileTexts[value.length % hostileTexts.length]}`
+      : value,
+  );
+
+function poisonEveryText(folder: string): void {
+  addStoryAndLog(folder);
+  const rewrite = (file: string, change: (text: string) => string) =>
+    writeFileSync(join(folder, file), change(readFileSync(join(folder, file), 'utf8')));
+  rewrite('verdict.json', poisoned);
+  rewrite('plan.json', (text) =>
+    JSON.stringify({
+      ...(JSON.parse(text) as object),
+      system: hostile,
+      workload: hostile,
+      nemeses: hostileTexts,
+      options: { [hostile]: hostile },
+    }),
+  );
+  for (const file of ['history.jsonl', 'messages.jsonl', 'nodes/n5/trace.jsonl'])
+    rewrite(file, (text) => text.replaceAll(/.+/g, poisoned));
 }
 
 describe.skipIf(!hasBrowser())('the first screen', () => {
@@ -38,11 +77,25 @@ describe.skipIf(!hasBrowser())('the first screen', () => {
     const page = await open(invalid, 'dark', addStoryAndLog);
     expect(await page.locator('.banner .story').innerText()).toBe(hostile);
     expect(await page.locator('.banner .scene-wrong').innerText()).toContain('read');
+    expect(await page.locator('.banner .scene-clue').innerText()).toContain(hostile);
+    expect(await page.locator('.banner .aside').innerText()).toContain(`${hostile} promoted`);
     expect(await page.locator('.commands').innerText()).toContain('dsp shrink ');
     expect(await page.locator('.logs pre').innerText()).toContain(`n2  ${hostile}`);
     expect(await page.locator('img, b').count()).toBe(0);
     await page.setViewportSize({ width: 390, height: 800 });
     await eventually(() => page.evaluate<number>('document.documentElement.scrollWidth')).toBe(390);
+  });
+
+  test('hostile text in every field, in a log and in the address stays text', async () => {
+    const page = await open({ ...invalid, messages: true }, 'light', poisonEveryText);
+    expect(await page.locator('.banner .scene-wrong').innerText()).toContain('</script>');
+    for (const address of ['finding-2', hostile, 'finding-1"],img[x="', '%E0%A4%A', 'finding-1']) {
+      await page.evaluate(`location.hash = ${JSON.stringify(address)}`);
+      await page.reload();
+      expect(await page.locator('img, [onerror], a[href*=":"]').count()).toBe(0);
+      expect(await page.locator('main').textContent()).not.toContain('\u001B');
+      expect(await page.locator('main').textContent()).not.toContain('\u202E');
+    }
   });
 
   test('of a valid run has no picture and nothing to shrink', async () => {

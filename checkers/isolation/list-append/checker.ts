@@ -17,6 +17,7 @@ import { dependencyEvidence } from './explain.ts';
 import { findInternal } from './internal.ts';
 import { findListAnomalies } from './list-anomalies.ts';
 import { lists } from './lists.ts';
+import { withLostAppends } from './lost-appends.ts';
 import { addUnreadInOrder, unorderedKeys } from './unread.ts';
 import { versionOrders } from './version-orders.ts';
 
@@ -28,7 +29,11 @@ export function listAppendFrom(options: Readonly<Record<string, unknown>>): Name
     description: `transactions that append to lists and read them are ${level}`,
     spec: { checker: 'list-append', options: { consistency: level } },
     check: ({ history }, budget) =>
-      judge({ checker: 'list-append', level, kind: lists, inspect }, history, budget),
+      withLostAppends(
+        judge({ checker: 'list-append', level, kind: lists, inspect }, history, budget),
+        history,
+        level,
+      ),
   };
 }
 

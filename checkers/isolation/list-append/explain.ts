@@ -87,6 +87,7 @@ function missed(txns: Transactions, words: Words, place: Place, from: number, to
   return {
     key,
     values: [words.found(read), words.value(later)],
+    ...(place(later) === Number.POSITIVE_INFINITY && { neverRead: true as const }),
     description: `${words.name(from)} read ${words.found(read)} of key ${key}, without ${words.value(later)}, which ${words.name(to)} appended`,
   };
 }

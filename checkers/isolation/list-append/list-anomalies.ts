@@ -32,15 +32,29 @@ export function findListAnomalies(
   for (const mop of orders.incompatible) {
     const whole = orders.longest[txns.mopKey[mop]!]!;
     const [t, other] = [transactionOf(txns, mop), transactionOf(txns, whole)];
-    anomalies.add(
-      'incompatible-order',
-      [t, other],
-      () => `${name(t)} ${read(mop)}, ${name(other)} ${found(whole)}: neither begins the other`,
-    );
+    anomalies.add('incompatible-order', [t, other], () => fork(txns, words, mop, whole));
   }
   findBadReads(txns, orders.reads, later, words, anomalies, meter);
   againstOwnOrder(txns, orders, earlier, words, anomalies, meter);
   dirtyUpdates(txns, orders, words, anomalies);
+}
+
+/** Where two reads of a list part, and which transactions appended the two elements there. */
+function fork(txns: Transactions, { name, key, value }: Words, one: number, other: number): string {
+  const itemOf = (mop: number, at: number) => txns.found[txns.mopAt[mop]! + at]!;
+  let at = 0;
+  while (at < txns.mopLength[one]! - 1 && itemOf(one, at) === itemOf(other, at)) at++;
+  const [a, b] = [txns.writer[itemOf(one, at)]!, txns.writer[itemOf(other, at)]!];
+  const branch = (mop: number, writer: number) =>
+    `${name(transactionOf(txns, mop))} read ${value(itemOf(mop, at))}${writer < 0 ? '' : ` (appended by ${name(writer)})`}`;
+  const overlap =
+    a >= 0 &&
+    b >= 0 &&
+    a !== b &&
+    txns.invoke[a]! < txns.complete[b]! &&
+    txns.invoke[b]! < txns.complete[a]!;
+  const where = at === 0 ? 'at its first element' : `after ${value(itemOf(one, at - 1))}`;
+  return `key ${key(txns.mopKey[one]!)} forks ${where}, where ${branch(one, a)} and ${branch(other, b)}${overlap ? '; the two appends were concurrent' : ''}`;
 }
 
 /** Elements in a read without, or before, one that the same transaction had appended earlier. */

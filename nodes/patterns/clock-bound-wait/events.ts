@@ -7,6 +7,11 @@ export const clockBoundWaitEvents = {
     description: 'answered a transaction, `leftMs` before its time had passed on every clock',
     shown: 'evidence',
   },
+  'wait-cut-short': {
+    fields: { of: 'string' },
+    description: 'answered a `commit` or a `read` before its time had passed on every clock',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/trace.ts' {

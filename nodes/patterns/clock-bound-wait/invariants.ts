@@ -28,6 +28,7 @@ export const toldTimesAreOver = eventInvariant<'started' | 'time-told'>({
         // A store may use clocks that guarantee nothing, so this is a pass and not an unknown.
         return held(
           `${acknowledged} transactions were acknowledged, each after its time had passed on every clock`,
+          acknowledged,
         );
       },
     };

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Clock-Bound Wait. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { clockBoundWaitBugs, uncertainClockBugs } from './bugs.ts';
+import { clockBoundWaitClues } from './clues.ts';
 import { clockBoundWaitEvents } from './events.ts';
 import { toldTimesAreOver } from './invariants.ts';
 
@@ -15,4 +16,5 @@ export const clockBoundWaitPattern = {
   bugs: { ...clockBoundWaitBugs, ...uncertainClockBugs },
   events: clockBoundWaitEvents,
   invariants: [toldTimesAreOver],
+  clues: clockBoundWaitClues,
 } satisfies Pattern;

@@ -10,15 +10,16 @@ export function tracedWaits(
   { uncertain, errorMsMax }: Pick<ClockBoundWaitOptions, 'uncertain' | 'errorMsMax'>,
   waits: ClockBoundWait,
 ): ClockBoundWait {
-  const traced = (time: number, then: () => void) => (): void => {
+  const traced = (of: string, time: number, then: () => void) => (): void => {
     const interval = uncertain.interval();
     const leftMs = interval === undefined ? 0 : leftMsOf(time, interval, errorMsMax);
+    if (leftMs > 0) env.trace('wait-cut-short', { of });
     env.trace('time-told', { time, leftMs });
     then();
   };
   return {
     begin: () => waits.begin(),
-    beforeCommit: (time, then) => waits.beforeCommit(time, traced(time, then)),
-    beforeRead: (time, then) => waits.beforeRead(time, traced(time, then)),
+    beforeCommit: (time, then) => waits.beforeCommit(time, traced('commit', time, then)),
+    beforeRead: (time, then) => waits.beforeRead(time, traced('read', time, then)),
   };
 }

@@ -39,7 +39,10 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
       atEnd: () =>
         starts === 0
           ? vacuous('no node was started')
-          : held(`${moves} times a node took part in moving a partition, always with a lease`),
+          : held(
+              `${moves} times a node took part in moving a partition, always with a lease`,
+              moves,
+            ),
     };
   },
 });
@@ -73,7 +76,10 @@ export const ownersServe = eventInvariant<'started' | 'own-key-refused'>({
       atEnd: () =>
         starts === 0
           ? vacuous('no node was started')
-          : held(`owners refused work ${refusals} times, each time on a partition that moved`),
+          : held(
+              `owners refused work ${refusals} times, each time on a partition that moved`,
+              refusals,
+            ),
     };
   },
 });

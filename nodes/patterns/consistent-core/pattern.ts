@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Consistent Core. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { permissionBugs, reconnectionBugs } from './bugs.ts';
+import { consistentCoreClues } from './clues.ts';
 import { consistentCoreEvents } from './events.ts';
 import { mapIsReadOnce, moversHaveLeases, ownersServe } from './invariants.ts';
 
@@ -13,4 +14,5 @@ export const consistentCorePattern = {
   bugs: { ...permissionBugs, ...reconnectionBugs },
   events: consistentCoreEvents,
   invariants: [moversHaveLeases, ownersServe, mapIsReadOnce],
+  clues: consistentCoreClues,
 } satisfies Pattern;

@@ -82,7 +82,10 @@ export const joinsMoveTheirShare = eventInvariant<'join-planned' | 'started'>({
       atEnd: () =>
         starts === 0
           ? vacuous('no node was started')
-          : held(`${joins} times a node asked for partitions, never for more than its share`),
+          : held(
+              `${joins} times a node asked for partitions, never for more than its share`,
+              joins,
+            ),
     };
   },
 });

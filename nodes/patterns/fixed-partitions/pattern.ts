@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Fixed Partitions. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { drainBugs, ownerBugs, placeBugs } from './bugs.ts';
+import { fixedPartitionsClues } from './clues.ts';
 import { fixedPartitionsEvents } from './events.ts';
 import { joinsMoveTheirShare, keysKeepTheirPartition, onePartitionOwner } from './invariants.ts';
 
@@ -14,4 +15,5 @@ export const fixedPartitionsPattern = {
   bugs: { ...placeBugs, ...ownerBugs, ...drainBugs },
   events: fixedPartitionsEvents,
   invariants: [onePartitionOwner, keysKeepTheirPartition, joinsMoveTheirShare],
+  clues: fixedPartitionsClues,
 } satisfies Pattern;

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Follower Reads. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { followerReadsBugs, visibleStateBugs } from './bugs.ts';
+import { followerReadsClues } from './clues.ts';
 
 export const followerReadsPattern = {
   description: 'every node answers reads, and never from an older state than the client has seen',
@@ -11,4 +12,5 @@ export const followerReadsPattern = {
   bugs: { ...followerReadsBugs, ...visibleStateBugs },
   events: {},
   invariants: [],
+  clues: followerReadsClues,
 } satisfies Pattern;

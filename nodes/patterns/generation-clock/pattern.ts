@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Generation Clock. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { generationClockBugs, synchronisationBugs } from './bugs.ts';
+import { generationClockClues } from './clues.ts';
 import { generationClockEvents } from './events.ts';
 import { generationNeverGoesBack } from './invariants.ts';
 
@@ -13,4 +14,5 @@ export const generationClockPattern = {
   bugs: { ...generationClockBugs, ...synchronisationBugs },
   events: generationClockEvents,
   invariants: [generationNeverGoesBack],
+  clues: generationClockClues,
 } satisfies Pattern;

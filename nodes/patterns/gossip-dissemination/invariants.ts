@@ -36,7 +36,7 @@ export const versionsNeverGoBack = eventInvariant<(typeof entryEvents)[number]>(
       atEnd() {
         // Clients may have queried only the members.
         if (starts + count === 0) return vacuous('no node gossiped its entries');
-        return held(`${count} entries were learned, none replaced a newer one`);
+        return held(`${count} entries were learned, none replaced a newer one`, count);
       },
     };
   },
@@ -115,7 +115,7 @@ export const newsReachAll = eventInvariant<(typeof roundEvents)[number]>({
       atEnd: () =>
         rounds.size === 0
           ? vacuous('no node gossiped')
-          : held('the run ended before its nodes had had enough rounds after healing'),
+          : held('the run ended before its nodes had had enough rounds after healing', 0),
     };
   },
 });

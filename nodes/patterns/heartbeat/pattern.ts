@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Heartbeat. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { heartbeatBugs } from './bugs.ts';
+import { heartbeatClues } from './clues.ts';
 import { heartbeatEvents } from './events.ts';
 
 export const heartbeatPattern = {
@@ -11,4 +12,5 @@ export const heartbeatPattern = {
   bugs: heartbeatBugs,
   events: heartbeatEvents,
   invariants: [],
+  clues: heartbeatClues,
 } satisfies Pattern;

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern High-Water Mark. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { conflictingSuffixBugs, highWaterMarkBugs, truncationBugs } from './bugs.ts';
+import { highWaterMarkClues } from './clues.ts';
 import { committedEntriesStay } from './committed-entries-stay.ts';
 import { highWaterMarkEvents } from './events.ts';
 import { committedEntriesAgree, highWaterMarkNeverGoesBack } from './invariants.ts';
@@ -13,4 +14,5 @@ export const highWaterMarkPattern = {
   bugs: { ...highWaterMarkBugs, ...conflictingSuffixBugs, ...truncationBugs },
   events: highWaterMarkEvents,
   invariants: [committedEntriesAgree, committedEntriesStay, highWaterMarkNeverGoesBack],
+  clues: highWaterMarkClues,
 } satisfies Pattern;

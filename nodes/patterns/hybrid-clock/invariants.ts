@@ -29,7 +29,7 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
         // A store may use a clock that ignores the date, so this is a pass and not an unknown.
-        return held(`${given} times, none ahead of all hosts' dates`);
+        return held(`${given} times, none ahead of all hosts' dates`, given);
       },
     };
   },

@@ -2,6 +2,7 @@
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { timesFollowCauses } from '../lamport-clock/invariants.ts';
 import { clientTimeBugs, hybridClockBugs } from './bugs.ts';
+import { hybridClockClues } from './clues.ts';
 import { hybridClockEvents } from './events.ts';
 import { timesComeFromDates } from './invariants.ts';
 
@@ -13,4 +14,5 @@ export const hybridClockPattern = {
   bugs: { ...hybridClockBugs, ...clientTimeBugs },
   events: hybridClockEvents,
   invariants: [timesFollowCauses, timesComeFromDates],
+  clues: hybridClockClues,
 } satisfies Pattern;

@@ -1,6 +1,8 @@
 /** Registry entry of the pattern Idempotent Receiver. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { idempotentReceiverBugs } from './bugs.ts';
+import { idempotentReceiverClues } from './clues.ts';
+import { idempotentReceiverEvents } from './events.ts';
 
 export const idempotentReceiverPattern = {
   description:
@@ -10,6 +12,7 @@ export const idempotentReceiverPattern = {
   nemeses: ['succession', 'kill'],
   options: { retries: '5' },
   bugs: idempotentReceiverBugs,
-  events: {},
+  events: idempotentReceiverEvents,
   invariants: [],
+  clues: idempotentReceiverClues,
 } satisfies Pattern;

@@ -32,7 +32,7 @@ export const rangesDoNotOverlap = eventInvariant<'started' | 'range-split'>({
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
         // Hashed partitions are never split, so this is a pass and not an unknown.
-        return held(`${splits.length} splits, each within its own range`);
+        return held(`${splits.length} splits, each within its own range`, splits.length);
       },
     };
   },

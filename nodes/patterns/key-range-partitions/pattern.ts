@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Key-Range Partitions. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { cutScanBugs, rangeBugs, resumeSplitsBugs, spanToReadBugs } from './bugs.ts';
+import { keyRangePartitionsClues } from './clues.ts';
 import { keyRangePartitionsEvents } from './events.ts';
 import { oneOwnerForAKey, rangesDoNotOverlap } from './invariants.ts';
 
@@ -14,4 +15,5 @@ export const keyRangePartitionsPattern = {
   bugs: { ...cutScanBugs, ...spanToReadBugs, ...rangeBugs, ...resumeSplitsBugs },
   events: keyRangePartitionsEvents,
   invariants: [rangesDoNotOverlap, oneOwnerForAKey],
+  clues: keyRangePartitionsClues,
 } satisfies Pattern;

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Leader and Followers. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { electionBugs, leadershipBugs, votingBugs } from './bugs.ts';
+import { leaderAndFollowersClues } from './clues.ts';
 import { leaderAndFollowersEvents } from './events.ts';
 import { followedLeadersStay, oneLeaderPerGeneration } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const leaderAndFollowersPattern = {
   bugs: { ...votingBugs, ...electionBugs, ...leadershipBugs },
   events: leaderAndFollowersEvents,
   invariants: [oneLeaderPerGeneration, followedLeadersStay],
+  clues: leaderAndFollowersClues,
 } satisfies Pattern;

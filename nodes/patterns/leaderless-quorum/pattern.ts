@@ -1,6 +1,8 @@
 /** Registry entry of the pattern Quorum without a leader. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { quorumReadBugs, quorumsBugs } from './bugs.ts';
+import { leaderlessQuorumClues } from './clues.ts';
+import { leaderlessQuorumEvents } from './events.ts';
 
 export const leaderlessQuorumPattern = {
   description:
@@ -9,6 +11,7 @@ export const leaderlessQuorumPattern = {
   workload: 'register',
   nemeses: ['partition', 'kill', 'pause'],
   bugs: { ...quorumReadBugs, ...quorumsBugs },
-  events: {},
+  events: leaderlessQuorumEvents,
   invariants: [],
+  clues: leaderlessQuorumClues,
 } satisfies Pattern;

@@ -12,6 +12,11 @@ export const leaseEvents = {
     description: 'revoked a lease',
     shown: 'diagrams',
   },
+  'lease-expired': {
+    fields: { lease: 'string', token: 'number' },
+    description: 'took a lease for expired, and asked to revoke it',
+    shown: 'diagrams',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/trace.ts' {

@@ -49,7 +49,7 @@ export const leasesLastTheirTime = eventInvariant<(typeof leaseEventNames)[numbe
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
         // Most runs have no leases, so this is a pass and not an unknown.
-        return held(`${revoked.size} leases were revoked, none before its time`);
+        return held(`${revoked.size} leases were revoked, none before its time`, revoked.size);
       },
     };
   },

@@ -76,6 +76,7 @@ export function timedLeases(
       if (lease === undefined) endsAt.delete(key);
       else if (now() >= endMs) {
         startTime(key);
+        env.trace('lease-expired', { lease: key, token: lease.token });
         revoke({ key, ...lease });
       }
     }

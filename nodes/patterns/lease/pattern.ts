@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Lease. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { fencingBugs, leaseBugs } from './bugs.ts';
+import { leaseClues } from './clues.ts';
 import { leaseEvents } from './events.ts';
 import { leasesLastTheirTime } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const leasePattern = {
   bugs: { ...leaseBugs, ...fencingBugs },
   events: leaseEvents,
   invariants: [leasesLastTheirTime],
+  clues: leaseClues,
 } satisfies Pattern;

@@ -39,7 +39,10 @@ export const discardedEntriesAreCovered = eventInvariant<(typeof logEvents)[numb
       },
       atEnd() {
         if (logs === 0) return vacuous('no log was opened');
-        return held(`${discards} times old entries were discarded, each time after a snapshot`);
+        return held(
+          `${discards} times old entries were discarded, each time after a snapshot`,
+          discards,
+        );
       },
     };
   },
@@ -71,7 +74,7 @@ export const snapshotsAgree = eventInvariant<'log-opened' | 'snapshot-durable'>(
       atEnd: () =>
         logs === 0
           ? vacuous('no log was opened')
-          : held(`snapshots at ${byIndex.size} indexes, the same on every node`),
+          : held(`snapshots at ${byIndex.size} indexes, the same on every node`, byIndex.size),
     };
   },
 });

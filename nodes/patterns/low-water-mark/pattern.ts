@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Low-Water Mark. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { lowWaterMarkBugs } from './bugs.ts';
+import { lowWaterMarkClues } from './clues.ts';
 import { lowWaterMarkEvents } from './events.ts';
 import { discardedEntriesAreCovered, snapshotsAgree } from './invariants.ts';
 
@@ -17,4 +18,5 @@ export const lowWaterMarkPattern = {
   bugs: lowWaterMarkBugs,
   events: lowWaterMarkEvents,
   invariants: [discardedEntriesAreCovered, snapshotsAgree],
+  clues: lowWaterMarkClues,
 } satisfies Pattern;

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Paxos. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { acceptorBugs, ballotBugs, proposerBugs } from './bugs.ts';
+import { paxosClues } from './clues.ts';
 import { paxosEvents } from './events.ts';
 import { chosenValuesStay, learnedValuesAreChosen, oneValuePerSlot } from './invariants.ts';
 
@@ -13,4 +14,5 @@ export const paxosPattern = {
   bugs: { ...ballotBugs, ...acceptorBugs, ...proposerBugs },
   events: paxosEvents,
   invariants: [oneValuePerSlot, learnedValuesAreChosen, chosenValuesStay],
+  clues: paxosClues,
 } satisfies Pattern;

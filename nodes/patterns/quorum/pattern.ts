@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Quorum. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { amnesiaBugs, electionQuorumBugs, quorumBugs } from './bugs.ts';
+import { quorumClues } from './clues.ts';
 import { appliedEntriesAreOnAMajority } from './invariants.ts';
 
 export const quorumPattern = {
@@ -12,4 +13,5 @@ export const quorumPattern = {
   bugs: { ...quorumBugs, ...electionQuorumBugs, ...amnesiaBugs },
   events: {},
   invariants: [appliedEntriesAreOnAMajority],
+  clues: quorumClues,
 } satisfies Pattern;

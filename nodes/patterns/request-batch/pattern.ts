@@ -1,6 +1,8 @@
 /** Registry entry of the pattern Request Batch. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { requestBatchBugs } from './bugs.ts';
+import { requestBatchClues } from './clues.ts';
+import { requestBatchEvents } from './events.ts';
 
 export const requestBatchPattern = {
   description: 'requests are collected and sent together, and each gets its own answer',
@@ -8,6 +10,7 @@ export const requestBatchPattern = {
   workload: 'register',
   nemeses: ['succession', 'partition'],
   bugs: requestBatchBugs,
-  events: {},
+  events: requestBatchEvents,
   invariants: [],
+  clues: requestBatchClues,
 } satisfies Pattern;

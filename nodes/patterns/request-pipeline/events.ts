@@ -8,6 +8,16 @@ export const requestPipelineEvents = {
       'has more unanswered requests to a peer: twice the last maximum, or above the limit',
     shown: 'evidence',
   },
+  'answer-mismatched': {
+    fields: { peer: 'node', answer: 'number', request: 'number' },
+    description: 'gave an answer to a request with another number',
+    shown: 'diagrams',
+  },
+  'number-reused': {
+    fields: { peer: 'node', request: 'number' },
+    description: 'sent a request under the number of an earlier one',
+    shown: 'diagrams',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/trace.ts' {

@@ -26,7 +26,7 @@ export const requestsInFlightAreBounded = eventInvariant<(typeof events)[number]
       atEnd() {
         if (most > 0) return held(`at most ${most} requests to one peer were in flight`);
         return nodes.size === 1
-          ? held('a single node sends no requests')
+          ? held('a single node sends no requests', 0)
           : vacuous('no request was sent to a peer');
       },
     };

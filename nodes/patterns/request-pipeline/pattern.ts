@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Request Pipeline. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { requestPipelineBugs } from './bugs.ts';
+import { requestPipelineClues } from './clues.ts';
 import { requestPipelineEvents } from './events.ts';
 import { requestsInFlightAreBounded } from './invariants.ts';
 
@@ -13,4 +14,5 @@ export const requestPipelinePattern = {
   bugs: requestPipelineBugs,
   events: requestPipelineEvents,
   invariants: [requestsInFlightAreBounded],
+  clues: requestPipelineClues,
 } satisfies Pattern;

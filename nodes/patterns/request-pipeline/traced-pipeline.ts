@@ -1,6 +1,7 @@
 /**
  * Traces how many requests a pipeline has in flight. It counts them itself, from the requests and
- * answers, so that a pipeline without a bound cannot hide it.
+ * answers, so that a pipeline without a bound cannot hide it. It also traces numbers that are
+ * reused, and answers that reach another request than their own.
  */
 import type { Env } from '../../sdk/env.ts';
 import type {
@@ -18,8 +19,12 @@ export function tracedPipeline<Answer>(
   const pipeline = part<Answer>(env, options);
   const inFlight = new Set<number>();
   let traceAt = 1;
+  let highest = 0;
+  let answered = 0;
 
   const sent = (number: number): void => {
+    if (number <= highest) env.trace('number-reused', { peer, request: number });
+    highest = Math.max(highest, number);
     const count = inFlight.add(number).size;
     if (count < traceAt) return;
     traceAt = count > limit ? count * 2 : Math.min(count * 2, limit + 1);
@@ -28,14 +33,27 @@ export function tracedPipeline<Answer>(
 
   return {
     ...pipeline,
-    send: (transmit, request) =>
-      pipeline.send((number) => {
+    send(transmit, request) {
+      let own = 0;
+      const receive = (answer: Answer): void => {
+        if (answered !== own)
+          env.trace('answer-mismatched', { peer, answer: answered, request: own });
+        request.receive(answer);
+      };
+      const tracedTransmit = (number: number): boolean => {
+        own = number;
         const isSent = transmit(number);
         if (isSent) sent(number);
         return isSent;
-      }, request),
+      };
+      return pipeline.send(tracedTransmit, {
+        receive,
+        overdue: (number) => request.overdue(number),
+      });
+    },
     receive(number, answer) {
       inFlight.delete(number);
+      answered = number;
       pipeline.receive(number, answer);
     },
     cancel(number) {

@@ -7,6 +7,11 @@ export const requestWaitingListEvents = {
     description: 'answered a request; `index` is that of its entry',
     shown: 'evidence',
   },
+  'answer-relayed': {
+    fields: { request: 'string', leader: 'node' },
+    description: 'passed the answer of a leader on to its own client',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/trace.ts' {

@@ -1,4 +1,5 @@
 /** The guarantee of a request waiting list. */
+import { durationText } from '../../../src/core/duration.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/trace.ts';
 
@@ -16,7 +17,10 @@ export const answeredOnce = eventInvariant<'request-answered'>({
         const id = `${node} ${index} ${request}`;
         const earlier = answered.get(id);
         if (earlier !== undefined)
-          return violated(`${node} answered request ${request} twice`, [earlier, event]);
+          return violated(
+            `${node} answered request ${request} twice, ${durationText(event.timeNs - earlier.timeNs)} apart`,
+            [earlier, event],
+          );
         answered.set(id, event);
       },
       atEnd: () =>

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Request Waiting List. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { correlationBugs, requestWaitingListBugs } from './bugs.ts';
+import { requestWaitingListClues } from './clues.ts';
 import { requestWaitingListEvents } from './events.ts';
 import { answeredOnce } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const requestWaitingListPattern = {
   bugs: { ...requestWaitingListBugs, ...correlationBugs },
   events: requestWaitingListEvents,
   invariants: [answeredOnce],
+  clues: requestWaitingListClues,
 } satisfies Pattern;

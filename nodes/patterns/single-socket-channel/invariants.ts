@@ -73,5 +73,5 @@ export const appendsArriveInOrder = eventInvariant<(typeof orderEvents)[number]>
 
 function judged(count: number, nodes: number, what: string): Judgement {
   if (count > 0) return held(`${count} ${what}`);
-  return nodes === 1 ? held('a single node has no peers') : vacuous('no peers were connected');
+  return nodes === 1 ? held('a single node has no peers', 0) : vacuous('no peers were connected');
 }

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Single Socket Channel. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { singleSocketChannelBugs } from './bugs.ts';
+import { singleSocketChannelClues } from './clues.ts';
 import { singleSocketChannelEvents } from './events.ts';
 import { appendsArriveInOrder, oneConnectionToEachPeer } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const singleSocketChannelPattern = {
   bugs: singleSocketChannelBugs,
   events: singleSocketChannelEvents,
   invariants: [oneConnectionToEachPeer, appendsArriveInOrder],
+  clues: singleSocketChannelClues,
 } satisfies Pattern;

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Singular Update Queue. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { singularUpdateQueueBugs } from './bugs.ts';
+import { singularUpdateQueueClues } from './clues.ts';
 import { singularUpdateQueueEvents } from './events.ts';
 import { updateQueuesAreBounded, updatesKeepTheirTurn, updatesRunAlone } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const singularUpdateQueuePattern = {
   bugs: singularUpdateQueueBugs,
   events: singularUpdateQueueEvents,
   invariants: [updatesRunAlone, updatesKeepTheirTurn, updateQueuesAreBounded],
+  clues: singularUpdateQueueClues,
 } satisfies Pattern;

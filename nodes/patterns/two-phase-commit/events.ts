@@ -7,6 +7,16 @@ export const twoPhaseCommitEvents = {
     description: 'finished a transaction on disk, as `committed` or `aborted`',
     shown: 'evidence',
   },
+  'commit-skipped': {
+    fields: { transaction: 'string' },
+    description: 'acknowledged a commit without a write, because it holds no locks for it',
+    shown: 'evidence',
+  },
+  'key-shared': {
+    fields: { key: 'string', transaction: 'string', other: 'string' },
+    description: 'locked a key of another transaction that has not ended',
+    shown: 'diagrams',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/trace.ts' {

@@ -48,10 +48,12 @@ export function participant<Work, Result, Change>(
   options: ParticipantOptions<Work, Result, Change>,
 ): Participant<Work> {
   const { resource, locks, table, write, send, retryMs } = options;
+  const open = new Map<TransactionId, readonly string[]>();
 
   const receivePrepare = (transaction: TransactionId, coordinator: NodeId, work: Work): void => {
     const keys = resource.keysOf(work);
     locks.acquire(transaction, keys, () => {
+      traceSharedKey(env, open, transaction, keys);
       const promise = { transaction, coordinator, keys, ...resource.evaluate(work) };
       write({ kind: 'prepared', ...promise }, () => vote(promise));
     });
@@ -60,12 +62,14 @@ export function participant<Work, Result, Change>(
     send(coordinator, { kind: 'prepared', transaction, result });
   const end = (transaction: TransactionId, committedAt: number | undefined, done: () => void) => {
     const ended = (): void => {
+      open.delete(transaction);
       locks.release(transaction);
       done();
     };
+    const isCommit = committedAt !== undefined;
+    if (isCommit && !locks.has(transaction)) env.trace('commit-skipped', { transaction });
     // Still waiting for its keys, so it has promised nothing, or already over.
     if (!locks.has(transaction)) return ended();
-    const isCommit = committedAt !== undefined;
     write(
       isCommit
         ? { kind: 'committed', transaction, at: committedAt }
@@ -93,4 +97,16 @@ export function participant<Work, Result, Change>(
         end(transaction, message.at, () => send(coordinator, { kind: 'committed', transaction }));
     },
   };
+}
+
+/** `open` is kept apart from the locks, so that wrong locks cannot hide a shared key. */
+function traceSharedKey(
+  env: Pick<Env, 'trace'>,
+  open: Map<TransactionId, readonly string[]>,
+  transaction: TransactionId,
+  keys: readonly string[],
+): void {
+  for (const [other, held] of open.set(transaction, keys))
+    for (const key of other === transaction ? [] : held)
+      if (keys.includes(key)) env.trace('key-shared', { key, transaction, other });
 }

@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Two-Phase Commit. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { coordinatorBugs, participantBugs } from './bugs.ts';
+import { twoPhaseCommitClues } from './clues.ts';
 import { twoPhaseCommitEvents } from './events.ts';
 import { transactionsEndAlike } from './invariants.ts';
 
@@ -12,4 +13,5 @@ export const twoPhaseCommitPattern = {
   bugs: { ...coordinatorBugs, ...participantBugs },
   events: twoPhaseCommitEvents,
   invariants: [transactionsEndAlike],
+  clues: twoPhaseCommitClues,
 } satisfies Pattern;

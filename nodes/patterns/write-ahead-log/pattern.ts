@@ -1,6 +1,7 @@
 /** Registry entry of the pattern Write-Ahead Log. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { appliedIndexBugs, writeAheadLogBugs } from './bugs.ts';
+import { writeAheadLogClues } from './clues.ts';
 import { writeAheadLogEvents } from './events.ts';
 
 export const writeAheadLogPattern = {
@@ -11,4 +12,5 @@ export const writeAheadLogPattern = {
   bugs: { ...writeAheadLogBugs, ...appliedIndexBugs },
   events: writeAheadLogEvents,
   invariants: [],
+  clues: writeAheadLogClues,
 } satisfies Pattern;

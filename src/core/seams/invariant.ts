@@ -64,12 +64,17 @@ export const eventInvariant = <Name extends TraceEventName>(
 });
 
 export type Judgement =
-  | { readonly kind: 'held'; readonly summary: string }
+  | { readonly kind: 'held'; readonly summary: string; readonly judged?: number }
   | { readonly kind: 'vacuous'; readonly summary: string }
   /** The events are the evidence, the earliest first. */
   | { readonly kind: 'violated'; readonly summary: string; readonly events: readonly Traced[] };
 
-export const held = (summary: string): Judgement => ({ kind: 'held', summary });
+/** `judged` counts the cases of an invariant that also holds in a run without any. */
+export const held = (summary: string, judged?: number): Judgement => ({
+  kind: 'held',
+  summary,
+  ...(judged !== undefined && { judged }),
+});
 export const vacuous = (summary: string): Judgement => ({ kind: 'vacuous', summary });
 /** `events` are the evidence, the earliest first. */
 export const violated = (summary: string, events: readonly Traced[]): Judgement => ({

@@ -3,6 +3,7 @@
  * `nodes/patterns`, each with its own folder and a line in the registry, which names it.
  */
 import type { EventLabels } from '../trace.ts';
+import type { ClueFinder } from './clue.ts';
 import type { Invariant } from './invariant.ts';
 import type { Showing } from './system.ts';
 
@@ -23,6 +24,8 @@ export interface Pattern {
   readonly events: EventLabels;
   /** Invariants over these events, for any system that runs the pattern. */
   readonly invariants: readonly Invariant[];
+  /** What its events can add to the story of a finding. */
+  readonly clues?: readonly ClueFinder[];
 }
 
 /**

@@ -3,6 +3,7 @@
  * and the commands that repeat, shrink and check it.
  */
 import type { Report } from '../model.ts';
+import { asides } from './asides.ts';
 import type { Context } from './context.ts';
 import { copyButton } from './copy.ts';
 import { el } from './dom.ts';
@@ -33,7 +34,7 @@ export function banner(context: Context): HTMLElement {
       ? undefined
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
-    ...(leading === undefined ? [] : story(context, leading)),
+    ...(leading === undefined ? [] : story(context, leading, asides(report, leading))),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',

@@ -1,13 +1,14 @@
 /** Selects what the small picture of a finding shows: its evidence, and faults and leaders then. */
 import type { Report, ReportFault, ReportFinding, TimeRange } from '../model.ts';
 import type { Context } from './context.ts';
+import { faultLegend } from './glossary.ts';
 import { outcomeNames, textOf } from './operations.ts';
 import { callsOf } from './space-time/calls.ts';
 
 export interface SceneRow extends TimeRange {
   readonly name: string;
   readonly text: string;
-  readonly kind: 'fault' | 'leader' | 'ok' | 'fail' | 'info' | 'wrong';
+  readonly kind: 'fault' | 'leader' | 'clue' | 'ok' | 'fail' | 'info' | 'wrong';
 }
 
 /** The most important first. Supporting operations may be much older, and are omitted. */
@@ -20,9 +21,11 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
       const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
       const kind = parts.get(place) === 'blocked' ? 'wrong' : outcome;
       const node = operations.text(place, 'nodes');
+      const number =
+        finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
       return {
-        name: `client ${operations.process[place]}`,
-        text: `${textOf(operations, place)}${node && `, asked ${node}`}${endings[kind]}`,
+        name: `client ${operations.process[place]}${number}`,
+        text: `${stepsOf(finding, place) ?? textOf(operations, place)}${node && `, asked ${node}`}${endings[kind]}`,
         kind,
         startUs: operations.callUs[place]!,
         endUs: operations.endUs[place]!,
@@ -42,7 +45,16 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
   );
 }
 
+/** A transaction in the checker's words, which keep the ends of long lists. */
+const stepsOf = ({ evidence }: ReportFinding, place: number): string | undefined =>
+  evidence.shape === 'transactions'
+    ? evidence.transactions.find(({ operation }) => operation === place)?.micros.join(' · ')
+    : undefined;
+
 const endings = { ok: '', fail: ' (failed)', info: ' (outcome unknown)', wrong: ' ✕ impossible' };
+
+export const clueRows = ({ moments }: ReportFinding): SceneRow[] =>
+  moments.map((moment) => ({ ...moment, kind: 'clue' }));
 
 export const faultRows = ({ faults }: Report): SceneRow[] =>
   faults
@@ -55,12 +67,15 @@ export const faultRows = ({ faults }: Report): SceneRow[] =>
       endUs: fault.endUs,
     }));
 
-function faultText({ cut, effects = [], label }: ReportFault): string {
+function faultText(fault: ReportFault): string {
+  const { cut, effects = [], label } = fault;
   const texts = [...new Set(effects.map(({ text }) => text))].map((text) => {
     const nodes = effects.filter((effect) => effect.text === text).map(({ node }) => node);
     return `${nodes.toSorted().join(' ')}: ${text}`;
   });
-  return cut ?? (texts.join('; ') || label);
+  const meanings = faultLegend([fault]).slice(0, 1);
+  if (cut !== undefined) return cut.includes('|') ? cut : [...meanings, cut].join('; ');
+  return texts.join('; ') || (meanings[0] ?? label);
 }
 
 export const leaderRows = ({ leaders }: Report): SceneRow[] =>

@@ -6,7 +6,7 @@ import type { ReportFinding, TimeRange } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { counted, moment, ticks } from './format.ts';
-import { evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
+import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 
 const evidenceMax = 6;
 const marginUsMin = 50_000;
@@ -14,9 +14,12 @@ const marginUsMin = 50_000;
 /** Undefined for a finding without times. */
 export function scene(context: Context, finding: ReportFinding): HTMLElement | undefined {
   const { report } = context;
-  const all = evidenceRows(context, finding);
+  const clues = clueRows(finding);
+  const all = [...clues, ...evidenceRows(context, finding)];
   if (all.length === 0 || report.clock !== 'time') return undefined;
-  const evidence = all.slice(0, evidenceMax).toSorted((a, b) => a.startUs - b.startUs);
+  const evidence = all
+    .slice(0, clues.length + evidenceMax)
+    .toSorted((a, b) => a.startUs - b.startUs);
   const range = rangeOf(evidence);
   const isInRange = (row: SceneRow) => row.startUs <= range.endUs && row.endUs >= range.startUs;
   const around = [faultRows(report), leaderRows(report)].map((rows) => rows.filter(isInRange));

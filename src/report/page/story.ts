@@ -10,12 +10,17 @@ import { scene } from './scene.ts';
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
   verdict.word === 'invalid' ? findings.find(({ kind }) => kind !== 'note') : undefined;
 
-export function story(context: Context, finding: ReportFinding): (HTMLElement | undefined)[] {
+export function story(
+  context: Context,
+  finding: ReportFinding,
+  aside?: HTMLElement,
+): (HTMLElement | undefined)[] {
   const sentences = finding.story.map((sentence) => el('li', {}, sentence));
   const meaning = anomalyMeaning(finding.type);
   return [
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
+    aside,
     scene(context, finding),
   ];
 }

@@ -1,0 +1,24 @@
+/** Clues about the lease of an owner that refused work. */
+import { offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+
+const leaseOfOwner = clueFinder({
+  name: 'lease-of-owner',
+  reads: ['lease-renewed', 'lease-consulted'],
+  *find(events, { evidence }) {
+    const [refused] = only(evidence, 'own-key-refused');
+    const name = refused && lastAt(only(events, 'lease-consulted'), refused)?.lease;
+    if (refused === undefined) return;
+    const renewals = only(events, 'lease-renewed').filter(
+      ({ lease, timeNs }) => lease === name && timeNs <= refused.timeNs,
+    );
+    const last = renewals.find(({ renewal }) => renewal === renewals.at(-1)!.renewal);
+    if (last !== undefined)
+      yield clue(
+        `The core had last renewed the lease of ${refused.node} ${offsetText(last.timeNs, refused.timeNs)}, for ${last.durationMs} ms`,
+        [last, `renewed the lease of ${refused.node}`],
+      );
+  },
+});
+
+export const consistentCoreClues = [leaseOfOwner];

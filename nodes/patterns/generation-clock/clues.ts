@@ -1,0 +1,20 @@
+/** Clues about a generation that went back. */
+import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
+import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
+
+const generationOfLog = clueFinder({
+  name: 'generation-of-log',
+  reads: [...logChanges],
+  *find(events, { type, evidence }) {
+    const [later] = only(evidence.slice(1), 'generation-entered');
+    if (type !== 'generation-never-goes-back' || later === undefined) return;
+    const logs = new TracedLogs();
+    for (const event of events) if (event.timeNs <= later.timeNs) logs.note(event);
+    if (later.generation > 0 && logs.endOf(later.node).generation === later.generation)
+      yield clue(
+        `Generation ${later.generation} is that of the last entry in the log of ${later.node}`,
+      );
+  },
+});
+
+export const generationClockClues = [generationOfLog];

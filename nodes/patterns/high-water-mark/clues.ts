@@ -1,0 +1,67 @@
+/** Clues about how entries were committed, kept and removed. */
+import { offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
+
+const olderEntryCommitted = clueFinder({
+  name: 'older-entry-committed',
+  reads: [...logChanges, 'high-water-mark-moved'],
+  *find(events) {
+    const logs = new TracedLogs();
+    let highest = 0;
+    for (const event of events) {
+      logs.note(event);
+      if (event.event !== 'high-water-mark-moved' || event.mark <= highest) continue;
+      const { node, mark, generation } = event;
+      highest = mark;
+      const written = logs.generationAt(node, mark) ?? generation;
+      if (written < generation)
+        yield clue(
+          `In generation ${generation}, ${node} committed entry ${mark} of the older generation ${written}, before any entry of its own generation`,
+          [event, `committed entry ${mark} of generation ${written}`],
+        );
+    }
+  },
+});
+
+const differentEntries = clueFinder({
+  name: 'different-entries',
+  reads: ['leader-followed', 'leader-elected'],
+  *find(events, { evidence }) {
+    const [older, newer] = only(evidence, 'entry-applied').toSorted(
+      (a, b) => a.generation - b.generation,
+    );
+    if (older === undefined || newer === undefined) return;
+    const role = lastAt(events, older);
+    if (older.generation === newer.generation)
+      yield clue('Both entries have the same index and generation, but their contents differ');
+    else if (role?.event === 'leader-followed' && role.generation >= newer.generation)
+      yield clue(
+        `${older.node} still had its entry of generation ${older.generation}, and applied it as a follower of ${role.leader}, the leader of generation ${role.generation}`,
+        [role, `began to follow ${role.leader}`],
+      );
+  },
+});
+
+const needlessCut = clueFinder({
+  name: 'needless-cut',
+  reads: [...logChanges, 'leader-followed', 'high-water-mark-moved'],
+  *find(events, { evidence }) {
+    const [cut] = only(evidence, 'suffix-cut');
+    const followed = cut && lastAt(only(events, 'leader-followed'), cut);
+    if (cut === undefined || followed === undefined) return;
+    const logs = new TracedLogs();
+    for (const event of events) if (event.timeNs < cut.timeNs) logs.note(event);
+    const generation = logs.generationAt(cut.node, cut.index);
+    if (generation === undefined || generation !== logs.generationAt(followed.leader, cut.index))
+      return;
+    const mark = lastAt(only(events, 'high-water-mark-moved'), cut)?.mark;
+    const where = mark === cut.index - 1 ? ' back to its own high-water mark' : '';
+    yield clue(
+      `${cut.node} cut its log${where} ${offsetText(cut.timeNs, followed.timeNs)} it began to follow ${followed.leader}, which had the same entry`,
+      [followed, `began to follow ${followed.leader}`],
+    );
+  },
+});
+
+export const highWaterMarkClues = [olderEntryCommitted, differentEntries, needlessCut];

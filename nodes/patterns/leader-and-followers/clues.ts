@@ -1,0 +1,134 @@
+/** Clues about elections and leaders. */
+import { durationText, offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
+import type { Traced } from '../../../src/core/trace.ts';
+import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
+
+const secondVote = clueFinder({
+  name: 'second-vote',
+  reads: ['vote-granted'],
+  *find(events) {
+    const votes = new Map<string, Traced<'vote-granted'>>();
+    for (const vote of events) {
+      const { node, generation, to } = vote;
+      const first = votes.get(`${node} ${generation}`);
+      votes.set(`${node} ${generation}`, vote);
+      if (first !== undefined && first.to !== to)
+        yield clue(
+          `${node} voted twice in generation ${generation}: for ${first.to}, and ${durationText(vote.timeNs - first.timeNs)} later for ${to}`,
+          [first, `voted for ${first.to}`],
+          [vote, `voted for ${to}`],
+        );
+    }
+  },
+});
+
+const minorityElection = clueFinder({
+  name: 'minority-election',
+  reads: ['generation-entered', 'vote-granted', 'leader-elected'],
+  *find(events) {
+    // Where a core keeps the log, not all nodes of the cluster vote.
+    const members = new Set(events.map(({ node }) => node)).size;
+    const votesFor = Map.groupBy(only(events, 'vote-granted'), ({ to }) => to);
+    for (const elected of only(events, 'leader-elected')) {
+      const { node, generation, timeNs } = elected;
+      const given = (votesFor.get(node) ?? []).filter((vote) => vote.timeNs <= timeNs);
+      const votes = given.filter((vote) => vote.generation === generation);
+      const count = new Set(votes.map((vote) => vote.node)).size;
+      if (count === 0 || 2 * count > members) continue;
+      const older = given.filter(
+        (vote) => vote.generation === generation - 1 && vote.node !== node,
+      );
+      const earlier =
+        older.length === 0
+          ? ''
+          : `; ${nodesOf(older)} had voted for it in generation ${generation - 1}`;
+      yield clue(
+        `${node} became the leader of generation ${generation} with the votes of only ${count} of ${members} nodes (${nodesOf(votes)})${earlier}`,
+        [elected, `elected by ${nodesOf(votes)}`],
+      );
+    }
+  },
+});
+
+const voteForOlderLog = clueFinder({
+  name: 'vote-for-older-log',
+  reads: [...logChanges, 'vote-granted', 'leader-elected'],
+  *find(events) {
+    const logs = new TracedLogs();
+    const won = new Set(
+      only(events, 'leader-elected').map(({ node, generation }) => `${node} ${generation}`),
+    );
+    for (const event of events) {
+      logs.note(event);
+      if (event.event !== 'vote-granted' || !won.has(`${event.to} ${event.generation}`)) continue;
+      const [own, other] = [logs.endOf(event.node), logs.endOf(event.to)];
+      if (own.generation === undefined || other.generation === undefined) continue;
+      if ((own.generation - other.generation || own.index - other.index) > 0)
+        yield clue(
+          `${event.node} voted for ${event.to}, which won generation ${event.generation} with a log behind the voter's: it ended at entry ${other.index} of generation ${other.generation}, the voter's at entry ${own.index} of generation ${own.generation}`,
+          [event, `voted for ${event.to}, whose log was behind`],
+        );
+    }
+  },
+});
+
+const outdatedLeaderFollowed = clueFinder({
+  name: 'outdated-leader-followed',
+  reads: ['leader-elected', 'leader-followed', 'generation-entered'],
+  *find(events) {
+    // Paxos enters no generations, and follows a proposer before it has won.
+    if (only(events, 'generation-entered').length === 0) return;
+    const led = new Map<string, number>();
+    for (const event of events) {
+      if (event.event === 'leader-elected') led.set(event.node, event.generation);
+      if (event.event !== 'leader-followed') continue;
+      const { node, leader, generation } = event;
+      if ((led.get(leader) ?? generation) < generation)
+        yield clue(
+          `${node} was in generation ${generation}, and still accepted a message of ${leader}, the leader of generation ${led.get(leader)}`,
+          [event, `followed ${leader}, a leader of an older generation`],
+        );
+    }
+  },
+});
+
+const lastingLeader = clueFinder({
+  name: 'lasting-leader',
+  reads: ['leader-elected', 'leader-stepped-down', 'started'],
+  *find(events, { type, fromNs, toNs }) {
+    if (type !== 'stall') return;
+    const elected = only(events, 'leader-elected').findLast(({ timeNs }) => timeNs <= toNs);
+    if (
+      elected &&
+      elected.timeNs < fromNs &&
+      lastAt(events, { node: elected.node, timeNs: toNs }) === elected
+    )
+      yield clue(
+        `${elected.node} did not step down as the leader in all that time, and no other node was elected`,
+      );
+  },
+});
+
+const disruptingCandidate = clueFinder({
+  name: 'disrupting-candidate',
+  reads: ['generation-entered'],
+  *find(events, { type, evidence }) {
+    const [left] = only(evidence, 'generation-entered');
+    if (type !== 'followed-leaders-stay' || left === undefined) return;
+    const first = events.find(({ generation }) => generation === left.generation)!;
+    yield clue(
+      `${first.node} had raised its generation to ${left.generation} by itself ${offsetText(first.timeNs, left.timeNs)}, and the others adopted it`,
+      [first, `began generation ${left.generation}`],
+    );
+  },
+});
+
+export const leaderAndFollowersClues = [
+  secondVote,
+  minorityElection,
+  voteForOlderLog,
+  outdatedLeaderFollowed,
+  lastingLeader,
+  disruptingCandidate,
+];

@@ -1,0 +1,16 @@
+/** Clues about the sizes of quorums. */
+import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
+
+const quorumSizes = clueFinder({
+  name: 'quorum-sizes',
+  reads: ['quorums-chosen'],
+  *find([chosen], { type }) {
+    if (chosen === undefined || type !== 'not-linearizable') return;
+    const { read, write, members } = chosen;
+    yield clue(
+      `There is no leader: a read waits for ${read} and a write for ${write} of ${members} replicas, so they ${read + write > members ? 'always' : 'need not'} overlap`,
+    );
+  },
+});
+
+export const leaderlessQuorumClues = [quorumSizes];

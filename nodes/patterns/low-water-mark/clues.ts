@@ -1,0 +1,23 @@
+/** Clues about a node whose state came from a snapshot. */
+import { offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+
+const restoredState = clueFinder({
+  name: 'restored-state',
+  reads: ['started', 'snapshot-durable', 'snapshot-installed'],
+  *find(events, { type, calls: [call], evidence, toNs }) {
+    if (type !== 'missing-event' && type !== 'snapshots-agree') return;
+    for (const at of call ? [{ node: call.node, timeNs: toNs }] : evidence) {
+      const restore = lastAt(only(events, 'started', 'snapshot-installed'), at);
+      const snapshot = restore && lastAt(only(events, 'snapshot-durable'), restore);
+      if (restore === undefined || snapshot === undefined) continue;
+      const how = restore.event === 'started' ? 'restarted' : "installed the leader's snapshot";
+      yield clue(
+        `${restore.node} had ${how} ${offsetText(restore.timeNs, at.timeNs)}; the last snapshot that it had reported as on disk then ends at entry ${snapshot.index}`,
+        [restore, how],
+      );
+    }
+  },
+});
+
+export const lowWaterMarkClues = [restoredState];

@@ -1,0 +1,99 @@
+/** Clues about ballots, promises and the values that proposers chose. */
+import { offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
+import type { Traced } from '../../../src/core/trace.ts';
+
+const brokenPromise = clueFinder({
+  name: 'broken-promise',
+  reads: ['ballot-promised', 'started'],
+  *find(events) {
+    const promises = new Map<string, Traced<'ballot-promised'>>();
+    const starts = only(events, 'started');
+    for (const event of only(events, 'ballot-promised')) {
+      const { node, ballot } = event;
+      const before = promises.get(node);
+      promises.set(node, event);
+      if (before === undefined || before.ballot <= ballot) continue;
+      const hasRestarted = (lastAt(starts, event)?.timeNs ?? 0) > before.timeNs;
+      yield clue(
+        `${node} had promised ballot ${before.ballot}, and ${hasRestarted ? 'after a restart' : 'without a restart'} went along with the lower ballot ${ballot}`,
+        [before, `promised ballot ${before.ballot}`],
+        [event, `promised the lower ballot ${ballot}`],
+      );
+    }
+  },
+});
+
+const sharedBallot = clueFinder({
+  name: 'shared-ballot',
+  reads: ['leader-elected', 'ballot-promised'],
+  *find(events) {
+    if (only(events, 'ballot-promised').length === 0) return;
+    for (const [ballot, [first, second]] of Map.groupBy(
+      only(events, 'leader-elected'),
+      ({ generation }) => generation,
+    ))
+      if (first && second && first.node !== second.node)
+        yield clue(
+          `${first.node} and ${second.node} both proposed with the same ballot ${ballot}`,
+          [first, `won ballot ${ballot}`],
+          [second, `won ballot ${ballot}`],
+        );
+  },
+});
+
+const votesOfSlot = clueFinder({
+  name: 'votes-of-slot',
+  reads: ['value-accepted', 'ballot-promised'],
+  *find(events, { evidence, members, toNs }) {
+    const slot = only(evidence, 'value-chosen', 'value-accepted')[0]?.slot;
+    const votes = only(events, 'value-accepted').filter(
+      (vote) => vote.slot === slot && vote.timeNs <= toNs,
+    );
+    const rounds = [
+      ...Map.groupBy(votes, ({ ballot, value }) => `${value} in ballot ${ballot}`),
+    ].slice(-3);
+    const last = votes.at(-1);
+    if (last === undefined) return;
+    const informed = only(events, 'ballot-promised').filter(
+      ({ node, ballot, timeNs }) =>
+        ballot === last.ballot &&
+        timeNs <= toNs &&
+        votes.some(
+          (vote) =>
+            vote.node === node &&
+            vote.timeNs < timeNs &&
+            vote.ballot < ballot &&
+            vote.value !== last.value,
+        ),
+    );
+    const promised =
+      informed.length === 0
+        ? ''
+        : `; ${nodesOf(informed)} had already accepted the earlier value when promising ballot ${last.ballot}`;
+    yield clue(
+      `For slot ${slot}, of ${members} members ${rounds.map(([what, all]) => `${nodesOf(all)} accepted ${what}`).join(', then ')}${promised}`,
+    );
+  },
+});
+
+const unfinishedRound = clueFinder({
+  name: 'unfinished-round',
+  reads: ['value-chosen', 'leader-elected'],
+  *find(events, { calls: [read] }) {
+    if (read?.f !== 'read') return;
+    const at = { node: read.node, timeNs: read.toNs };
+    const chosen = only(events, 'value-chosen');
+    const elected = lastAt(only(events, 'leader-elected'), at);
+    const own = lastAt(chosen, at);
+    if (own === undefined || elected === undefined) return;
+    const ahead = chosen.findLast(({ slot, timeNs }) => slot > own.slot && timeNs < elected.timeNs);
+    if (ahead !== undefined)
+      yield clue(
+        `The read returned ${offsetText(read.toNs, elected.timeNs)} ${elected.node} had won its ballot, when it knew only the slots up to ${own.slot}; slot ${ahead.slot} had been chosen before that election`,
+        [elected, `won ballot ${elected.generation}`],
+      );
+  },
+});
+
+export const paxosClues = [brokenPromise, sharedBallot, votesOfSlot, unfinishedRound];

@@ -1,0 +1,34 @@
+/** Clues about batches that were treated as one request. */
+import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
+
+const repeatedBatch = clueFinder({
+  name: 'repeated-batch',
+  reads: ['batch-repeated'],
+  *find(events) {
+    for (const event of events) {
+      const { node, peer, requests, refused } = event;
+      const why =
+        refused === 0
+          ? 'its answer was overdue'
+          : `it contained a refusal (${refused} of ${requests})`;
+      yield clue(`${node} sent a whole batch to ${peer} again, as new requests, when ${why}`, [
+        event,
+        'sent a batch again',
+      ]);
+    }
+  },
+});
+
+const movedResult = clueFinder({
+  name: 'moved-result',
+  reads: ['result-moved'],
+  *find(events) {
+    for (const event of events)
+      yield clue(
+        `${event.node} gave result ${event.from} of a batch to its request ${event.to}; ${event.peer} had refused ${event.refused} of the requests`,
+        [event, `gave result ${event.from} to request ${event.to}`],
+      );
+  },
+});
+
+export const requestBatchClues = [repeatedBatch, movedResult];

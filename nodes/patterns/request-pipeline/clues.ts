@@ -1,0 +1,28 @@
+/** Clues about answers that reached the wrong request. */
+import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
+
+const mismatchedAnswer = clueFinder({
+  name: 'mismatched-answer',
+  reads: ['answer-mismatched'],
+  *find(events) {
+    for (const event of events)
+      yield clue(
+        `${event.node} took the answer of ${event.peer} to its pipelined request ${event.answer} for the answer to request ${event.request}`,
+        [event, `gave answer ${event.answer} to request ${event.request}`],
+      );
+  },
+});
+
+const reusedNumber = clueFinder({
+  name: 'reused-number',
+  reads: ['number-reused'],
+  *find(events) {
+    for (const event of events)
+      yield clue(
+        `${event.node} sent a request to ${event.peer} under the number ${event.request}, which an earlier request had used; answers are matched by this number`,
+        [event, `reused the request number ${event.request}`],
+      );
+  },
+});
+
+export const requestPipelineClues = [mismatchedAnswer, reusedNumber];

@@ -1,0 +1,90 @@
+/** Clues about what nodes found on their disks when they restarted. */
+import { durationText, offsetText } from '../../../src/core/duration.ts';
+import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { logChanges, TracedLogs } from './traced-logs.ts';
+
+const shortenedLog = clueFinder({
+  name: 'shortened-log',
+  reads: [...logChanges, 'segment-begun', 'vote-granted'],
+  *find(events) {
+    const logs = new TracedLogs();
+    const [segments, votes] = [only(events, 'segment-begun'), only(events, 'vote-granted')];
+    for (const event of events) {
+      const had = logs.endOf(event.node).index;
+      logs.note(event);
+      if (event.event !== 'log-opened' || event.last >= had) continue;
+      const { node, last, timeNs } = event;
+      const log = last === 0 ? 'an empty log' : `a log that ends at entry ${last}`;
+      const isSegment =
+        last > 0 &&
+        segments.some(
+          (each) => each.node === node && each.first === last + 1 && each.timeNs < timeNs,
+        );
+      const vote = votes.find((each) => each.node === node && each.timeNs > timeNs);
+      yield clue(
+        [
+          `${node} restarted with ${log}, though it had reported entries up to ${had} as on disk`,
+          ...(isSegment ? ['the loss begins exactly with a new segment file'] : []),
+          ...(vote && last === 0 ? [`it voted ${durationText(vote.timeNs - timeNs)} later`] : []),
+        ].join('; '),
+        [event, `restarted without entries ${last + 1} to ${had}`],
+      );
+    }
+  },
+});
+
+const emptiedLog = clueFinder({
+  name: 'emptied-log',
+  reads: ['log-opened', 'leader-followed', 'vote-granted'],
+  *find(events, { evidence }) {
+    const [cut] = only(evidence, 'suffix-cut');
+    const opened = cut && lastAt(events, cut);
+    if (cut === undefined || opened?.event !== 'log-opened' || cut.index > opened.first) return;
+    const next = events.find(({ node, timeNs }) => node === cut.node && timeNs > cut.timeNs);
+    const then =
+      next && next.event !== 'log-opened' ? ', and then took part as an ordinary member' : '';
+    yield clue(
+      `${cut.node} restarted, dropped its whole log (entries ${opened.first} to ${opened.last}) before it heard from any leader${then}`,
+      [opened, 'restarted'],
+    );
+  },
+});
+
+const refusal = clueFinder({
+  name: 'refusal',
+  reads: ['refused', 'started', 'entry-appended'],
+  *find(events, { type, summary }) {
+    if (type !== 'unexpected-exit') return;
+    const [starts, appends] = [only(events, 'started'), only(events, 'entry-appended')];
+    for (const event of only(events, 'refused')) {
+      if (!summary.includes(` ${event.node} `)) continue;
+      const [start, append] = [lastAt(starts, event), lastAt(appends, event)];
+      const when = start
+        ? ` ${offsetText(event.timeNs, start.timeNs)} its start number ${start.incarnation}`
+        : '';
+      const had = append ? `; it had reported entries up to ${append.index} as on disk` : '';
+      yield clue(
+        `${event.node} gave up${when}: ${event.reason}${had}`,
+        ...(append ? [[append, `reported entry ${append.index} as on disk`] as const] : []),
+        [event, 'gave up'],
+      );
+    }
+  },
+});
+
+const restart = clueFinder({
+  name: 'restart',
+  reads: ['started'],
+  *find(events, { evidence }) {
+    const restarts = events.filter(({ incarnation }) => incarnation > 1);
+    for (const event of evidence.toReversed()) {
+      const start = lastAt(restarts, event);
+      if (start === undefined) continue;
+      const when =
+        start.timeNs > evidence[0]!.timeNs ? 'in between' : offsetText(start.timeNs, event.timeNs);
+      yield clue(`${start.node} had restarted ${when}`, [start, 'restarted']);
+    }
+  },
+});
+
+export const writeAheadLogClues = [shortenedLog, emptiedLog, refusal, restart];

@@ -1,0 +1,72 @@
+/**
+ * Clues: facts from the traces that help to explain a finding, such as a node that restarted with a
+ * shorter log. A clue says what the nodes recorded. It claims no cause and changes no verdict.
+ */
+import type { TraceEventName, Traced } from '../trace.ts';
+
+export interface ClueFinder<Name extends TraceEventName = TraceEventName> {
+  readonly name: string;
+  readonly reads: readonly Name[];
+  /**
+   * Gets its events of the whole run. Of the clues up to the finding's end, only the one nearest to
+   * the finding is shown.
+   */
+  find(events: readonly Traced<Name>[], subject: Subject): Iterable<TracedClue>;
+}
+
+/** The finding to explain. Times are true times, as in traces. */
+export interface Subject {
+  readonly type: string;
+  readonly summary: string;
+  /** The key that the summary names. */
+  readonly key: string | undefined;
+  /** The events that broke an invariant; empty for other findings. */
+  readonly evidence: readonly Traced[];
+  /** Its successful operations, beginning with the one that showed the violation. */
+  readonly calls: readonly SubjectCall[];
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** The size of the cluster. */
+  readonly members: number;
+}
+
+export interface SubjectCall {
+  readonly client: number;
+  readonly f: string;
+  /** The node that the answer came from: the leader, if another node relayed it. */
+  readonly node: string | undefined;
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+export interface TracedClue {
+  readonly sentence: string;
+  /** The events to draw, each with a few words that complete "the node …". */
+  readonly moments: readonly (readonly [event: Traced, text: string])[];
+}
+
+export const clue = (sentence: string, ...moments: TracedClue['moments']): TracedClue => ({
+  sentence,
+  moments,
+});
+
+/** Infers the type of the events from `reads`. */
+export const clueFinder = <Name extends TraceEventName>(finder: ClueFinder<Name>): ClueFinder =>
+  finder;
+
+export const only = <Name extends TraceEventName>(
+  events: readonly Traced[],
+  ...names: readonly Name[]
+): Traced<Name>[] =>
+  events.filter(({ event }) => names.includes(event as Name)) as unknown as Traced<Name>[];
+
+/** The last of `events` on the node of `at`, up to its time. */
+export const lastAt = <Event extends Traced>(
+  events: readonly Event[],
+  at: { readonly node: string | undefined; readonly timeNs: number },
+): Event | undefined =>
+  events.findLast(({ node, timeNs }) => node === at.node && timeNs <= at.timeNs);
+
+/** `n1 n3`, each once. */
+export const nodesOf = (events: readonly Traced[]): string =>
+  [...new Set(events.map(({ node }) => node))].toSorted().join(' ');
