@@ -38,6 +38,12 @@ function sentences(name: string, trace: string, type: string): string[] {
 /** In `[a|b]`, a gives the clue and b does not. */
 test.each([
   [
+    'outdated-snapshot',
+    'n1 snapshot-durable 5 1 a; !n1 snapshot-durable 9 1 [a|b]',
+    'the earlier snapshot at entry 5',
+    'snapshots-agree',
+  ],
+  [
     'shortened-log',
     'n1 entry-appended 9 1; n1 log-opened 1 [4|9]',
     'ends at entry 4, though it had reported entries up to 9',

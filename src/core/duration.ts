@@ -10,4 +10,4 @@ export function durationText(timeNs: number): string {
 
 /** `35 ms before` or `2 s after`: where `timeNs` lies, seen from `originNs`. */
 export const offsetText = (timeNs: number, originNs: number): string =>
-  `${durationText(Math.abs(timeNs - originNs))} ${timeNs < originNs ? 'before' : 'after'}`;
+  `${durationText(Math.abs(timeNs - originNs))} ${timeNs <= originNs ? 'before' : 'after'}`;

@@ -48,7 +48,7 @@ export function withCircumstances(
 }
 
 /** Their evidence begins with the rightful holder of a lock. */
-const blamesSecond = new Set(['held-by-two', 'stale-token', 'stale-token-accepted']);
+const blamesSecond = new Set(['stale-token', 'stale-token-accepted']);
 
 const isViolation = ({ kind }: Finding): boolean => kind === 'safety';
 

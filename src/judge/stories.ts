@@ -27,12 +27,13 @@ export function withStories(result: CheckResult, input: CheckInput): CheckResult
     if (occurrence === undefined) return finding;
     const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
     const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
+    const named = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
     const [seen] = occurrence.calls;
     const story = [
       ...clues.map(({ sentence }) => sentence),
       ...(finding.story ?? []),
       ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
-      ...faultStory(occurrence, faults, input),
+      ...faultStory({ ...occurrence, nodes: [...occurrence.nodes, ...named] }, faults, input),
     ];
     return { ...finding, ...(story.length > 0 && { story }), ...(clues.length > 0 && { clues }) };
   };

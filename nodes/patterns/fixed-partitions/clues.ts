@@ -7,7 +7,8 @@ const movedKey = clueFinder({
   reads: ['key-used', 'reassigned'],
   *find(events, { key, calls, toNs }) {
     const uses = only(events, 'key-used').filter((use) => use.key === key);
-    for (const move of only(events, 'reassigned')) {
+    const moves = only(events, 'reassigned');
+    for (const move of moves) {
       const { node, partition, timeNs } = move;
       const own = uses.filter((use) => use.node === node && use.partition === partition);
       const next = uses.find((use) => use.timeNs > timeNs && use.node !== node);
@@ -19,6 +20,15 @@ const movedKey = clueFinder({
         : later
           ? `, ${offsetText(timeNs, later.fromNs)} client ${later.client}'s ${later.f} began`
           : ` ${offsetText(timeNs, toNs)}`;
+      const back = moves.find(
+        (each) =>
+          each.node === node &&
+          each.partition === partition &&
+          each.as === 'receiver' &&
+          each.timeNs > timeNs,
+      );
+      if (back !== undefined && back.timeNs < next.timeNs) continue;
+      if (next.partition !== partition) continue;
       const last = lastAt(own, { node, timeNs: next.timeNs });
       const still =
         last && last.timeNs > timeNs

@@ -26,15 +26,25 @@ const olderEntryCommitted = clueFinder({
 
 const differentEntries = clueFinder({
   name: 'different-entries',
-  reads: ['leader-followed', 'leader-elected'],
+  reads: ['leader-followed', 'leader-elected', 'entry-appended', 'generation-entered'],
   *find(events, { evidence }) {
     const [older, newer] = only(evidence, 'entry-applied').toSorted(
       (a, b) => a.generation - b.generation,
     );
     if (older === undefined || newer === undefined) return;
-    const role = lastAt(events, older);
+    const role = lastAt(only(events, 'leader-followed', 'leader-elected'), older);
+    const written = lastAt(
+      only(events, 'entry-appended').filter(({ index }) => index === older.index),
+      older,
+    );
+    const entered = written && lastAt(only(events, 'generation-entered'), written);
     if (older.generation === newer.generation)
       yield clue('Both entries have the same index and generation, but their contents differ');
+    else if (written && entered && entered.generation >= newer.generation)
+      yield clue(
+        `${older.node} wrote its entry of generation ${older.generation} only ${offsetText(written.timeNs, entered.timeNs)} it had entered generation ${entered.generation}`,
+        [written, `wrote entry ${older.index} of generation ${older.generation}`],
+      );
     else if (role?.event === 'leader-followed' && role.generation >= newer.generation)
       yield clue(
         `${older.node} still had its entry of generation ${older.generation}, and applied it as a follower of ${role.leader}, the leader of generation ${role.generation}`,

@@ -47,7 +47,7 @@ const formerRange = clueFinder({
       const start = lastAt(starts, event);
       if (event.timeNs - split.timeNs > splitNsMax && start && start.incarnation > 1)
         yield clue(
-          `${offsetText(event.timeNs, split.timeNs)} the split, ${event.node} still served ${event.key} from the old range that begins at "${event.partition}"; it had restarted ${offsetText(start.timeNs, event.timeNs)}`,
+          `${offsetText(event.timeNs, split.timeNs)} the split at ${split.at}, ${event.node} still served ${event.key} from the old range that begins at "${event.partition}"; it had restarted ${offsetText(start.timeNs, event.timeNs)}`,
           [event, `served ${event.key} from its old range`],
         );
     }

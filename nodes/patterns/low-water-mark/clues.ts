@@ -20,4 +20,19 @@ const restoredState = clueFinder({
   },
 });
 
-export const lowWaterMarkClues = [restoredState];
+const outdatedSnapshot = clueFinder({
+  name: 'outdated-snapshot',
+  reads: ['snapshot-durable'],
+  *find(events, { type, evidence }) {
+    if (type !== 'snapshots-agree') return;
+    for (const { node, index, digest } of only(evidence, 'snapshot-durable')) {
+      const same = events.find((each) => each.digest === digest && each.index < index);
+      if (same !== undefined)
+        yield clue(
+          `The snapshot of ${node} has the index ${index}, but the state of the earlier snapshot at entry ${same.index}`,
+        );
+    }
+  },
+});
+
+export const lowWaterMarkClues = [outdatedSnapshot, restoredState];

@@ -1,14 +1,14 @@
 /** Clues about what nodes found on their disks when they restarted. */
-import { durationText, offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
 
 const shortenedLog = clueFinder({
   name: 'shortened-log',
-  reads: [...logChanges, 'segment-begun', 'vote-granted'],
+  reads: [...logChanges, 'segment-begun'],
   *find(events) {
     const logs = new TracedLogs();
-    const [segments, votes] = [only(events, 'segment-begun'), only(events, 'vote-granted')];
+    const segments = only(events, 'segment-begun');
     for (const event of events) {
       const had = logs.endOf(event.node).index;
       logs.note(event);
@@ -20,12 +20,10 @@ const shortenedLog = clueFinder({
         segments.some(
           (each) => each.node === node && each.first === last + 1 && each.timeNs < timeNs,
         );
-      const vote = votes.find((each) => each.node === node && each.timeNs > timeNs);
       yield clue(
         [
           `${node} restarted with ${log}, though it had reported entries up to ${had} as on disk`,
           ...(isSegment ? ['the loss begins exactly with a new segment file'] : []),
-          ...(vote && last === 0 ? [`it voted ${durationText(vote.timeNs - timeNs)} later`] : []),
         ].join('; '),
         [event, `restarted without entries ${last + 1} to ${had}`],
       );

@@ -28,12 +28,14 @@ export function showChosenRun(whole: Report, showPage: (report: Report) => void)
   document.querySelector('main')!.prepend(note);
 }
 
-/** Puts the small run into the banner, above the picture of the original. */
+/** Puts the small run and the commands above the picture of the original. */
 export function withSmallPicture(context: Context, banner: HTMLElement): HTMLElement {
   const frame = frameOf(context);
   const label = el('h2', { class: 'whole-run' }, `The original run: ${sizeOf(context.report)}`);
   if (frame !== undefined)
-    banner.querySelector(':scope > :is(.scene, .particulars)')?.before(frame, label);
+    banner
+      .querySelector(':scope > :is(.scene, .particulars)')
+      ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }
 
