@@ -62,7 +62,7 @@ async function runIn(task: Task, definitions: Definitions, stops: Stops): Promis
   return { verdict };
 }
 
-function briefly(verdict: RunVerdict): BriefVerdict {
+export function briefly(verdict: RunVerdict): BriefVerdict {
   const { kind, reason, error, errorCode } = verdict;
   return {
     verdict: verdict.verdict,
@@ -77,8 +77,9 @@ function briefly(verdict: RunVerdict): BriefVerdict {
       summary,
       entries,
     })),
-    checks: verdict.checks.map(({ checker, verdict: said, summary, findings }) => ({
+    checks: verdict.checks.map(({ checker, verdict: said, summary, findings, notApplicable }) => ({
       checker,
+      ...present({ notApplicable }),
       findings: findings.map((each) => ({
         type: each.type,
         kind: each.kind,

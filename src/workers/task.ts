@@ -64,7 +64,10 @@ export interface BriefVerdict extends Pick<
   | 'counts'
 > {
   readonly findings: readonly Omit<Finding, 'details'>[];
-  readonly checks: readonly (Pick<CheckResult, 'checker' | 'verdict' | 'summary'> & {
+  readonly checks: readonly (Pick<
+    CheckResult,
+    'checker' | 'verdict' | 'summary' | 'notApplicable'
+  > & {
     readonly findings?: readonly Pick<Finding, 'type' | 'kind' | 'summary'>[];
   })[];
   readonly durationSeconds: VerdictFile['durationSeconds'];
