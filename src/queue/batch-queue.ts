@@ -1,5 +1,6 @@
 /** The coordinator's side of one offer: its BullMQ queue, and the batches that are in it. */
 import { Queue, Worker } from 'bullmq';
+import type { Redis } from 'ioredis';
 import { messageBytesMax, type Batch, type Offer } from './messages.ts';
 import { isOffered, offerSeconds, queueOptions, renew, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';
@@ -11,11 +12,9 @@ export interface BatchQueue extends AsyncDisposable {
   add(batches: readonly Batch[]): Promise<void>;
   /** The number of batches that workers hold; undefined if the server has lost data. */
   active(): Promise<number | undefined>;
-  /** The ids of some jobs that have completed or failed. */
-  finished(): Promise<string[]>;
-  result(job: string): Promise<BatchResult>;
-  /** The batch is no longer open from the call on. */
-  remove(job: string): Promise<unknown>;
+  /** The results of some jobs that have completed or failed, by job id. */
+  finished(): Promise<ReadonlyMap<string, BatchResult>>;
+  remove(jobs: readonly string[]): Promise<unknown>;
 }
 
 export type BatchResult = { readonly answer: string } | { readonly failure: string };
@@ -45,20 +44,10 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
       const jobs = Object.values(counts).reduce((sum, count) => sum + count, 0);
       return jobs >= open.size && (await isOffered(redis, id)) ? counts['active'] : undefined;
     },
-    finished: () => queue.getRanges(['completed', 'failed'], 0, 99, true),
-    async result(job) {
-      // `getJob` would read and parse a result of any size.
-      const [key, fields] = [queue.toKey(job), ['returnvalue', 'failedReason']];
-      const sizes = await Promise.all(fields.map((field) => redis.hstrlen(key, field)));
-      if (Math.max(...sizes) > messageBytesMax) return { failure: 'its result is too large' };
-      const [answer, failure] = await redis.hmget(key, ...fields);
-      if (answer) return { answer };
-      if (failure?.includes('stalled')) return { failure: 'two workers were lost while on it' };
-      return { failure: failure ?? 'its result is lost' };
-    },
-    remove(job) {
-      open.delete(job);
-      return queue.remove(job);
+    finished: () => finishedJobs(queue, redis),
+    remove(jobs) {
+      for (const job of jobs) open.delete(job);
+      return Promise.all(jobs.map((job) => queue.remove(job)));
     },
     async [Symbol.asyncDispose]() {
       clearInterval(timer);
@@ -66,4 +55,27 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
       if (redis.status === 'ready') await briefly(withdraw(redis, id));
     },
   };
+}
+
+const resultFields = ['returnvalue', 'failedReason'];
+
+/** Three round trips for all jobs. `getJobs` would read and parse results of any size. */
+async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, BatchResult>> {
+  const jobs = await queue.getRanges(['completed', 'failed'], 0, 199, true);
+  const sizeOf = async (job: string): Promise<number> => {
+    const sizes = resultFields.map((field) => redis.hstrlen(queue.toKey(job), field));
+    return Math.max(...(await Promise.all(sizes)));
+  };
+  const resultOf = async (job: string, size: number): Promise<BatchResult> => {
+    if (size > messageBytesMax) return { failure: 'its result is too large' };
+    const [answer, failure] = await redis.hmget(queue.toKey(job), ...resultFields);
+    if (answer) return { answer };
+    if (failure?.includes('stalled')) return { failure: 'two workers were lost while on it' };
+    return { failure: failure ?? 'its result is lost' };
+  };
+  const sizes = await Promise.all(jobs.map(sizeOf));
+  let bytes = 0;
+  const fitting = jobs.filter((_, at) => (bytes += sizes[at]!) <= messageBytesMax || at === 0);
+  const results = await Promise.all(fitting.map((job, at) => resultOf(job, sizes[at]!)));
+  return new Map(fitting.map((job, at) => [job, results[at]!]));
 }

@@ -86,14 +86,14 @@ async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Pr
     // Jobs that a broken connection did not add are noticed as lost data.
     await ask(queue.add(batches).catch(server.onError));
     const finished = await ask(queue.finished());
-    for (const job of finished) {
+    for (const [job, result] of finished) {
       const batch = queue.open.get(job);
-      if (batch !== undefined) await receive(batch, await ask(queue.result(job)));
-      await ask(queue.remove(job));
+      if (batch !== undefined) await receive(batch, result);
     }
+    await ask(queue.remove([...finished.keys()]));
     for (const line of await ask(receiveNotes(server.redis, id))) work.onNote(line);
-    await watchIdle(active + finished.length === 0);
-    if (finished.length === 0) await pause(pollMs, work.noMore);
+    await watchIdle(active + finished.size === 0);
+    if (finished.size === 0) await pause(pollMs, work.noMore);
   }
 }
 
