@@ -1,12 +1,13 @@
 /**
  * How many rows one coordinator takes, and in how much memory. The real `dsp campaign --queue` runs
- * with a small heap, against workers that answer at once with copies of one real run. Linux only.
+ * with a small heap, against workers that only wait, and answer with copies of a run. Linux only.
  *
- * `npm run bench:queue-coordinator -- [ROWS] [folders]`
+ * `npm run bench:queue-coordinator -- [ROWS] [WORKERS] [folders]`
  */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { readRows } from '../../src/campaign/row-file.ts';
@@ -19,7 +20,8 @@ import { campaignIn, startRedis, until } from '../../test/support/queue.ts';
 import { dsp } from './machines.ts';
 
 const rows = Number(process.argv[2] ?? 100_000);
-const hasFolders = process.argv[3] === 'folders';
+const concurrency = Number(process.argv[3] ?? 1000);
+const hasFolders = process.argv[4] === 'folders';
 /** A simulated run of the default length, which decides the size of batches. */
 const wallSeconds = 0.35;
 const heapMegabytes = 96;
@@ -62,11 +64,11 @@ await until(async () => (await currentOffers(redis)).length > 0, coordinator);
 const id = (await currentOffers(redis))[0]!;
 const workers = new Worker<Batch, Answer>(
   id,
-  async ({ data }) => ({
-    worker: 'copy',
-    made: await Promise.all(data.map((run) => madeRun(id, run))),
-  }),
-  { ...workerOptions(redis, 30), concurrency: 100 },
+  async ({ data }) => {
+    await sleep(data.length * wallSeconds * 1000);
+    return { worker: 'copy', made: await Promise.all(data.map((run) => madeRun(id, run))) };
+  },
+  { ...workerOptions(redis, 30), concurrency },
 );
 await coordinator;
 await workers.close(true);

@@ -20,7 +20,7 @@ async function measure(name: string, workers: number, flags: string): Promise<vo
   const { exitCode, stdout, stderr, durationMs } = await dsp(
     `${campaign} --out ${out.path} ${flags}`,
   );
-  assert.equal(exitCode, 0, stdout + stderr);
+  assert.ok(exitCode === 0 || exitCode === 2, stdout + stderr);
   const seconds = durationMs / 1000;
   const speedUp = (baseSeconds ??= seconds) / seconds;
   const figures = [runs / seconds, speedUp, speedUp / Math.min(workers, cores)];

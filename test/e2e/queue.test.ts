@@ -18,12 +18,12 @@ afterAll(() => fs.rmSync(folder, { recursive: true }));
 const short =
   'campaign --runtime sim --nemesis partition --time-limit 2 --rate 10 ' +
   '--fault-seconds 0.5-1 --calm-seconds 0.2-0.5 --seed 1';
-const mixed = `${short} --nemesis kill --bug quorum/half-is-enough --seeds 15`;
+const mixed = `${short} --nemesis kill --bug leader-and-followers/stale-leader-reads --seeds 30`;
 
 let expected: Record<string, string>;
 beforeAll(async () => {
   const { stdout } = await dsp(`${mixed} --out ${at('alone')}`);
-  if (!/^invalid: 30 runs: \d+ valid, \d+ invalid/.test(stdout)) throw new Error(stdout);
+  if (!/^invalid: 60 runs: \d+ valid, \d+ invalid/.test(stdout)) throw new Error(stdout);
   expected = resultsIn(at('alone'));
 });
 
@@ -104,7 +104,7 @@ describe.runIf(hasRedis)('a campaign over a queue', () => {
     const worker = await start(`worker --queue ${server.url} --workers 1 --idle-seconds 1`);
     expect(worker).toMatchObject({ exitCode: 0 });
     expect((await one).stdout).toMatch(/^valid: 2 runs/);
-    expect((await other).stdout).toMatch(/^invalid: \d+ of 30 runs/);
+    expect((await other).stdout).toMatch(/^invalid: \d+ of 60 runs/);
     expect(await redis.keys('*')).toEqual([]);
   });
 
@@ -198,6 +198,6 @@ test('merged shards have the results of one machine, and a missing shard is noti
   ]);
   expect(all).toMatchObject({ exitCode: 1 });
   expect(resultsIn(at('merged'))).toEqual(expected);
-  expect(fs.readFileSync(at('merged/index.html'), 'utf8')).toContain('30 runs');
-  expect(half).toMatchObject({ exitCode: 2, stdout: expect.stringContaining('15 of 30 runs') });
+  expect(fs.readFileSync(at('merged/index.html'), 'utf8')).toContain('60 runs');
+  expect(half).toMatchObject({ exitCode: 2, stdout: expect.stringContaining('30 of 60 runs') });
 });
