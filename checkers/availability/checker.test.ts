@@ -311,6 +311,11 @@ describe('settling after recovery', () => {
     expect(result.summary).toContain('n1 followed n1; n2 did not say');
   });
 
+  test('that never ends because all nodes have exited says so', async () => {
+    const mark = phase('not-settled', { leaders: {}, silent: [] });
+    expect((await check(before, mark, phase('done'))).summary).toContain(': no node was running');
+  });
+
   test('that an interruption ended is not judged', async () => {
     expect(await verdict(before, phase('done', { interrupted: true }))).toBe('valid');
   });

@@ -43,10 +43,11 @@ function unsettled(begin: Entry | undefined, failed: Entry): Settlement {
     begin === undefined
       ? 'of its start, without any fault'
       : 'after healing, so the final reads were skipped';
-  const summary = `the cluster did not settle ${within} ${when}: ${[
+  const states = [
     ...leaderWords(fieldOf(failed, 'leaders')),
     ...(isSilent ? [`${silent.join(', ')} did not say`] : []),
-  ].join('; ')}`;
+  ].join('; ');
+  const summary = `the cluster did not settle ${within} ${when}: ${states || 'no node was running'}`;
   if (isSilent) return { verdict: unknown('undecided'), summary, findings: [] };
   const finding = { type: notSettled, kind: 'liveness', summary, entries: [failed.index] } as const;
   return { verdict: invalid('liveness'), summary, findings: [finding] };

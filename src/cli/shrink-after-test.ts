@@ -28,7 +28,7 @@ export async function shrinkAfterTest(
     const counts = await shrinkBriefly(folder, plan, definitions, graceful);
     if (counts === undefined) return note(`not shrunk: ${graceful.aborted ? 'interrupted' : none}`);
     await renderReport(folder);
-    const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled, 'fault')}`;
+    const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
     note(`shrunk to ${size}: the report shows this run first`);
   } catch (thrown) {
     say(`not shrunk, the verdict stands: ${messageOf(thrown)}`);

@@ -7,7 +7,7 @@ const linesMax = 3;
 
 /** Words with which servers commonly log a change of roles, or a loss or repair of data. */
 const notable =
-  /promot|\belected|(switch|convert-to)-|master mode|became leader|step(ped|ping) down|rollback|compact|recover|restored|corrupt|truncat|expired|panic/i;
+  /promot|\belected|(switch|convert-to)-|master mode|became leader|step(ped|ping) down|rollback|compact|recover|restored|corrupt|truncat|\bremoved\b|discard|expired|panic/i;
 
 export function asides(report: Report, leading: ReportFinding): HTMLElement | undefined {
   const lines = [...otherKinds(report, leading), ...notableLogs(leading), ...options(report)];

@@ -19,13 +19,17 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
     .filter((place) => parts.get(place) !== 'supporting')
     .map((place): SceneRow => {
       const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
-      const kind = parts.get(place) === 'blocked' ? 'wrong' : outcome;
+      const lacks = isLoss(finding) && place === finding.operations[0];
+      const kind = lacks || parts.get(place) === 'blocked' ? 'wrong' : outcome;
+      const whole = stepsOf(finding, place) ?? textOf(operations, place);
+      const isSetRead = isLoss(finding) && whole.startsWith('read');
+      const text = isSetRead ? `read ${lacks ? 'without' : 'with'} the element` : whole;
       const node = operations.text(place, 'nodes');
       const number =
         finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
       return {
         name: `client ${operations.process[place]}${number}`,
-        text: `${stepsOf(finding, place) ?? textOf(operations, place)}${node && `, asked ${node}`}${endings[kind]}`,
+        text: `${text}${node && `, asked ${node}`}${endings[kind]}`,
         kind,
         startUs: operations.callUs[place]!,
         endUs: operations.endUs[place]!,
@@ -44,6 +48,10 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
     (a, b) => Number(b.kind === 'wrong') - Number(a.kind === 'wrong'),
   );
 }
+
+/** Its first operation is the read that lacks the element; any other read has it. */
+const isLoss = ({ checker, type }: ReportFinding): boolean =>
+  checker === 'set-full' && type === 'lost-element';
 
 /** A transaction in the checker's words, which keep the ends of long lists. */
 const stepsOf = ({ evidence }: ReportFinding, place: number): string | undefined =>

@@ -67,4 +67,4 @@ function frameOf(whole: Context): HTMLElement | undefined {
 }
 
 const sizeOf = ({ counts }: Report): string =>
-  `${counted(counts.operations, 'operation')}, ${counted(counts.faultsInstalled, 'fault')}`;
+  `${counted(counts.operations, 'operation')}, ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
