@@ -29,7 +29,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
         finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
       return {
         name: `client ${operations.process[place]}${number}`,
-        text: `${text}${node && `, asked ${node}`}${endings[kind]}`,
+        text: `${text}${node && `, asked ${node}`}${lacks ? ' ✕ lost' : endings[kind]}`,
         kind,
         startUs: operations.callUs[place]!,
         endUs: operations.endUs[place]!,
