@@ -29,7 +29,8 @@ export function whoAnswered(call: Call, events: readonly Traced[], originNs: num
   if (reached === undefined) return [];
   const node = relayedFrom(call, events, originNs) ?? reached;
   const first = invoke.node ?? reached;
-  const asked = `Client ${invoke.process} asked ${first}${first === node ? '' : `, answered by ${node}`}`;
+  const tried = reached === first || reached === node ? first : `${first} and then ${reached}`;
+  const asked = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, answered by ${node}`}`;
   const fromNs = originNs + invoke.timeNs;
   const known = leadershipAt(only(events, ...roleEvents), node, fromNs, originNs + answer.timeNs);
   if (known === undefined) return [`${asked}.`];

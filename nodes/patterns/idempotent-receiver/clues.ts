@@ -58,7 +58,7 @@ const executedTwice = clueFinder({
                 `${again.node} had ${isRestored ? 'restored its state from' : 'taken'} a snapshot in between`,
               ]
             : []),
-          `all nodes recognised ${harmless.length} of the run's ${repeats.size} repeated entries${harmless.length > 0 && gapMin < Infinity ? `, and the others came at least ${gapMin} entries after the first` : ''}`,
+          `of the run's ${repeats.size} repeated entries, ${harmless.length} were skipped on every node${harmless.length > 0 && gapMin < Infinity ? `, and the others came at least ${gapMin} entries after the first` : ''}`,
         ].join('; '),
         [original, `executed a request as entry ${first}`],
         [again, `executed its retry as entry ${index}`],
