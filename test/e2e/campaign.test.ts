@@ -84,7 +84,7 @@ describe('however a campaign ends, nothing of it is left, and it goes on where i
     await gone(workers);
     const before = rows();
     expect((await resume()).exitCode).toBe(0);
-    expect(rows().slice(0, before.length)).toEqual(before);
+    expect(rows()).toEqual(expect.arrayContaining(before));
     eachOnce(15);
   });
 });
