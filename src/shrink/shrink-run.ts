@@ -61,7 +61,7 @@ export async function shrinkRun(
   return await shrinkWith(worker, failed, options);
 }
 
-/** The same with the caller's worker. */
+/** Shrinks a failed run on a worker that the caller owns. */
 export async function shrinkWith(
   worker: Trials['worker'],
   failed: FailedRun,

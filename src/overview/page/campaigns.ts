@@ -20,7 +20,7 @@ function campaign(listed: ListedCampaign, place: number): HTMLElement {
   );
 }
 
-/** It can take the focus, so that keys scroll a wide one. */
+/** Focusable, so that a wide matrix can be scrolled with the keyboard. */
 function matrix(cells: readonly MatrixCell[]): HTMLElement {
   const columns = distinct(cells.map(({ column }) => column));
   const rowOf = (name: string): Child[] => [

@@ -1,4 +1,4 @@
-/** The filters. Their values are in the address, so they survive a reload and the way back. */
+/** The filters. Their values are in the URL, so they survive a reload and the Back button. */
 import { el } from '../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
 import { distinct, nemesesOf } from './parts.ts';

@@ -49,7 +49,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
   );
 }
 
-/** Its first operation is the read that lacks the element; any other read has it. */
+/** For a lost element, the first operation is the read that lacks it; other reads have it. */
 const isLoss = ({ checker, type }: ReportFinding): boolean =>
   checker === 'set-full' && type === 'lost-element';
 
