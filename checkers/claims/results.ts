@@ -4,7 +4,14 @@
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import { grouped } from '../../src/core/numbers.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  lastEntryOf,
+  unknown,
+  valid,
+} from '../../src/core/verdict.ts';
 import type { Claim, Figures, Judgement } from './claim.ts';
 
 export interface JudgedObject {
@@ -58,10 +65,8 @@ export function resultOf(
 /** Within each type, by the last operation of the evidence: the first is nearest to the cause. */
 const earliestFirst = (findings: readonly Finding[]): Finding[] =>
   [...Map.groupBy(findings, ({ type }) => type).values()].flatMap((alike) =>
-    alike.toSorted((a, b) => provedAt(a) - provedAt(b)),
+    alike.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b)),
   );
-
-const provedAt = ({ entries }: Finding): number => entries.reduce((a, b) => Math.max(a, b), 0);
 
 function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
   return judgement.findings.map((finding) =>

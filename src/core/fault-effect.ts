@@ -1,9 +1,5 @@
 /** What a fault did to each node, in words, from the evidence in the history. */
-
-export const fields = (value: unknown): Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Record<string, unknown>)
-    : {};
+import { fields } from './fields.ts';
 
 /** By node, from the value of the entry that confirms the fault. */
 export function effectsIn(value: unknown): Record<string, unknown> {

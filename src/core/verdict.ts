@@ -98,6 +98,10 @@ export interface Finding {
   readonly details?: unknown;
 }
 
+/** The highest history index that a finding refers to; 0 if it refers to none. */
+export const lastEntryOf = ({ entries }: Finding): number =>
+  entries.reduce((a, b) => Math.max(a, b), 0);
+
 export interface Clue {
   /** Its kind, such as `shortened-log`; a story has one of each at most. */
   readonly name: string;

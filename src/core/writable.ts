@@ -1,2 +1,2 @@
-/** An object as its owner sees it, who updates the fields that others only read. */
+/** The same type without `readonly`, for the code that owns the object. */
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };

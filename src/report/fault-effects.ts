@@ -1,5 +1,6 @@
 /** Where a fault struck and what it did there, from the value of its entry in the history. */
-import { effectsIn, effectText, fields } from '../core/fault-effect.ts';
+import { effectsIn, effectText } from '../core/fault-effect.ts';
+import { fields } from '../core/fields.ts';
 import type { FaultEffect } from './node-model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 

@@ -5,7 +5,7 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
-import { fields } from '../core/fault-effect.ts';
+import { fields } from '../core/fields.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { pairsOf, toOperation } from '../core/history/operation.ts';
 import { cutOf, effectsOf } from './fault-effects.ts';

@@ -2,7 +2,7 @@
  * Findings with their evidence: the operations and faults that they refer to, and the details that
  * can be drawn. All lists are bounded; omitted items are counted.
  */
-import { fields } from '../core/fault-effect.ts';
+import { fields } from '../core/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';

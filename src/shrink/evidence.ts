@@ -1,7 +1,7 @@
 /** Where in the load of a run its failure first showed. */
 import { z } from 'zod';
 import { type Key, phaseProcess, type RecordedHistory } from '../core/history/entry.ts';
-import type { Finding } from '../core/verdict.ts';
+import { type Finding, lastEntryOf } from '../core/verdict.ts';
 
 export interface Evidence {
   /** Of its operations and trace events, since the load began; ascending, and possibly none. */
@@ -27,5 +27,3 @@ export function evidenceOf(findings: readonly Finding[], history: RecordedHistor
   }
   return { timesNs: timesNs.map((ns) => Math.max(0, ns - loadNs)).toSorted((a, b) => a - b), keys };
 }
-
-const lastEntryOf = ({ entries }: Finding): number => entries.reduce((a, b) => Math.max(a, b), 0);

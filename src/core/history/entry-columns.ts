@@ -8,6 +8,7 @@
 import { larger } from '../larger.ts';
 import { isSmall, numbering, type Numbering, numberOf } from '../numbering.ts';
 import type { NodeId } from '../ids.ts';
+import type { Writable } from '../writable.ts';
 import {
   type Entry,
   type EntryType,
@@ -76,7 +77,7 @@ export function entryAt(columns: EntryColumns, place: number): Entry {
   const key = columns.key[place]!;
   const node = columns.node[place]!;
   const error = columns.errors.get(place);
-  const entry: Mutable<Entry> =
+  const entry: Writable<Entry> =
     key === absent
       ? { index, timeNs, process, type, f, value }
       : { index, timeNs, process, type, f, key: columns.keys[key]!, value };
@@ -135,14 +136,12 @@ export function operationCount(columns: EntryColumns): number {
 }
 
 /** Columns that entries can be appended to. Plain data and functions, for speed. */
-export interface GrowingColumns extends Mutable<EntryColumns> {
+export interface GrowingColumns extends Writable<EntryColumns> {
   readonly errors: Map<number, string>;
   readonly values: unknown[];
   readonly lists: Lists;
   readonly numberings: Numberings;
 }
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 interface Numberings {
   readonly processes: Numbering<ProcessId>;
