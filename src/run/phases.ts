@@ -162,7 +162,7 @@ async function recover(run: Running): Promise<void> {
  * no client works that could read, or if the run is interrupted.
  */
 async function becomesQuiet(
-  { plan, cast, cluster, interpreter, clients, seen, signal }: Running,
+  { plan, cast, cluster, interpreter, clients, seen, signal, isVirtual }: Running,
   deadlineNs: number,
 ): Promise<boolean> {
   const { recoveryBoundSeconds: boundSeconds, quietSeconds, concurrency: threads } = plan;
@@ -178,7 +178,10 @@ async function becomesQuiet(
     threads,
     ...(recovered.size < threads ? { failedAt } : {}),
   });
-  const quiet = { quietSeconds, deadlineNs };
+  // A simulated network also breaks the controller's connections. Asking again any earlier would
+  // change recorded runs.
+  const insistsFromNs = isVirtual ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
+  const quiet = { quietSeconds, deadlineNs, insistsFromNs };
   const unsettled = await waitForQuiet(cluster, cast.system, quiet, signal);
   if (unsettled !== undefined) interpreter.note(notSettled, unsettled);
   return unsettled === undefined && recovered.size > 0 && !signal.aborted;

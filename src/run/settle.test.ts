@@ -91,6 +91,38 @@ describe('a quiet period', () => {
     });
   });
 
+  /** The cluster, where a status of n1 gets lost whenever `isLost` says so. */
+  const losingStatuses = (isLost: () => boolean): Cluster => ({
+    ...cluster,
+    nodes: {
+      ...cluster.nodes,
+      status: async (node) => (node === 'n1' && isLost() ? undefined : cluster.nodes.status(node)),
+    },
+  });
+
+  test('that begins too late because of a silent node names that node', async () => {
+    const deadlineNs = cluster.clock.now() + 1.1 * nsPerSecond;
+    const late = losingStatuses(() => cluster.clock.now() < deadlineNs);
+    const unsettled = await waitForQuiet(
+      late,
+      replicatedLog,
+      { quietSeconds: 1, deadlineNs },
+      never,
+    );
+    expect(unsettled?.silent).toEqual(['n1']);
+  });
+
+  test('survives lost statuses only if nodes are asked again', async () => {
+    let asked = 0;
+    const lossy = losingStatuses(() => asked++ % 2 === 0);
+    const waitFrom = (insistsFromNs: number) => {
+      const quiet = { quietSeconds: 1, deadlineNs: cluster.clock.now() + 3 * nsPerSecond };
+      return waitForQuiet(lossy, replicatedLog, { ...quiet, insistsFromNs }, never);
+    };
+    expect(await waitFrom(0)).toBeUndefined();
+    expect(await waitFrom(Infinity)).toMatchObject({ silent: ['n1'] });
+  });
+
   test('ends with the run', async () => {
     const ending = new AbortController();
     const waiting = wait(60, 60, ending.signal);

@@ -8,12 +8,13 @@
  */
 import { runningNodes } from '../../nemeses/leader.ts';
 import type { NodeId } from '../core/ids.ts';
-import type { Cluster } from '../core/seams/runtime.ts';
+import type { Cluster, Nodes } from '../core/seams/runtime.ts';
 import type { NodeStatus, System } from '../core/seams/system.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
 
 const startPollMs = 50;
 const quietPollMs = 200;
+const attemptsMax = 5;
 
 /**
  * Resolves when all nodes have settled, or with the problem when that takes longer than
@@ -44,6 +45,8 @@ export interface QuietPeriod {
    * later, a cluster that is found settled at once was settled in time.
    */
   readonly deadlineNs: number;
+  /** From then on a node that does not answer is asked again at once; by default never. */
+  readonly insistsFromNs?: number;
 }
 
 /** The nodes' last statuses, if they did not settle. */
@@ -61,16 +64,19 @@ export interface Unsettled {
 export async function waitForQuiet(
   cluster: Cluster,
   system: System,
-  { quietSeconds, deadlineNs }: QuietPeriod,
+  { quietSeconds, deadlineNs, insistsFromNs = Infinity }: QuietPeriod,
   signal: AbortSignal,
 ): Promise<Unsettled | undefined> {
   const { clock } = cluster;
   let latestNs: number | undefined;
   let quiet: { readonly sinceNs: number; readonly leaders: string } | undefined;
+  /** What the previous poll found, if the cluster was not settled then. */
+  let problem: Unsettled | undefined;
   while (!signal.aborted) {
     // A node that exited by itself stays dead, so it is not waited for.
     const running = await runningNodes(cluster.nodes);
-    const { isSettled, statuses } = await askAll(cluster, system, running);
+    const attempts = clock.now() < insistsFromNs ? 1 : attemptsMax;
+    const { isSettled, statuses } = await askAll(cluster, system, running, attempts);
     const nowNs = clock.now();
     latestNs ??= Math.max(deadlineNs, nowNs);
     const leaders = statuses.map(({ leader }) => leader).join();
@@ -78,17 +84,27 @@ export async function waitForQuiet(
     else if (quiet?.leaders !== leaders) quiet = { sinceNs: nowNs, leaders };
     const leftNs = (quiet?.sinceNs ?? nowNs) + quietSeconds * nsPerSecond - nowNs;
     if (quiet !== undefined && leftNs <= 0) return undefined;
-    if (quiet === undefined ? nowNs >= latestNs : quiet.sinceNs > latestNs)
-      return unsettled(running, statuses);
+    // They agree too late. What counts is the reason: a node may only have been silent.
+    if (quiet !== undefined && quiet.sinceNs > latestNs)
+      return problem ?? unsettled(running, statuses);
+    problem = isSettled ? undefined : unsettled(running, statuses);
+    if (problem !== undefined && nowNs >= latestNs) return problem;
     await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(leftNs, nsPerMs)));
   }
   return undefined;
 }
 
-async function askAll({ nodes }: Cluster, system: System, asked: readonly NodeId[]) {
-  const answers = await Promise.all(asked.map((node) => nodes.status(node)));
+async function askAll({ nodes }: Cluster, system: System, asked: readonly NodeId[], attempts = 1) {
+  const answers = await Promise.all(asked.map((node) => statusOf(nodes, node, attempts)));
   const statuses = answers.filter((status) => status !== undefined);
   return { statuses, isSettled: system.settled(statuses, asked.length) };
+}
+
+function statusOf(nodes: Nodes, node: NodeId, attempts: number): Promise<NodeStatus | undefined> {
+  const answer = nodes.status(node);
+  return attempts === 1
+    ? answer
+    : answer.then((status) => status ?? statusOf(nodes, node, attempts - 1));
 }
 
 function unsettled(running: readonly NodeId[], statuses: readonly NodeStatus[]): Unsettled {

@@ -12,7 +12,7 @@ import type { Random } from '../../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { NetworkConditions } from '../conditions.ts';
 
-/** The host of a process. The controller's own connections are never subject to faults. */
+/** The host of a process. No nemesis touches the controller's own connections. */
 export type SimulatedHostId = HostId | 'controller';
 
 type FaultsByKind = { readonly [Kind in LinkFaultKind]: FaultOf<Kind> | undefined };
