@@ -23,32 +23,50 @@ export class BudgetEnded extends Error {
 
 /** Starts counting immediately. */
 export function meterOf({ timeMsMax, memoryBytesMax }: Budget): Meter {
-  const deadlineMs = performance.now() + timeMsMax;
-  let doing = 'reading the history';
-  let steps = 0;
-  let held = 0;
-  const end = (by: 'time' | 'memory') => new BudgetEnded(`the ${by} budget ended while ${doing}`);
-  return {
-    step(count = 1) {
-      steps += count;
-      if (steps < stepsPerLook) return;
-      steps = 0;
-      if (performance.now() > deadlineMs) throw end('time');
-    },
-    take(more) {
-      held += more;
-      this.room(0);
-    },
-    room(bytes) {
-      if (held + bytes > memoryBytesMax) throw end('memory');
-    },
-    stage(next) {
-      doing = next;
-      steps = stepsPerLook;
-      this.step(0);
-    },
+  // All meters share their methods, so that the loops of a checker are compiled once for all files.
+  const meter: RunningMeter = {
+    deadlineMs: performance.now() + timeMsMax,
+    bytesLeft: memoryBytesMax,
+    doing: 'reading the history',
+    steps: 0,
+    step,
+    take,
+    room,
+    stage,
   };
+  return meter;
 }
+
+interface RunningMeter extends Meter {
+  readonly deadlineMs: number;
+  bytesLeft: number;
+  doing: string;
+  steps: number;
+}
+
+function step(this: RunningMeter, count = 1): void {
+  this.steps += count;
+  if (this.steps < stepsPerLook) return;
+  this.steps = 0;
+  if (performance.now() > this.deadlineMs) throw ended('time', this);
+}
+
+function take(this: RunningMeter, bytes: number): void {
+  this.bytesLeft -= bytes;
+  this.room(0);
+}
+
+function room(this: RunningMeter, bytes: number): void {
+  if (bytes > this.bytesLeft) throw ended('memory', this);
+}
+
+function stage(this: RunningMeter, doing: string): void {
+  this.doing = doing;
+  this.step(stepsPerLook);
+}
+
+const ended = (by: 'time' | 'memory', { doing }: RunningMeter): BudgetEnded =>
+  new BudgetEnded(`the ${by} budget ended while ${doing}`);
 
 /** Reading the clock is slower than most steps. */
 const stepsPerLook = 4096;

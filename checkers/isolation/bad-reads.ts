@@ -29,11 +29,7 @@ function badItems(
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
-  const suspect = new Uint8Array(txns.keyNames.length);
-  const isBad = (item: number) =>
-    txns.writer[item]! < 0 || txns.outcome[txns.writer[item]!] === outcomes.fail;
-  for (let item = 0; item < txns.itemCount; item++)
-    if (isBad(item)) suspect[txns.itemKeys[item]!] = 1;
+  const suspect = keysWithBadItems(txns);
   if (!suspect.includes(1)) return;
   for (let read = 0; read < reads.count; read++) {
     const [mop, t] = [reads.mop[read]!, reads.transaction[read]!];
@@ -42,7 +38,7 @@ function badItems(
     meter.step(txns.mopLength[mop]);
     for (let at = txns.mopAt[mop]!; at < end; at++) {
       const item = txns.found[at]!;
-      if (!isBad(item)) continue;
+      if (!isBad(txns, item)) continue;
       const writer = txns.writer[item]!;
       const what = `${name(t)} read ${value(item)} of key ${key(txns.mopKey[mop]!)}`;
       if (writer < 0) anomalies.add('thin-air-read', [t], () => `${what}, which was never written`);
@@ -52,6 +48,16 @@ function badItems(
   }
 }
 
+function keysWithBadItems(txns: Transactions): Uint8Array {
+  const keys = new Uint8Array(txns.keyNames.length);
+  for (let item = 0; item < txns.itemCount; item++)
+    if (isBad(txns, item)) keys[txns.itemKeys[item]!] = 1;
+  return keys;
+}
+
+const isBad = ({ writer, outcome }: Transactions, item: number): boolean =>
+  writer[item]! < 0 || outcome[writer[item]!] === outcomes.fail;
+
 function intermediateReads(
   txns: Transactions,
   reads: Reads,
@@ -59,18 +65,19 @@ function intermediateReads(
   { name, key, value, verb }: Words,
   anomalies: SimpleAnomalies,
 ): void {
-  for (let read = 0; read < reads.count; read++) {
-    const item = reads.saw[read]!;
-    if (item < 0 || later[item]! < 0) continue;
-    const t = reads.transaction[read]!;
-    const writer = txns.writer[item]!;
-    if (writer === t || txns.outcome[writer] === outcomes.fail) continue;
+  const report = (t: number, writer: number, item: number): void =>
     anomalies.add(
       'G1b',
       [t, writer],
       () =>
         `${name(t)} read key ${key(txns.itemKeys[item]!)} up to ${value(item)}, after which ${name(writer)} went on to ${verb} ${value(later[item]!)}`,
     );
+  for (let read = 0; read < reads.count; read++) {
+    const item = reads.saw[read]!;
+    if (item < 0 || later[item]! < 0) continue;
+    const t = reads.transaction[read]!;
+    const writer = txns.writer[item]!;
+    if (writer !== t && txns.outcome[writer] !== outcomes.fail) report(t, writer, item);
   }
 }
 

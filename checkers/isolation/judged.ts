@@ -46,6 +46,8 @@ export interface Inspection {
    * transactions on common cycles.
    */
   addDataEdges(edges: EdgeList): (components: Components) => readonly number[];
+  /** Whether versions of unknown order matter only to transactions on a common cycle. */
+  readonly isDecidedIfAcyclic?: boolean;
   /** Undefined unless a serial order that respects real time was found: then there is no cycle. */
   proveAcyclic?(): { readonly dependencies: number } | undefined;
   /** See `PartialOrders`. */
@@ -144,7 +146,8 @@ function judgeRead(
       cycles.push(...forced);
       return excludedBy(forced.map(({ name }) => name)).has(level);
     };
-    if (asksForOrder(level) && !excludedBy(names).has(level))
+    const isDecided = cycles.length === 0 && inspection.isDecidedIfAcyclic === true;
+    if (!isDecided && asksForOrder(level) && !excludedBy(names).has(level))
       open = openKeys(
         graph,
         txns,

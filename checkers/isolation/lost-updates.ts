@@ -18,6 +18,12 @@ export function findLostUpdates(
   // The last transaction that read a version and wrote the key. Initial versions come after the
   // items.
   const updater = new Int32Array(itemCount + keyNames.length).fill(-1);
+  // Outside of the loops, where a closure would make every iteration allocate its variables.
+  const report = (t: number, other: number, k: number, version: number): void =>
+    anomalies.add('lost-update', [t, other], () => {
+      const what = version < 0 ? 'no version' : `version ${value(version)}`;
+      return `${name(other)} and ${name(t)} both read ${what} of key ${key(k)}, and both wrote to it`;
+    });
   for (let t = 0; t < count; t++) {
     if (known[t] === 0) continue;
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
@@ -29,11 +35,7 @@ export function findLostUpdates(
       const place = version < 0 ? itemCount + k : version;
       const other = updater[place]!;
       updater[place] = t;
-      if (other >= 0 && other !== t)
-        anomalies.add('lost-update', [t, other], () => {
-          const what = version < 0 ? 'no version' : `version ${value(version)}`;
-          return `${name(other)} and ${name(t)} both read ${what} of key ${key(k)}, and both wrote to it`;
-        });
+      if (other >= 0 && other !== t) report(t, other, k, version);
     }
   }
 }

@@ -56,11 +56,7 @@ export function readTransactions(history: HistoryEntries, kind: Kind, meter: Met
   };
   const table = noItems(entries, size, meter);
   const found = nothingFound(table);
-  const reader: Reader = { kind, entries, paired, mops, table, found };
-  for (let t = 0; t < count; t++) {
-    meter.step(first[t + 1]! - first[t]!);
-    readMops(reader, t, first[t]!);
-  }
+  readAllMops({ kind, entries, paired, mops, table, found }, first, meter);
   return {
     count,
     outcome: paired.outcome,
@@ -77,7 +73,11 @@ export function readTransactions(history: HistoryEntries, kind: Kind, meter: Met
     itemKeys: table.keys.subarray(0, table.count),
     writer: table.writer.subarray(0, table.count),
     writerMop: table.writerMop.subarray(0, table.count),
-    ...mops,
+    // Not spread: V8 forgets such an object's shape between checks, and the code compiled for it.
+    mopKind: mops.mopKind,
+    mopKey: mops.mopKey,
+    mopAt: mops.mopAt,
+    mopLength: mops.mopLength,
   };
 }
 
@@ -101,6 +101,13 @@ interface Reader {
   readonly mops: Pick<Transactions, 'mopKind' | 'mopKey' | 'mopAt' | 'mopLength'>;
   readonly table: Items;
   readonly found: Found;
+}
+
+function readAllMops(reader: Reader, first: Int32Array, meter: Meter): void {
+  for (let t = 0; t + 1 < first.length; t++) {
+    meter.step(first[t + 1]! - first[t]!);
+    readMops(reader, t, first[t]!);
+  }
 }
 
 /** Stores the micro-operations of a transaction, starting at number `firstMop`. */

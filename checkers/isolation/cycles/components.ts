@@ -32,10 +32,8 @@ export function componentsOf(graph: Graph, mask: number, meter: Meter): Componen
  */
 function beforeAllCycles(graph: Graph, mask: number, meter: Meter): Int32Array {
   const { nodes, offsets, targets, kinds } = graph;
-  const pending = new Int32Array(nodes);
-  const end = offsets[nodes]!;
-  for (let edge = 0; edge < end; edge++)
-    if ((kinds[edge]! & mask) !== 0) pending[targets[edge]!]!++;
+  const pending = incomingEdges(graph, mask);
+  meter.step(2 * (nodes + offsets[nodes]!));
   const queue = new Int32Array(nodes);
   let size = 0;
   for (let node = 0; node < nodes; node++) if (pending[node] === 0) queue[size++] = node;
@@ -46,8 +44,14 @@ function beforeAllCycles(graph: Graph, mask: number, meter: Meter): Int32Array {
       if (--pending[targets[edge]!]! === 0) queue[size++] = targets[edge]!;
     }
   }
-  meter.step(2 * (nodes + end));
   return queue.subarray(0, size);
+}
+
+function incomingEdges({ nodes, offsets, targets, kinds }: Graph, mask: number): Int32Array {
+  const counts = new Int32Array(nodes);
+  const end = offsets[nodes]!;
+  for (let edge = 0; edge < end; edge++) if ((kinds[edge]! & mask) !== 0) counts[targets[edge]!]!++;
+  return counts;
 }
 
 /** Numbers the components of the other nodes, and returns how many there are. */

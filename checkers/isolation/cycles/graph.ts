@@ -74,18 +74,30 @@ interface Edges {
 
 /** A counting sort. */
 function sorted({ from, to, kind, size }: Edges, nodes: number): Graph {
-  const offsets = new Int32Array(nodes + 1);
-  for (let edge = 0; edge < size; edge++) offsets[from[edge]! + 1]!++;
-  for (let node = 0; node < nodes; node++) offsets[node + 1]! += offsets[node]!;
+  const offsets = runningSums(edgeCounts(from, size, nodes));
   const next = offsets.slice(0, nodes);
   const targets = new Int32Array(size);
   const sortedKinds = new Uint8Array(size);
+  // Made before the loop: V8 compiles a long loop while it runs, and again for new code after it.
+  const graph = { nodes, offsets, targets, kinds: sortedKinds };
   for (let edge = 0; edge < size; edge++) {
     const place = next[from[edge]!]!++;
     targets[place] = to[edge]!;
     sortedKinds[place] = kind[edge]!;
   }
-  return { nodes, offsets, targets, kinds: sortedKinds };
+  return graph;
+}
+
+/** The number of edges of each node, one place after the node's own. */
+function edgeCounts(from: Int32Array, size: number, nodes: number): Int32Array {
+  const counts = new Int32Array(nodes + 1);
+  for (let edge = 0; edge < size; edge++) counts[from[edge]! + 1]!++;
+  return counts;
+}
+
+function runningSums(counts: Int32Array): Int32Array {
+  for (let at = 1; at < counts.length; at++) counts[at]! += counts[at - 1]!;
+  return counts;
 }
 
 export function withEdges(

@@ -47,6 +47,7 @@ function inspect({ txns, words, anomalies, meter }: Tools): Inspection {
     known: orders.known,
     reads: orders.reads,
     explain: dependencyEvidence(txns, orders, words),
+    isDecidedIfAcyclic: true,
     addDataEdges(edges) {
       const unread = addDataEdges(txns, orders, edges, meter);
       return (components) => unorderedKeys(unread, components);

@@ -25,7 +25,7 @@ export function addDataEdges(
   meter: Meter,
 ): UnreadAppends {
   const { next, head } = successors(txns, orders, edges, meter);
-  const unread = unreadAppends(txns, orders, (item) => next[item] === notInOrder, meter);
+  const unread = unreadAppends(txns, orders, unorderedItems(next), meter);
   const { reads } = orders;
   meter.step(reads.count);
   for (let read = 0; read < reads.count; read++) {
@@ -61,6 +61,13 @@ interface Successors {
 
 const noNext = -1;
 const notInOrder = -2;
+
+function unorderedItems(next: Int32Array): number[] {
+  const items: number[] = [];
+  for (let item = next.indexOf(notInOrder); item >= 0; item = next.indexOf(notInOrder, item + 1))
+    items.push(item);
+  return items;
+}
 
 /** Walks each order from its end; adds the ww edges between its versions on the way. */
 function successors(

@@ -23,6 +23,19 @@ export function findInternal(
   meter: Meter,
 ): void {
   const { count, first, mopKind, mopKey } = txns;
+  const reportFuture = (t: number, mop: number, item: number): void =>
+    anomalies.add(
+      'future-read',
+      [t],
+      () => `${name(t)} read ${value(item)} of key ${key(mopKey[mop]!)} before it appended it`,
+    );
+  const reportInternal = (t: number, mop: number): void =>
+    anomalies.add(
+      'internal',
+      [t],
+      () =>
+        `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, against what it had itself read or appended`,
+    );
   for (let t = 0; t < count; t++) {
     if (known[t] === 0) continue;
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
@@ -32,21 +45,10 @@ export function findInternal(
         for (let read = before; read >= 0; read = earlierMop[read]!) {
           if (mopKind[read] === mopKinds.write) break;
           const future = mopKind[read] === mopKinds.read ? ownLater(txns, t, read) : -1;
-          if (future < 0) continue;
-          anomalies.add(
-            'future-read',
-            [t],
-            () =>
-              `${name(t)} read ${value(future)} of key ${key(mopKey[mop]!)} before it appended it`,
-          );
+          if (future >= 0) reportFuture(t, mop, future);
         }
-      if (mopKind[mop] !== mopKinds.read || fits(txns, earlierMop, mop, meter)) continue;
-      anomalies.add(
-        'internal',
-        [t],
-        () =>
-          `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, against what it had itself read or appended`,
-      );
+      if (mopKind[mop] === mopKinds.read && !fits(txns, earlierMop, mop, meter))
+        reportInternal(t, mop);
     }
   }
 }

@@ -67,6 +67,15 @@ function againstOwnOrder(
   meter: Meter,
 ): void {
   const shown = new Uint8Array(txns.itemCount);
+  const report = (mop: number, item: number, before: number): void => {
+    const [reader, writer] = [transactionOf(txns, mop), txns.writer[item]!];
+    anomalies.add(
+      'incompatible-order',
+      [reader, writer],
+      () =>
+        `${name(reader)} read ${found(mop)} of key ${key(txns.mopKey[mop]!)}, where ${value(before)} does not come before ${value(item)}, though ${name(writer)} appended it before`,
+    );
+  };
   for (let k = 0; k < longest.length; k++) {
     const mop = longest[k]!;
     if (mop < 0 || broken[k] === 1) continue;
@@ -76,15 +85,7 @@ function againstOwnOrder(
       shown[item] = 1;
       const before = earlier[item]!;
       if (before < 0 || shown[before] === 1) continue;
-      const writer = txns.writer[item]!;
-      if (known[writer] === 0) continue;
-      const reader = transactionOf(txns, mop);
-      anomalies.add(
-        'incompatible-order',
-        [reader, writer],
-        () =>
-          `${name(reader)} read ${found(mop)} of key ${key(k)}, where ${value(before)} does not come before ${value(item)}, though ${name(writer)} appended it before`,
-      );
+      if (known[txns.writer[item]!] !== 0) report(mop, item, before);
     }
   }
 }

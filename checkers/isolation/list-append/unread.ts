@@ -15,17 +15,16 @@ export interface UnreadAppends {
   readonly writers: Int32Array;
 }
 
-/** `isUnread`: whether no read shows an item; asked only for keys whose order is known. */
+/** `unordered`: the items that are in no key's order of versions. */
 export function unreadAppends(
   { itemCount, itemKeys, writer, keyNames }: Transactions,
   { known, broken }: VersionOrders,
-  isUnread: (item: number) => boolean,
+  unordered: readonly number[],
   meter: Meter,
 ): UnreadAppends {
-  const unread: number[] = [];
-  for (let item = 0; item < itemCount; item++)
-    if (isUnread(item) && broken[itemKeys[item]!] === 0)
-      if (writer[item]! >= 0 && known[writer[item]!] === 1) unread.push(item);
+  const unread = unordered.filter(
+    (item) => broken[itemKeys[item]!] === 0 && writer[item]! >= 0 && known[writer[item]!] === 1,
+  );
   meter.step(itemCount);
   meter.take(unread.length * 12);
   unread.sort((a, b) => itemKeys[a]! - itemKeys[b]! || writer[a]! - writer[b]!);

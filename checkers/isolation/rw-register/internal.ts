@@ -26,24 +26,27 @@ export function findInternal(
   const { mopKind, mopKey, mopAt, writer, writerMop } = txns;
   const stateAfter = (mop: number) =>
     mopKind[mop] === mopKinds.write ? mopAt[mop]! : lastItem(txns, mop);
-  for (let read = 0; read < reads.count; read++) {
-    const mop = reads.mop[read]!;
-    const t = reads.transaction[read]!;
-    const item = reads.saw[read]!;
-    if (item >= 0 && writer[item] === t && writerMop[item]! > mop)
-      anomalies.add(
-        'future-read',
-        [t],
-        () => `${name(t)} read ${value(item)} of key ${key(mopKey[mop]!)} before it wrote it`,
-      );
-    let before = earlierMop[mop]!;
-    while (before >= 0 && mopKind[before] === mopKinds.silent) before = earlierMop[before]!;
-    if (before < 0 || stateAfter(before) === item) continue;
+  const reportFuture = (t: number, mop: number, item: number): void =>
     anomalies.add(
-      mopKind[before] === mopKinds.write ? ownWriteUnseen : 'internal',
+      'future-read',
+      [t],
+      () => `${name(t)} read ${value(item)} of key ${key(mopKey[mop]!)} before it wrote it`,
+    );
+  const reportUnseen = (anomaly: SimpleAnomalyName, t: number, mop: number): void =>
+    anomalies.add(
+      anomaly,
       [t],
       () =>
         `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, against what it had itself read or written`,
     );
+  for (let read = 0; read < reads.count; read++) {
+    const mop = reads.mop[read]!;
+    const t = reads.transaction[read]!;
+    const item = reads.saw[read]!;
+    if (item >= 0 && writer[item] === t && writerMop[item]! > mop) reportFuture(t, mop, item);
+    let before = earlierMop[mop]!;
+    while (before >= 0 && mopKind[before] === mopKinds.silent) before = earlierMop[before]!;
+    if (before < 0 || stateAfter(before) === item) continue;
+    reportUnseen(mopKind[before] === mopKinds.write ? ownWriteUnseen : 'internal', t, mop);
   }
 }
