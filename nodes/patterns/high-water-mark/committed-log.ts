@@ -5,11 +5,11 @@
  * mark is not on disk: after a restart it begins at the node's snapshot, and later entries are
  * applied again to the snapshot's state.
  */
-import { crc32 } from 'node:zlib';
 import type { Writable } from '../../../src/core/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import type { HighWaterMark } from './high-water-mark.ts';
+import { encodedCommand } from '../write-ahead-log/encoded-command.ts';
 import { logIndex, noEntry, type LogEntry, type LogIndex } from '../write-ahead-log/entry.ts';
 import type { WriteAheadLog } from '../write-ahead-log/write-ahead-log.ts';
 
@@ -41,7 +41,7 @@ export function committedLog<Command>(
   };
   const applyOne = (entry: LogEntry<Command>): void => {
     const { index, generation } = entry;
-    env.trace('entry-applied', { index, generation, digest: digestOf(entry.command) });
+    env.trace('entry-applied', { index, generation, digest: encodedCommand(entry.command).digest });
     apply(entry);
   };
   const committed: Writable<CommittedLog> = {
@@ -55,13 +55,3 @@ export function committedLog<Command>(
   };
   return committed;
 }
-
-/** Invariants compare the entries of two nodes by this checksum. */
-function digestOf(command: unknown): string {
-  const sum = crc32(JSON.stringify(command));
-  return hexByte(sum >>> 24) + hexByte(sum >>> 16) + hexByte(sum >>> 8) + hexByte(sum);
-}
-
-/** `toString(16)` takes as long as the checksum itself. */
-const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-const hexByte = (bits: number): string => hexBytes[bits & 0xff]!;

@@ -51,7 +51,8 @@ export function requestWaitingList<Id, Reply>(
   let cancel: Cancel | undefined;
 
   const remove = (id: Id): Held<Reply> | undefined => {
-    const request = held.get(id);
+    // Even an empty map computes the hash of the id, and a follower asks for every entry.
+    const request = held.size === 0 ? undefined : held.get(id);
     if (request !== undefined) held.delete(id);
     return request;
   };

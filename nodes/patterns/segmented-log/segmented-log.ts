@@ -160,9 +160,10 @@ class SegmentFiles implements Segments {
   }
 
   /** Records that everything up to this position is durable. */
-  async #mark(last: LogPosition): Promise<void> {
-    await this.#append(encodeMark(last));
-    if (this.#options.syncsMarks) await this.#env.files.syncFile(this.#current.name);
+  #mark(last: LogPosition): Promise<void> {
+    const written = this.#append(encodeMark(last));
+    if (!this.#options.syncsMarks) return written;
+    return written.then(() => this.#env.files.syncFile(this.#current.name));
   }
 
   #append(bytes: Uint8Array): Promise<void> {

@@ -11,8 +11,9 @@
  * A record without a command is a mark: it has the position of the last entry before it, which is
  * durable. A file begins with a mark, and has another after each synced write.
  */
-import { crc32 } from 'node:zlib';
 import { generation } from '../generation-clock/generation.ts';
+import { checksum } from './checksum.ts';
+import { encodedCommand } from './encoded-command.ts';
 import { logIndex, type LogEntry, type LogIndex, type LogPosition } from './entry.ts';
 
 export interface LogRecord {
@@ -31,24 +32,25 @@ export type DecodeRecord = typeof decodeRecord;
 export const headerBytes = 24;
 const magic = 0x57_41_4c_31;
 const checksummedFrom = 8;
+const noCommand = new Uint8Array();
 
 /** Returns the whole record with its checksum. */
 export const encodeRecord = (entry: LogEntry, durable: LogIndex): Uint8Array =>
-  encode(entry, JSON.stringify(entry.command), durable);
+  encode(entry, encodedCommand(entry.command).bytes, durable);
 
 /** Returns a mark: everything up to the entry at this position is durable. */
-export const encodeMark = (last: LogPosition): Uint8Array => encode(last, '', last.index);
+export const encodeMark = (last: LogPosition): Uint8Array => encode(last, noCommand, last.index);
 
-function encode(at: LogPosition, command: string, durable: LogIndex): Uint8Array {
-  const length = Buffer.byteLength(command);
+function encode(at: LogPosition, command: Uint8Array, durable: LogIndex): Uint8Array {
+  const { length } = command;
   const bytes = Buffer.allocUnsafe(headerBytes + length);
   bytes.writeUInt32BE(magic, 0);
   bytes.writeUInt32BE(length, 8);
   bytes.writeUInt32BE(at.index, 12);
   bytes.writeUInt32BE(at.generation, 16);
   bytes.writeUInt32BE(durable, 20);
-  if (length > 0) bytes.write(command, headerBytes);
-  bytes.writeUInt32BE(crc32(bytes.subarray(checksummedFrom)), 4);
+  if (length > 0) bytes.set(command, headerBytes);
+  bytes.writeUInt32BE(checksum(bytes, checksummedFrom, bytes.length), 4);
   return bytes;
 }
 
@@ -56,10 +58,8 @@ function encode(at: LogPosition, command: string, durable: LogIndex): Uint8Array
 export function decodeRecord(bytes: Buffer, offset: number): LogRecord | undefined {
   const length = lengthOfRecord(bytes, offset);
   if (length === undefined) return undefined;
-  const checksum = crc32(bytes.subarray(offset + checksummedFrom, offset + length));
-  return checksum === bytes.readUInt32BE(offset + 4)
-    ? readRecord(bytes, offset, length)
-    : undefined;
+  const sum = checksum(bytes, offset + checksummedFrom, offset + length);
+  return sum === bytes.readUInt32BE(offset + 4) ? readRecord(bytes, offset, length) : undefined;
 }
 
 /** The length in the record's header; undefined if no complete record can begin here. */

@@ -1,0 +1,17 @@
+/** CRC-32 of a range of bytes. For a few bytes, the call into zlib costs more than the sum. */
+import { crc32 } from 'node:zlib';
+
+const shortBytesMax = 128;
+
+/** The remainder of each byte, taken from zlib by undoing its two inversions. */
+const remainders = Int32Array.from(
+  { length: 256 },
+  (_, byte) => ~crc32(Uint8Array.of(byte), 0xffff_ffff),
+);
+
+export function checksum(bytes: Uint8Array, from: number, to: number): number {
+  if (to - from > shortBytesMax) return crc32(bytes.subarray(from, to));
+  let sum = -1;
+  for (let at = from; at < to; at++) sum = remainders[(sum ^ bytes[at]!) & 0xff]! ^ (sum >>> 8);
+  return ~sum >>> 0;
+}

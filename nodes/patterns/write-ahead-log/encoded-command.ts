@@ -1,0 +1,35 @@
+/**
+ * The bytes of a command, which its record and its digest both need. A command never changes once
+ * it is in a log, and is usually applied right after it was appended, so the last few are cached.
+ */
+import { checksum } from './checksum.ts';
+
+export interface EncodedCommand {
+  /** JSON in UTF-8. */
+  readonly bytes: Uint8Array;
+  /** Invariants compare the entries of two nodes by this checksum. */
+  readonly digest: string;
+}
+
+const cachedMax = 8;
+const commands: unknown[] = [];
+const encodings: EncodedCommand[] = [];
+let oldest = 0;
+
+export function encodedCommand(command: unknown): EncodedCommand {
+  const place = commands.indexOf(command);
+  if (place >= 0) return encodings[place]!;
+  const bytes = Buffer.from(JSON.stringify(command));
+  const encoded = { bytes, digest: hex(checksum(bytes, 0, bytes.length)) };
+  commands[oldest] = command;
+  encodings[oldest] = encoded;
+  oldest = (oldest + 1) % cachedMax;
+  return encoded;
+}
+
+/** `toString(16)` takes as long as the checksum itself. */
+const hex = (sum: number): string =>
+  hexByte(sum >>> 24) + hexByte(sum >>> 16) + hexByte(sum >>> 8) + hexByte(sum);
+
+const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+const hexByte = (bits: number): string => hexBytes[bits & 0xff]!;
