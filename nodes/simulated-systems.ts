@@ -20,10 +20,15 @@ export interface SimulatedSystem {
   readonly program: NodeProgram;
   /** Opens a client's session with the node that `env` connects to. */
   readonly connect: (env: ClientEnv, client: string, context: SimulatedContext) => Promise<Session>;
+  /**
+   * Its nodes send only what JSON can express, and neither sender nor receiver changes it later.
+   * The simulator then does not copy their frames, unless a bug is planted.
+   */
+  readonly hasImmutableFrames?: boolean;
 }
 
 export const simulatedSystems: Readonly<Record<string, SimulatedSystem>> = {
-  'replicated-log': { program: replicatedLogNode, connect: openSession },
+  'replicated-log': { program: replicatedLogNode, connect: openSession, hasImmutableFrames: true },
   'quorum-store': { program: quorumStoreNode, connect: openQuorumSession },
   gossip: { program: gossipNode, connect: openGossipSession },
   'partitioned-store': {

@@ -20,15 +20,15 @@ function sideBySide(generators: readonly Generator[]): Generator {
       const { timeNs } = context;
       for (let place = 0; place < generators.length; place++) {
         const step = generators[place]!.step(context);
-        if (step.kind !== 'pending' || step.next !== generators[place])
+        if (step.kind === 'operation') {
+          const asked = waiting ?? generators.slice(0, place);
+          const inTurn = generators.slice(place + 1).concat(asked, [step.next]);
+          return operationStep(step.operation, sideBySide(inTurn));
+        }
+        if (step.kind === 'done' || step.next !== generators[place])
           waiting ??= generators.slice(0, place);
         if (step.kind === 'done') continue;
         waiting?.push(step.next);
-        if (step.kind === 'operation')
-          return operationStep(
-            step.operation,
-            sideBySide([...generators.slice(place + 1), ...waiting!]),
-          );
         untilNs = earliest(timeNs, untilNs, step.untilNs);
       }
       if ((waiting ?? generators).length === 0) return done;

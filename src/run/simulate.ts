@@ -6,7 +6,6 @@
  * separate process that may be lost.
  */
 import { jsonCopy } from '../runtimes/sim/network/json-copy.ts';
-import type { Delivery } from '../runtimes/sim/network/network.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { nodeIds } from '../core/ids.ts';
 import { firstFailure, messageOf } from '../core/errors.ts';
@@ -17,7 +16,7 @@ import type { CheckResult } from '../core/verdict.ts';
 import { checkerOf } from '../definitions/own-check.ts';
 import { runChecks } from '../judge/run-checks.ts';
 import { outputInMemory } from '../runtimes/sim/output.ts';
-import { simRuntime } from '../runtimes/sim/runtime.ts';
+import { simRuntime, type SimRuntimeOptions } from '../runtimes/sim/runtime.ts';
 import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
@@ -36,22 +35,20 @@ export interface SimulatedRun extends CheckInput {
   readonly failure: unknown;
 }
 
-export interface SimulateOptions {
+export interface SimulateOptions extends Pick<SimRuntimeOptions, 'onDelivery' | 'system'> {
   /** Aborts to end the run early. */
   readonly signal?: AbortSignal;
-  /** Called once for each frame, when it arrives or is lost. */
-  readonly onDelivery?: (delivery: Delivery) => void;
 }
 
 /** Runs the plan under the simulator, whatever runtime it names. */
 export async function simulate(
   plan: Plan,
   definitions: Definitions,
-  { signal = new AbortController().signal, onDelivery }: SimulateOptions = {},
+  { signal = new AbortController().signal, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
   const output = outputInMemory();
-  const runtime = simRuntime({ output, onDelivery });
+  const runtime = simRuntime({ ...options, output });
   const header = historyHeader(runtime);
   const entries: Entry[] = [];
   const cast = castOf(plan, await definitionsIn(runtime, plan, definitions));

@@ -8,7 +8,6 @@ import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { pack } from 'tar-stream';
 import { environmentError, harnessError } from '../../core/errors.ts';
 import { daemonSaid, type Docker } from './daemon.ts';
 import { followed, imageId, presentImage, publicImages } from './images.ts';
@@ -98,6 +97,8 @@ function digestOf(context: Context, baseId: string): string {
 }
 
 async function build(docker: Docker, context: Context, tag: string, base: string): Promise<void> {
+  // Imported here, because every run loads this module and few build an image.
+  const { pack } = await import('tar-stream');
   const archive = pack();
   for (const [name, content] of context) archive.entry({ name }, content);
   archive.finalize();

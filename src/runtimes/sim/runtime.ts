@@ -153,12 +153,18 @@ async function startCluster(
 const logLinesMax = 500;
 
 /** Programs written against Env, whose clients exchange frames with them. */
-function ownPrograms(spec: ClusterSpec, { program, connect }: SimulatedSystem): Inhabitants {
+function ownPrograms(
+  spec: ClusterSpec,
+  { program, connect, hasImmutableFrames = false }: SimulatedSystem,
+): Inhabitants {
   let simulation: Simulation;
   return {
     program,
     lost: neverLost.signal,
-    join: (started) => void (simulation = started),
+    join(started) {
+      simulation = started;
+      simulation.network.sharesFrames = hasImmutableFrames && spec.bugs.length === 0;
+    },
     asking: {
       status: (_, timeoutMs, node) =>
         askStatus(simulation.clientEnv(node, 'controller'), node, timeoutMs),

@@ -70,5 +70,5 @@ export class EventHeap {
   }
 }
 
-const isBefore = (a: ScheduledEvent, b: ScheduledEvent): boolean =>
+export const isBefore = (a: ScheduledEvent, b: ScheduledEvent): boolean =>
   a.atMs < b.atMs || (a.atMs === b.atMs && a.sequence < b.sequence);

@@ -69,6 +69,20 @@ describe('virtual time', () => {
     expect(ran).toEqual(['a', 'b']);
   });
 
+  test('settles promises and ticks between all events once started, over many turns', async () => {
+    const { time, ran } = recorded();
+    const work = async (): Promise<void> => {
+      ran.push('event');
+      for (let n = 0; n < 3; n++) await new Promise((resolve) => process.nextTick(resolve));
+      ran.push('settled');
+    };
+    for (let n = 0; n < 200; n++) time.after(1, () => void work());
+    const stop = time.start();
+    await new Promise<void>((resolve) => time.after(2, resolve));
+    stop();
+    expect(ran).toEqual(Array.from({ length: 200 }, () => ['event', 'settled']).flat());
+  });
+
   test('is whole nanoseconds, so that an event can be repeated at its recorded time', async () => {
     const { time, schedule } = recorded();
     schedule(1 / 3, 'a');

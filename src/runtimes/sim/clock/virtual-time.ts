@@ -6,19 +6,19 @@
  * virtual time must not use them.
  */
 import { type Cancel, type Clock, nsPerMs, type TrueTimeNs } from '../../../core/time.ts';
-import { EventHeap, nowhere, type ScheduledEvent } from './event-heap.ts';
+import { nowhere, type ScheduledEvent } from './event-heap.ts';
+import { EventQueue, type QueuedEvent } from './event-queue.ts';
 
 /**
- * After this many events Node's event loop gets a turn, for signals, progress output, files and
- * reports of unhandled rejections. Counted in events instead of milliseconds, so that a run is
- * deterministic.
+ * After this many events Node's event loop gets a turn, for signals, progress output and files.
+ * Counted in events instead of milliseconds, so that a run is deterministic.
  */
 const eventsPerTurn = 64;
 
 export class VirtualTime {
   #nowMs = 0;
   #scheduled = 0;
-  readonly #events = new EventHeap();
+  readonly #events = new EventQueue();
   /** Set while `start` has run out of events; continues with the next ones scheduled. */
   #wake: (() => void) | undefined;
   #eventsPerTurn = eventsPerTurn;
@@ -38,16 +38,21 @@ export class VirtualTime {
 
   /** Like `after`, for frequent events: no function is created to cancel them. */
   schedule(delayMs: number, callback: () => void): ScheduledEvent {
-    const atMs = toWholeNs(this.#nowMs + Math.max(0, delayMs));
-    const event: ScheduledEvent = {
-      atMs,
-      sequence: this.#scheduled++,
-      run: callback,
-      place: nowhere,
-    };
+    const event = this.#eventAfter(delayMs, callback);
     this.#events.insert(event);
     this.#wake?.();
     return event;
+  }
+
+  /** Like `schedule`, for frames and disk operations, which are never cancelled. */
+  soon(delayMs: number, callback: () => void): void {
+    this.#events.insertSoon(this.#eventAfter(delayMs, callback));
+    this.#wake?.();
+  }
+
+  #eventAfter(delayMs: number, run: () => void): QueuedEvent {
+    const atMs = toWholeNs(this.#nowMs + Math.max(0, delayMs));
+    return { atMs, sequence: this.#scheduled++, run, place: nowhere, next: undefined };
   }
 
   cancel(event: ScheduledEvent): void {
@@ -104,29 +109,32 @@ export class VirtualTime {
     while (this.#awaited > 0);
   }
 
-  /** Runs events as they are scheduled, until the returned function is called. */
+  /**
+   * Runs events as they are scheduled, until the returned function is called. Each event is an
+   * immediate, because Node settles all promises between two immediates.
+   */
   start(): () => void {
     let isRunning = true;
     let events = 0;
+    let immediates = 0;
+    const queueTurn = (): void => {
+      this.#wake = undefined;
+      immediates = this.#eventsPerTurn - (events % this.#eventsPerTurn);
+      for (let count = 0; count < immediates; count++) setImmediate(next);
+    };
     const next = (): void => {
       if (!isRunning) return;
-      if (this.#awaited > 0 || !this.#runNext()) return this.#sleepUntilWoken(next);
-      events += 1;
-      if (events % this.#eventsPerTurn === 0) setImmediate(next);
-      else nextAfterPromises();
+      immediates -= 1;
+      const hasRun = this.#awaited === 0 && this.#runNext();
+      if (hasRun) events += 1;
+      if (immediates > 0) return;
+      if (hasRun) queueTurn();
+      else this.#wake = queueTurn;
     };
-    const nextAfterPromises = afterPromises(next);
-    setImmediate(next);
+    queueTurn();
     return () => {
       isRunning = false;
       this.#wake = undefined;
-    };
-  }
-
-  #sleepUntilWoken(next: () => void): void {
-    this.#wake = () => {
-      this.#wake = undefined;
-      setImmediate(next);
     };
   }
 
@@ -158,18 +166,6 @@ export const virtualClock = (time: VirtualTime): Clock => ({
  * original, and everything after it would differ.
  */
 export const toWholeNs = (ms: number): number => Math.round(ms * nsPerMs) / nsPerMs;
-
-/**
- * Returns a function that calls back when no more promises can settle. Node runs `nextTick`
- * callbacks only when its queue of promises is empty; one that is added from within that queue runs
- * after everything in it, including jobs that are added meanwhile.
- */
-function afterPromises(callback: () => void): () => void {
-  // Cheaper than `queueMicrotask`, which creates an AsyncResource for each call.
-  const resolved = Promise.resolve();
-  const tick = (): void => process.nextTick(callback);
-  return () => void resolved.then(tick);
-}
 
 const turnOfEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

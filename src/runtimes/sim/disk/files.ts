@@ -17,7 +17,7 @@ export function simulatedFiles(
   const enqueue = <T>(durationMs: number, operation: () => T): Promise<T> =>
     new Promise((resolve, reject) => {
       freeAtMs = Math.max(time.nowMs, freeAtMs) + durationMs;
-      time.schedule(freeAtMs - time.nowMs, () =>
+      time.soon(freeAtMs - time.nowMs, () =>
         process.run(() => {
           try {
             resolve(operation());

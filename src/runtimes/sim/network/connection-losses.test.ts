@@ -3,75 +3,79 @@ import { nodeIds, type NodeId } from '../../../core/ids.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { VirtualTime } from '../clock/virtual-time.ts';
 import { quietConditions } from '../conditions.ts';
-import { ConnectionLosses } from './connection-losses.ts';
-import type { SimulatedConnection } from './connection.ts';
-import { SimulatedLink } from './link.ts';
+import { type NetworkProcess, SimulatedNetwork } from './network.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
+const hourMs = 3_600_000;
 
-/** Opens connections from n1 and returns the time at which each would be lost. */
-function connectionsWith(lossesPerHour: number) {
+const processOn = (host: NodeId): NetworkProcess => ({ host, run: (callback) => callback() });
+const ignore = (): void => {};
+
+/** Opens connections from n1, and records when each is lost. */
+function networkWith(lossesPerHour: number) {
   const time = new VirtualTime();
-  const random = seededRandom(1);
-  const losses = new ConnectionLosses(time, random, lossesPerHour);
-  const links = new Map(
-    [n2, n3].map((to) => [to, new SimulatedLink(n1, to, random, quietConditions)]),
-  );
-  const open = (to = n2) => {
-    let lostAtMs = Number.POSITIVE_INFINITY;
-    const connection = {
-      forward: links.get(to),
-      resetAfter: (delayMs: number) => void (lostAtMs = time.nowMs + delayMs),
-    } as unknown as SimulatedConnection;
-    losses.schedule(connection);
-    return { lostAtMs, close: () => losses.release(connection) };
+  const network = new SimulatedNetwork(time, seededRandom(1), {
+    ...quietConditions,
+    lossesPerHour,
+  });
+  for (const host of [n2, n3])
+    network.listen(processOn(host), () => ({ frame: ignore, closed: ignore }));
+  const open = (to = n2, onLost = ignore) => {
+    const lostAtMs: number[] = [];
+    const closed = (): void => {
+      lostAtMs.push(time.nowMs);
+      onLost();
+    };
+    const connection = network.dial(processOn(n1), to, { opened: ignore, frame: ignore, closed });
+    return { lostAtMs, close: () => connection.close() };
   };
-  return { open, time };
+  const runForAnHour = async (): Promise<void> => {
+    while (await time.step(hourMs));
+  };
+  return { open, runForAnHour };
 }
 
-test('no connection is lost at a rate of zero', () => {
-  expect(connectionsWith(0).open().lostAtMs).toBe(Number.POSITIVE_INFINITY);
+/** When the only connection of a network is lost. */
+async function lossAlone(lossesPerHour: number): Promise<readonly number[]> {
+  const { open, runForAnHour } = networkWith(lossesPerHour);
+  const { lostAtMs } = open();
+  await runForAnHour();
+  return lostAtMs;
+}
+
+test('a connection is lost once, and never at a rate of zero', async () => {
+  expect(await lossAlone(100)).toHaveLength(1);
+  expect(await lossAlone(0)).toEqual([]);
 });
 
-test('a connection that is always reopened is lost about as often as the rate says', async () => {
-  const { open, time } = connectionsWith(1000);
-  let losses = -1;
-  for (let nowMs = 0; nowMs < 3_600_000; losses++) {
-    await time.step(nowMs);
-    const { lostAtMs, close } = open();
-    expect(lostAtMs).toBeGreaterThan(nowMs);
-    nowMs = lostAtMs;
-    close();
-  }
-  expect(losses).toBeGreaterThan(900);
-  expect(losses).toBeLessThan(1100);
+test('a connection that is always reopened is lost at the rate, never twice at one moment', async () => {
+  const { open, runForAnHour } = networkWith(1000);
+  const all: number[][] = [];
+  const reopen = (): void => void all.push(open(n2, () => queueMicrotask(reopen)).lostAtMs);
+  reopen();
+  await runForAnHour();
+  const losses = all.flat();
+  expect(losses.length).toBeGreaterThan(900);
+  expect(losses.length).toBeLessThan(1100);
+  expect(new Set(losses).size).toBe(losses.length);
 });
 
-test('a connection that replaces a lost one is lost later, not again at the same moment', async () => {
-  const { open, time } = connectionsWith(1000);
-  for (let n = 0; n < 1000; n++) {
-    const { nowMs } = time;
-    const { lostAtMs, close } = open();
-    time.after(lostAtMs - nowMs, close);
-    await time.step(Number.POSITIVE_INFINITY);
-    expect(time.nowMs).toBeGreaterThan(nowMs);
-  }
+test('other connections, on the same link or another, do not change when a connection is lost', async () => {
+  const { open, runForAnHour } = networkWith(100);
+  open(n3);
+  const [first, second] = [open(), open()];
+  await runForAnHour();
+  expect(first.lostAtMs).toEqual(await lossAlone(100));
+  expect(second.lostAtMs).not.toEqual(first.lostAtMs);
 });
 
-test('other connections, on the same link or another, do not change when a connection is lost', () => {
-  const alone = connectionsWith(100);
-  const among = connectionsWith(100);
-  among.open(n3);
-  const first = among.open();
-  expect(first.lostAtMs).toBe(alone.open().lostAtMs);
-  expect(among.open().lostAtMs).not.toBe(first.lostAtMs);
-});
-
-test('a connection that replaces a closed one is lost when that one would have been', () => {
-  const { open } = connectionsWith(100);
+test('a connection that replaces a closed one is lost when that one would have been', async () => {
+  const { open, runForAnHour } = networkWith(100);
   const first = open();
-  const second = open();
+  open();
   first.close();
-  expect(open().lostAtMs).toBe(first.lostAtMs);
-  expect(second.lostAtMs).not.toBe(first.lostAtMs);
+  const third = open();
+  await runForAnHour();
+  expect(first.lostAtMs).toEqual([]);
+  expect(third.lostAtMs).toEqual(await lossAlone(100));
 });

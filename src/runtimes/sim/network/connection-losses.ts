@@ -37,7 +37,7 @@ export class ConnectionLosses {
     }
     slot.connection = connection;
     const { nowMs } = this.#time;
-    connection.resetAfter(slot.nextLossMs(nowMs) - nowMs);
+    this.#time.schedule(slot.nextLossMs(nowMs) - nowMs, slot.loss());
   }
 
   /** Frees the slot of a connection that is closed. */
@@ -61,10 +61,22 @@ class Slot {
   readonly #random: Random;
   readonly #perHour: number;
   #lossMs = 0;
+  #uses = 0;
 
   constructor(random: Random, perHour: number) {
     this.#random = random;
     this.#perHour = perHour;
+  }
+
+  /**
+   * Returns a function that breaks the current connection, if it is still open by then. It does not
+   * refer to the connection, because most are closed long before and should not stay in memory.
+   */
+  loss(): () => void {
+    const use = ++this.#uses;
+    return () => {
+      if (use === this.#uses) this.connection?.break('reset');
+    };
   }
 
   /**

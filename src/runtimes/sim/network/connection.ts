@@ -2,6 +2,7 @@
  * One simulated connection with its two endpoints. Frames arrive in the order in which they were
  * sent, or not at all.
  */
+import { clientsHost } from '../../../core/ids.ts';
 import type { LinkFault } from '../../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
 import { InFlight } from './in-flight.ts';
@@ -17,6 +18,8 @@ export class SimulatedConnection {
   readonly backward: SimulatedLink;
   readonly dialler: Endpoint;
   readonly diallerPort: number;
+  /** Never with clients, which pass the values on to code that may change them. */
+  readonly sharesFrames: boolean;
   #acceptor: Endpoint | undefined;
   /** Links on which a blackhole has dropped a frame of this connection. */
   #droppedOn: Set<SimulatedLink> | undefined;
@@ -30,6 +33,7 @@ export class SimulatedConnection {
   ) {
     this.network = network;
     this.diallerPort = diallerPort;
+    this.sharesFrames = network.sharesFrames && from.host !== clientsHost;
     this.forward = network.link(from.host, to);
     this.backward = network.link(to, from.host);
     this.dialler = new Endpoint(this, from, this.forward, events);
@@ -128,7 +132,7 @@ class Endpoint implements NetworkConnection {
   send(frame: Frame): boolean {
     if (this.state !== 'open') return false;
     if (isStreamPart(frame)) return this.#sendBytes(frame);
-    this.#transmit(jsonCopy(frame));
+    this.#transmit(this.#connection.sharesFrames ? frame : jsonCopy(frame));
     return true;
   }
 

@@ -31,7 +31,7 @@ export class InFlight {
     this.#lastArrivalMs = Math.max(afterMs, nowMs + transitMs) + this.#link.sendingMs(bytes);
     const delayMs = this.#lastArrivalMs - nowMs;
     if (this.#link.isSlow) this.#holdBack(delayMs, afterMs, arrive);
-    else this.#time.schedule(delayMs, arrive);
+    else this.#time.soon(delayMs, arrive);
   }
 
   #holdBack(delayMs: number, afterMs: number, arrive: () => void): void {

@@ -59,6 +59,8 @@ export class SimulatedNetwork {
   readonly datagrams = new Datagrams(this);
   /** Called once for each frame, when it arrives or is lost. */
   onDelivery: ((delivery: Delivery) => void) | undefined;
+  /** Whether a frame of a node is delivered as the object that was sent, instead of a copy. */
+  sharesFrames = false;
   readonly #random: Random;
   readonly #conditions: NetworkConditions;
   readonly #losses: ConnectionLosses;
@@ -115,7 +117,7 @@ export class SimulatedNetwork {
     const connection = new SimulatedConnection(this, process, to, events, diallerPort);
     this.#connections.add(connection);
     const { forward } = connection;
-    this.time.schedule(forward.transitMs(this.time.nowMs, 0), () => {
+    this.time.soon(forward.transitMs(this.time.nowMs, 0), () => {
       const listener = this.#listeners.get(to)?.get(port);
       const isRefused =
         forward.faults.disconnect !== undefined ||

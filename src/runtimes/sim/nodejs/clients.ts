@@ -2,7 +2,7 @@
  * The simulated host of a user's clients: the code of a `dsp.config.ts` lives there, with virtual
  * time and simulated connections, but with the real files and environment variables.
  */
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { AsyncResource } from 'node:async_hooks';
 import type { Socket } from 'node:net';
 import { usageError } from '../../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../../core/ids.ts';
@@ -104,9 +104,9 @@ export const insteadHint =
  * are. They are thrown outside of the simulation's loop, which must go on.
  */
 function inThisContext(): (callback: () => void) => void {
-  const run = AsyncLocalStorage.snapshot();
+  const context = new AsyncResource('Client');
   return (callback) =>
-    run(() => {
+    context.runInAsyncScope(() => {
       try {
         callback();
       } catch (error) {

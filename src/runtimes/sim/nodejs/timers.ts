@@ -1,5 +1,5 @@
 /** Timers in virtual time, with the arguments and objects of Node.js. */
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { AsyncResource } from 'node:async_hooks';
 import { promisify } from 'node:util';
 import type { Cancel } from '../../../core/time.ts';
 import type { NodeJsHost } from './host.ts';
@@ -93,9 +93,9 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
         code: 'ERR_INVALID_ARG_TYPE',
       });
     number += 1;
-    // Programs keep the request that they serve in AsyncLocalStorage.
-    const run = AsyncLocalStorage.snapshot();
-    const call = (): void => run(callback, ...given);
+    // Programs keep the request that they serve in AsyncLocalStorage, whose `snapshot` is slow.
+    const context = new AsyncResource('Timer');
+    const call = (): void => context.runInAsyncScope(callback, undefined, ...given);
     return new Timer({ host, delayMs, repeats, callback: call, number, byNumber });
   };
   const clear = (timer: unknown): void => {

@@ -1,0 +1,57 @@
+/**
+ * All scheduled events, earliest first.
+ *
+ * Most events are frames and disk operations that are due before nearly every timer. In a heap each
+ * would travel from the bottom to the top, so they wait in a short sorted list beside it.
+ */
+import { EventHeap, isBefore, type ScheduledEvent } from './event-heap.ts';
+
+/** Bounds the cost of an insertion into the list. */
+const listedMax = 24;
+
+export interface QueuedEvent extends ScheduledEvent {
+  /** Its successor in the list. */
+  next: QueuedEvent | undefined;
+}
+
+export class EventQueue {
+  readonly #heap = new EventHeap();
+  #head: QueuedEvent | undefined;
+  #listed = 0;
+
+  insert(event: QueuedEvent): void {
+    this.#heap.insert(event);
+  }
+
+  /** For an event that is probably due soon. It cannot be cancelled. */
+  insertSoon(event: QueuedEvent): void {
+    if (this.#listed === listedMax) return this.insert(event);
+    let earlier: QueuedEvent | undefined;
+    let later = this.#head;
+    for (; later !== undefined && isBefore(later, event); later = later.next) earlier = later;
+    event.next = later;
+    if (earlier === undefined) this.#head = event;
+    else earlier.next = event;
+    this.#listed += 1;
+  }
+
+  cancel(event: ScheduledEvent): void {
+    this.#heap.cancel(event);
+  }
+
+  first(): ScheduledEvent | undefined {
+    const head = this.#head;
+    const top = this.#heap.first();
+    return head !== undefined && (top === undefined || isBefore(head, top)) ? head : top;
+  }
+
+  takeFirst(): ScheduledEvent | undefined {
+    const head = this.#head;
+    if (head === undefined || this.first() !== head) return this.#heap.takeFirst();
+    this.#head = head.next;
+    // An event in V8's old generation would keep all its successors until a full collection.
+    head.next = undefined;
+    this.#listed -= 1;
+    return head;
+  }
+}
