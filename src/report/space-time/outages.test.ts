@@ -53,6 +53,16 @@ test('a paused node is so until that is healed, whatever another nemesis heals',
   ]);
 });
 
+test('a server without traces is down until another nemesis has restarted it', () => {
+  const restarted = { ...struck(200, 'power-loss', { n1: 'running', n2: 'dead' }), f: 'stop' };
+  const history = entries(
+    struck(100, 'kill', { n1: 'dead', n2: 'dead' }),
+    restarted,
+    healed(400, 'kill'),
+  );
+  expect(outagesOf(history, traceOf([]), originNs).map(({ endUs }) => endUs)).toEqual([200, 400]);
+});
+
 test('a node that ended by itself is down to the end', () => {
   const exited: Draft = {
     us: 70,

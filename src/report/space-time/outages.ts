@@ -2,8 +2,9 @@
  * The periods in which nodes were not running: killed or paused by a nemesis, or exited by
  * themselves.
  *
- * An outage begins at its entry in the history. It ends when the node traces its restart or when
- * that kind of fault has been healed; otherwise it lasts until the end of the history.
+ * An outage begins at its entry in the history. It ends when the node traces its restart, when that
+ * kind of fault has been healed, or when any nemesis has found the node running; otherwise it lasts
+ * until the end of the history.
  */
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/trace.ts';
@@ -21,7 +22,9 @@ export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: num
   const lastNs = entries.at(-1)?.timeNs ?? 0;
   return entries.flatMap((entry, i) =>
     struckBy(entry).map(([node, how]) => {
-      const healed = entries.find((later, j) => j > i && healsWhat(entry, later));
+      const healed = entries.find(
+        (later, j) => j > i && (healsWhat(entry, later) || showsRunning(later, node)),
+      );
       const started = starts.find((each) => each.node === node && each.timeNs > entry.timeNs);
       const over = Math.min(healed?.timeNs ?? lastNs, started?.timeNs ?? lastNs);
       return {
@@ -41,12 +44,21 @@ export function struckBy(entry: Entry): [node: string, how: Outage['how']][] {
     return typeof node === 'string' ? [[node, 'dead']] : [];
   }
   if (!isNemesis(entry.process) || entry.f !== 'start' || entry.type === 'invoke') return [];
-  const { after } = fields(fields(entry.value)['evidence']);
-  return Object.entries(fields(after)).flatMap(([node, reading]) => {
-    const state = fields(reading)['state'] ?? reading;
-    return state === 'dead' || state === 'paused' ? [[node, state]] : [];
-  });
+  return statesAfter(entry).flatMap(([node, state]) =>
+    state === 'dead' || state === 'paused' ? [[node, state]] : [],
+  );
 }
+
+function statesAfter({ value }: Entry): [node: string, state: unknown][] {
+  const { after } = fields(fields(value)['evidence']);
+  return Object.entries(fields(after)).map(([node, reading]) => [
+    node,
+    fields(reading)['state'] ?? reading,
+  ]);
+}
+
+const showsRunning = (entry: Entry, node: string): boolean =>
+  statesAfter(entry).some(([name, state]) => name === node && state === 'running');
 
 const healsWhat = (struck: Entry, later: Entry): boolean =>
   later.process === struck.process && later.f === 'stop' && later.type !== 'invoke';
