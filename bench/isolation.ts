@@ -2,7 +2,7 @@
  * Speed and memory of isolation checks: `npm run bench:isolation -- [transactions…]`.
  *
  * Processor times from the columns of a history to the verdict with its findings: the first run,
- * then the best of three. `reading` is the part that pairs transactions and reads their
+ * then the best of eight. `reading` is the part that pairs transactions and reads their
  * micro-operations. `memory` is the peak during the check, without the history. `growth` is the
  * ratio to the previous size. Each ring is a single cycle of ten thousand transactions.
  */
@@ -76,6 +76,9 @@ const cases: readonly Case[] = [
   ],
 ];
 
+/** V8 is still compiling during the third run of 100,000 transactions. */
+const runs = 8;
+
 const budget = { timeMsMax: 120_000, memoryBytesMax: 2 ** 31 };
 
 /** The times measured so far, by case. */
@@ -91,13 +94,15 @@ function measure(name: string, history: History, kind: Kind, checker: NamedCheck
   const times: number[] = [];
   const readings: number[] = [];
   let said = '';
+  let megabytes = 0;
+  // Not between the runs, where it would discard the compiled loops.
   globalThis.gc?.();
   const before = process.memoryUsage.rss();
-  for (let run = 0; run < 3; run++) {
-    globalThis.gc?.();
+  for (let run = 0; run < runs; run++) {
     readings.push(timed(() => readTransactions(history, kind, meterOf(budget))).ms);
     const { ms, result } = timed(() => checker.check(input, budget));
     times.push(ms);
+    if (run === 0) megabytes = (process.resourceUsage().maxRSS * 1024 - before) / 2 ** 20;
     if (result instanceof Promise) throw new Error('the checker is not expected to wait');
     said = `${describeVerdict(result.verdict)} ${result.isolation?.anomalyTypes.join(' ') ?? ''}`;
   }
@@ -106,7 +111,6 @@ function measure(name: string, history: History, kind: Kind, checker: NamedCheck
   const earlier = measured.get(name) ?? [];
   const growth = best / (earlier.at(-1)?.ms ?? Number.NaN);
   measured.set(name, [...earlier, { size, ms: best }]);
-  const megabytes = (process.resourceUsage().maxRSS * 1024 - before) / 2 ** 20;
   console.log(
     [
       name.padEnd(36),

@@ -1,5 +1,5 @@
 /**
- * Judges and reports an hour at full rate: `node bench/long-run.ts [OPERATIONS]`, by default 25
+ * Judges and reports an hour at full rate: `npm run bench:long-run -- [OPERATIONS]`, by default 25
  * million.
  *
  * Writes the folder of such a run (about 20 GB), then runs `dsp check` and makes the report. Prints
@@ -10,23 +10,22 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { configSchema } from '../src/config/schema.ts';
 import { settingsOf } from '../src/config/settings.ts';
 import { builtIn } from '../src/run/definitions.ts';
 import { makePlan } from '../src/run/plan.ts';
+import { builtDsp } from './built-dsp.ts';
 import { writeLongRun } from './write-long-run.ts';
 
 const operations = Number(process.argv[2] ?? 25_000_000);
-const bin = fileURLToPath(new URL('../bin/dsp.js', import.meta.url));
 
 const parent = mkdtempSync(join(tmpdir(), 'dsp-long-'));
 try {
   const settings = settingsOf(configSchema.parse({ seed: '1', timeLimit: 3600 }));
   const folder = join(parent, 'run');
   writeLongRun(folder, makePlan(settings, builtIn), operations);
-  await measure('dsp check', [bin, 'check', folder]);
-  await measure('dsp report', [bin, 'report', folder]);
+  await measure('dsp check', builtDsp('check', folder));
+  await measure('dsp report', builtDsp('report', folder));
 } finally {
   rmSync(parent, { recursive: true });
 }

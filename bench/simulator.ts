@@ -1,6 +1,6 @@
 /**
- * Speed of the simulator in CPU seconds: `node bench/simulator.ts [ROUNDS] [SEEDS] [NODES]`, by
- * default 5, 100 and 3,5,9,25.
+ * Speed of the simulator in CPU seconds: `npm run bench:simulator -- [ROUNDS] [SEEDS] [NODES]`,
+ * by default 5, 100 and 3,5,9,25.
  *
  * First the simulated seconds per CPU second of `replicated-log` with ten clients at 200 operations
  * a second under `partition`, without checks. Then a whole `dsp campaign` with its start and its
@@ -18,6 +18,7 @@ import { familiesOf } from '../src/run/families.ts';
 import { makePlan } from '../src/run/plan.ts';
 import { simulate } from '../src/run/simulate.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
+import { builtDsp } from './built-dsp.ts';
 
 const [rounds = '5', seeds = '100', sizes = '3,5,9,25'] = process.argv.slice(2);
 const goals = { secondsOfFiveNodes: 100, runs: 6 };
@@ -84,7 +85,7 @@ function measureCampaign(): void {
 
 /** Includes child processes, which the shell counts and Node does not. Throws if dsp fails. */
 function cpuSecondsOfDsp(args: readonly string[]): number {
-  const dsp = [process.execPath, join(import.meta.dirname, '../bin/dsp.js'), ...args];
+  const dsp = [process.execPath, ...builtDsp(...args)];
   const times = execFileSync('sh', ['-c', '"$@" >/dev/null && LC_ALL=C times', 'sh', ...dsp], {
     encoding: 'utf8',
   });

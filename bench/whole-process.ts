@@ -11,6 +11,7 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { builtDsp } from './built-dsp.ts';
 import { hasIt, openPorcupine } from './porcupine.ts';
 import { simulatedHistory, type SimulatedHistory } from './simulated-history.ts';
 
@@ -35,10 +36,6 @@ const logsProgram = (counterexamples: boolean) => `
     if ((await checkHistory(checker, history)).verdict.verdict === 'invalid') invalid++;
   }
   console.log(invalid, process.resourceUsage().maxRSS);
-`;
-const command = `
-  import { main } from './dist/src/cli/main.js';
-  await main(['check', process.argv[1], '--model', 'kv']);
 `;
 
 function writeLog(path: string, options: Partial<SimulatedHistory>): void {
@@ -110,7 +107,11 @@ try {
     const theirs = porcupine && measure(porcupine.program, path);
     if (theirs !== undefined) show('Porcupine', theirs);
     show('dsp, as a library', measureModule(program, path), theirs);
-    show('dsp check', measureModule(command, path), theirs);
+    show(
+      'dsp check',
+      measure(process.execPath, ...builtDsp('check', path, '--model', 'kv')),
+      theirs,
+    );
   }
   if (porcupine !== undefined) {
     const logsFolder = join(porcupine.moduleFolder, 'test_data', 'jepsen');
