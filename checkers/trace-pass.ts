@@ -71,16 +71,12 @@ export function openPass(
         return;
       }
       for (const follower of byEvent.get(event.event) ?? []) {
-        const outcome = outcomeOf(follower, () => follower.judge.onEvent(event));
+        const outcome = outcomeOf(follower, event);
         if (outcome !== undefined) decide(follower, outcome);
       }
     },
     end() {
-      for (const follower of open)
-        decide(
-          follower,
-          outcomeOf(follower, () => follower.judge.atEnd())!,
-        );
+      for (const follower of open) decide(follower, outcomeOf(follower, undefined)!);
     },
   };
 }
@@ -103,13 +99,16 @@ function afterError(follower: Follower, error: Error): Error | 'alone' | undefin
   return undefined;
 }
 
-/** Its own errors are its outcome, so that they do not concern the others. */
+/**
+ * After an event, or without one at the end. Its own errors are its outcome, so that they do not
+ * concern the others.
+ */
 function outcomeOf(
-  { invariant, torn }: Follower,
-  judge: () => Judgement | undefined,
+  { invariant, judge, torn }: Follower,
+  event: Traced | undefined,
 ): Outcome | undefined {
   try {
-    const judgement = judge();
+    const judgement = event === undefined ? judge.atEnd() : judge.onEvent(event);
     return judgement === undefined || torn === undefined || stands(judgement, invariant, torn)
       ? judgement
       : torn;

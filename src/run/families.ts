@@ -2,13 +2,8 @@
 import { nemeses } from '../../nemeses/registry.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
+import { abilities, missingCapabilities, type NodeKind } from '../runtimes/abilities.ts';
 import { hasHostFaults } from '../runtimes/capabilities.ts';
-import {
-  missingCapabilities,
-  runtimes,
-  type NodeKind,
-  type RuntimeEntry,
-} from '../runtimes/registry.ts';
 
 /**
  * The fault families that the runtime supports for nodes of this kind and, if a system is given,
@@ -16,8 +11,8 @@ import {
  * are left out, because some hosts and some servers do not allow them.
  */
 export function familiesOf(runtime: string, kind: NodeKind, system?: System): string[] {
-  const entry: RuntimeEntry | undefined = Object.hasOwn(runtimes, runtime)
-    ? runtimes[runtime as keyof typeof runtimes]
+  const entry = Object.hasOwn(abilities, runtime)
+    ? abilities[runtime as keyof typeof abilities]
     : undefined;
   return Object.values<Nemesis>(nemeses)
     .filter(

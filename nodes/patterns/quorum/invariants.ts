@@ -73,9 +73,11 @@ function copiesOfEntries() {
       }
     },
     of({ index, generation }: Traced<'entry-applied'>) {
-      const holders = [...members]
-        .filter(([id, upTo]) => index <= upTo || copies.get(index)?.get(id) === generation)
-        .map(([id]) => id);
+      const generations = copies.get(index);
+      const holders: NodeId[] = [];
+      members.forEach((upTo, id) => {
+        if (index <= upTo || generations?.get(id) === generation) holders.push(id);
+      });
       return { holders, members: members.size };
     },
     forgetUpTo(index: number): void {

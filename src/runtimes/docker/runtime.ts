@@ -9,15 +9,11 @@ import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
 import { present } from '../../core/present.ts';
-import type {
-  AddressedCluster,
-  Capability,
-  ClusterSpec,
-  Runtime,
-} from '../../core/seams/runtime.ts';
+import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { commonCapabilities, hasHostFaults } from '../capabilities.ts';
+import { abilities } from '../abilities.ts';
+import { hasHostFaults } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
@@ -45,8 +41,6 @@ import { nodeContainers } from './node-containers.ts';
 import { nodeImage } from './node-image.ts';
 import { disksOfContainers } from './served-disks.ts';
 
-export const dockerCapabilities: ReadonlySet<Capability> = new Set(commonCapabilities);
-
 /** Why this system's nodes cannot run in containers; undefined if they can. */
 export function notAContainer({ name, node }: System, plan: Plan): string | undefined {
   if (plan.toxiproxy !== 'auto')
@@ -63,7 +57,7 @@ type Planned = Partial<Pick<Plan, 'network'>>;
 /** Uses this machine's Docker daemon. The plan may replace every image. */
 export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<AddressedCluster> => ({
   name: 'docker',
-  capabilities: dockerCapabilities,
+  capabilities: abilities.docker.capabilities,
   clock: hostClock,
   isVirtual: false,
   date: hostDate,

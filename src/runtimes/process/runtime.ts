@@ -8,15 +8,11 @@ import { mkdirSync } from 'node:fs';
 import { allLinks, type NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
 import { present } from '../../core/present.ts';
-import type {
-  AddressedCluster,
-  Capability,
-  ClusterSpec,
-  Runtime,
-} from '../../core/seams/runtime.ts';
+import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { commonCapabilities, hasHostFaults } from '../capabilities.ts';
+import { abilities } from '../abilities.ts';
+import { hasHostFaults } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
 import { emptyFolder } from '../disk/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
@@ -35,8 +31,6 @@ import { openNetwork } from './network/network.ts';
 import { hostsOfTheirOwn, type Places, portsOfOneHost } from './places.ts';
 import { startLinks } from './start-links.ts';
 import { superviseRun } from './supervisor.ts';
-
-export const processCapabilities: ReadonlySet<Capability> = new Set(commonCapabilities);
 
 /** Why this system's nodes cannot run as processes on this host; undefined if they can. */
 export function notAProcess(
@@ -63,7 +57,7 @@ type Planned = Pick<Plan, 'toxiproxy'> & Partial<Pick<Plan, 'concurrency' | 'net
 export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
   return {
     name: 'process',
-    capabilities: processCapabilities,
+    capabilities: abilities.process.capabilities,
     clock: hostClock,
     isVirtual: false,
     date: hostDate,

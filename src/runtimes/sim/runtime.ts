@@ -10,9 +10,9 @@ import { simulatedSystems, type SimulatedSystem } from '../../../nodes/simulated
 import { nodesAfter } from '../../../nodes/kit/retries.ts';
 import { askStatus } from '../../../nodes/kit/ask-status.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { Capability, Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
+import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
-import { commonCapabilities, hostCapabilities } from '../capabilities.ts';
+import { abilities } from '../abilities.ts';
 import { errorLineIn } from '../error-line.ts';
 import { type Asking, launchedNodes, type Launch } from '../nodes.ts';
 import { simulatedClocks } from './clock/clocks.ts';
@@ -27,12 +27,6 @@ import { outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
 import { Simulation, type SimulatedProgram } from './simulation.ts';
-
-/** Every fault that the runtime seam defines. */
-export const simCapabilities: ReadonlySet<Capability> = new Set([
-  ...commonCapabilities,
-  ...hostCapabilities,
-]);
 
 /** Why this system's nodes cannot be simulated; undefined if they can. */
 export function notSimulated({ name, node }: System): string | undefined {
@@ -70,7 +64,7 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
   return {
     name: 'sim',
-    capabilities: simCapabilities,
+    capabilities: abilities.sim.capabilities,
     clock: virtualClock(time),
     isVirtual: true,
     date: () => new Date(virtualEpochMs + time.nowMs),
