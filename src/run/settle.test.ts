@@ -112,6 +112,14 @@ describe('a quiet period', () => {
     expect(unsettled?.silent).toEqual(['n1']);
   });
 
+  test('names a silent node also if the system counts as settled without it', async () => {
+    const deadlineNs = cluster.clock.now() + 1.1 * nsPerSecond;
+    const late = losingStatuses(() => cluster.clock.now() < deadlineNs);
+    const lenient = { ...replicatedLog, settled: () => true };
+    const unsettled = await waitForQuiet(late, lenient, { quietSeconds: 2, deadlineNs }, never);
+    expect(unsettled?.silent).toEqual(['n1']);
+  });
+
   test('survives lost statuses only if nodes are asked again', async () => {
     let asked = 0;
     const lossy = losingStatuses(() => asked++ % 2 === 0);

@@ -70,7 +70,7 @@ export async function waitForQuiet(
   const { clock } = cluster;
   let latestNs: number | undefined;
   let quiet: { readonly sinceNs: number; readonly leaders: string } | undefined;
-  /** What the previous poll found, if the cluster was not settled then. */
+  /** What the previous poll found, if the cluster was not settled or a node was silent. */
   let problem: Unsettled | undefined;
   while (!signal.aborted) {
     // A node that exited by itself stays dead, so it is not waited for.
@@ -87,8 +87,9 @@ export async function waitForQuiet(
     // They agree too late. What counts is the reason: a node may only have been silent.
     if (quiet !== undefined && quiet.sinceNs > latestNs)
       return problem ?? unsettled(running, statuses);
-    problem = isSettled ? undefined : unsettled(running, statuses);
-    if (problem !== undefined && nowNs >= latestNs) return problem;
+    const isClear = isSettled && statuses.length === running.length;
+    problem = isClear ? undefined : unsettled(running, statuses);
+    if (!isSettled && nowNs >= latestNs) return problem;
     await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(leftNs, nsPerMs)));
   }
   return undefined;
