@@ -13,7 +13,7 @@ import type { Pattern } from '../src/core/seams/pattern.ts';
 import type { Showing } from '../src/core/seams/system.ts';
 import { nodeEvents, type EventLabels } from '../src/core/trace.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { missingCapabilities, type NodeKind } from '../src/runtimes/abilities.ts';
+import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../src/runtimes/registry.ts';
 import { workloads } from '../workloads/registry.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';

@@ -2,8 +2,12 @@
 import { nemeses } from '../../nemeses/registry.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
-import { abilities, missingCapabilities, type NodeKind } from '../runtimes/abilities.ts';
-import { hasHostFaults } from '../runtimes/capabilities.ts';
+import {
+  hasHostFaults,
+  runtimeTraits,
+  missingCapabilities,
+  type NodeKind,
+} from '../runtimes/capabilities.ts';
 
 /**
  * The fault families that the runtime supports for nodes of this kind and, if a system is given,
@@ -11,8 +15,8 @@ import { hasHostFaults } from '../runtimes/capabilities.ts';
  * are left out, because some hosts and some servers do not allow them.
  */
 export function familiesOf(runtime: string, kind: NodeKind, system?: System): string[] {
-  const entry = Object.hasOwn(abilities, runtime)
-    ? abilities[runtime as keyof typeof abilities]
+  const entry = Object.hasOwn(runtimeTraits, runtime)
+    ? runtimeTraits[runtime as keyof typeof runtimeTraits]
     : undefined;
   return Object.values<Nemesis>(nemeses)
     .filter(

@@ -17,7 +17,7 @@ import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { needsConfig } from '../definitions/own-check.ts';
-import { missingCapabilities } from '../runtimes/abilities.ts';
+import { missingCapabilities } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
 import { whyUseless } from './families.ts';

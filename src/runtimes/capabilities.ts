@@ -1,8 +1,12 @@
-/** The faults that runtimes can inject. */
+/**
+ * The faults that each runtime can inject. Kept out of the registry, so that commands which start
+ * no cluster do not load the runtimes.
+ */
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
+import type { System } from '../core/seams/system.ts';
 
 /** Faults that need only signals to a process and a Toxiproxy on every link. */
-export const commonCapabilities: readonly Capability[] = [
+const commonCapabilities: readonly Capability[] = [
   'nodes.kill',
   'nodes.pause',
   'links.blackhole',
@@ -34,3 +38,45 @@ export const clockCapabilities: readonly Capability[] = hostCapabilities.filter(
 /** Whether the run has faults of the clocks or disks of nodes. */
 export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => hostCapabilities.includes(each));
+
+export interface RuntimeTraits {
+  readonly capabilities: ReadonlySet<Capability>;
+  /** Additional capabilities for nodes that are programs written against Env. */
+  readonly programCapabilities: ReadonlySet<Capability>;
+  /** Additional capabilities for servers. */
+  readonly serverCapabilities: ReadonlySet<Capability>;
+  /**
+   * Whether time is virtual. If so, a seed repeats a run exactly, and concurrent runs do not affect
+   * each other.
+   */
+  readonly isVirtual: boolean;
+}
+
+const ofRealNodes: RuntimeTraits = {
+  capabilities: new Set(commonCapabilities),
+  programCapabilities: new Set(hostCapabilities),
+  serverCapabilities: new Set(['nodes.upgrade', ...hostCapabilities]),
+  isVirtual: false,
+};
+
+const ofSimulator: RuntimeTraits = {
+  capabilities: new Set([...commonCapabilities, ...hostCapabilities]),
+  programCapabilities: new Set(),
+  serverCapabilities: new Set(),
+  isVirtual: true,
+};
+
+export const runtimeTraits = { process: ofRealNodes, docker: ofRealNodes, sim: ofSimulator };
+
+/** Whether nodes are programs written against Env, or unmodified servers. */
+export type NodeKind = System['node']['kind'];
+
+/** The faults among these that the runtime cannot inject into nodes of this kind. */
+export const missingCapabilities = (
+  { capabilities, programCapabilities, serverCapabilities }: RuntimeTraits,
+  kind: NodeKind,
+  needs: readonly Capability[],
+): readonly Capability[] => {
+  const more = kind === 'program' ? programCapabilities : serverCapabilities;
+  return needs.filter((need) => !capabilities.has(need) && !more.has(need));
+};

@@ -2,14 +2,14 @@
 import type { Plan } from '../core/plan.ts';
 import type { Runtime } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
-import { abilities, type Abilities } from './abilities.ts';
+import { runtimeTraits, type RuntimeTraits } from './capabilities.ts';
 import { dockerRuntime, notAContainer } from './docker/runtime.ts';
 import { notSimulated, simRuntime } from './sim/runtime.ts';
 import type { Delivery } from './sim/network/network.ts';
 import { simOptions, conditionsOf } from './sim/options.ts';
 import { notAProcess, processRuntime } from './process/runtime.ts';
 
-export interface RuntimeEntry extends Abilities {
+export interface RuntimeEntry extends RuntimeTraits {
   readonly description: string;
   /** Names and descriptions for `--option NAME=VALUE`. */
   readonly options: Readonly<Record<string, string>>;
@@ -22,14 +22,14 @@ export interface RuntimeEntry extends Abilities {
 export const runtimes = {
   process: {
     description: 'every node is a process of this host, every link a Toxiproxy proxy on loopback',
-    ...abilities.process,
+    ...runtimeTraits.process,
     options: {},
     refuses: notAProcess,
     make: processRuntime,
   },
   docker: {
     description: 'every node is a container, every link a proxy of a Toxiproxy container',
-    ...abilities.docker,
+    ...runtimeTraits.docker,
     options: {},
     refuses: notAContainer,
     make: dockerRuntime,
@@ -37,7 +37,7 @@ export const runtimes = {
   sim: {
     description:
       'every node and every link simulated in one process, in virtual time: a seed repeats a run exactly',
-    ...abilities.sim,
+    ...runtimeTraits.sim,
     options: simOptions,
     refuses(system, { options, seed }) {
       conditionsOf(options, seed);
@@ -45,4 +45,4 @@ export const runtimes = {
     },
     make: (_, onDelivery) => simRuntime({ onDelivery }),
   },
-} satisfies Record<keyof typeof abilities, RuntimeEntry>;
+} satisfies Record<keyof typeof runtimeTraits, RuntimeEntry>;

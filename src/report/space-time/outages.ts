@@ -6,6 +6,7 @@
  * kind of fault has been healed, or when any nemesis has found the node running; otherwise it lasts
  * until the end of the history.
  */
+import { fields } from '../../core/fields.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/trace.ts';
 import { nodeExited } from '../marks.ts';
@@ -62,6 +63,3 @@ const showsRunning = (entry: Entry, node: string): boolean =>
 
 const healsWhat = (struck: Entry, later: Entry): boolean =>
   later.process === struck.process && later.f === 'stop' && later.type !== 'invoke';
-
-const fields = (value: unknown): Record<string, unknown> =>
-  typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};

@@ -12,8 +12,7 @@ import { present } from '../../core/present.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { abilities } from '../abilities.ts';
-import { hasHostFaults } from '../capabilities.ts';
+import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
@@ -57,7 +56,7 @@ type Planned = Partial<Pick<Plan, 'network'>>;
 /** Uses this machine's Docker daemon. The plan may replace every image. */
 export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<AddressedCluster> => ({
   name: 'docker',
-  capabilities: abilities.docker.capabilities,
+  capabilities: runtimeTraits.docker.capabilities,
   clock: hostClock,
   isVirtual: false,
   date: hostDate,

@@ -11,8 +11,7 @@ import { present } from '../../core/present.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { abilities } from '../abilities.ts';
-import { hasHostFaults } from '../capabilities.ts';
+import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
 import { emptyFolder } from '../disk/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
@@ -57,7 +56,7 @@ type Planned = Pick<Plan, 'toxiproxy'> & Partial<Pick<Plan, 'concurrency' | 'net
 export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
   return {
     name: 'process',
-    capabilities: abilities.process.capabilities,
+    capabilities: runtimeTraits.process.capabilities,
     clock: hostClock,
     isVirtual: false,
     date: hostDate,

@@ -12,7 +12,7 @@ import { askStatus } from '../../../nodes/kit/ask-status.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
-import { abilities } from '../abilities.ts';
+import { runtimeTraits } from '../capabilities.ts';
 import { errorLineIn } from '../error-line.ts';
 import { type Asking, launchedNodes, type Launch } from '../nodes.ts';
 import { simulatedClocks } from './clock/clocks.ts';
@@ -64,7 +64,7 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
   return {
     name: 'sim',
-    capabilities: abilities.sim.capabilities,
+    capabilities: runtimeTraits.sim.capabilities,
     clock: virtualClock(time),
     isVirtual: true,
     date: () => new Date(virtualEpochMs + time.nowMs),
