@@ -95,7 +95,7 @@ function measure(name: string, history: History, kind: Kind, checker: NamedCheck
   const readings: number[] = [];
   let said = '';
   let megabytes = 0;
-  // Not between the runs, where it would discard the compiled loops.
+  // Collect only once: a full GC between runs would discard optimized code.
   globalThis.gc?.();
   const before = process.memoryUsage.rss();
   for (let run = 0; run < runs; run++) {

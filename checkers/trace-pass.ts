@@ -100,8 +100,8 @@ function afterError(follower: Follower, error: Error): Error | 'alone' | undefin
 }
 
 /**
- * After an event, or without one at the end. Its own errors are its outcome, so that they do not
- * concern the others.
+ * Passes an event to an invariant; undefined means the end of the trace. An error that it throws
+ * becomes its outcome, so that other invariants are not affected.
  */
 function outcomeOf(
   { invariant, judge, torn }: Follower,

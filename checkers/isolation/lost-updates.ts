@@ -18,7 +18,7 @@ export function findLostUpdates(
   // The last transaction that read a version and wrote the key. Initial versions come after the
   // items.
   const updater = new Int32Array(itemCount + keyNames.length).fill(-1);
-  // Outside of the loops, where a closure would make every iteration allocate its variables.
+  // Defined outside the loops: a closure inside them would allocate on every iteration.
   const report = (t: number, other: number, k: number, version: number): void =>
     anomalies.add('lost-update', [t, other], () => {
       const what = version < 0 ? 'no version' : `version ${value(version)}`;

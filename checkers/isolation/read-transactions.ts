@@ -73,7 +73,7 @@ export function readTransactions(history: HistoryEntries, kind: Kind, meter: Met
     itemKeys: table.keys.subarray(0, table.count),
     writer: table.writer.subarray(0, table.count),
     writerMop: table.writerMop.subarray(0, table.count),
-    // Not spread: V8 forgets such an object's shape between checks, and the code compiled for it.
+    // With `...mops`, V8 would collect this object's shape between checks and deoptimize its users.
     mopKind: mops.mopKind,
     mopKey: mops.mopKey,
     mopAt: mops.mopAt,

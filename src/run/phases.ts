@@ -178,10 +178,10 @@ async function becomesQuiet(
     threads,
     ...(recovered.size < threads ? { failedAt } : {}),
   });
-  // A simulated network also breaks the controller's connections. Asking again any earlier would
-  // change recorded runs.
-  const insistsFromNs = isVirtual ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
-  const quiet = { quietSeconds, deadlineNs, insistsFromNs };
+  // A simulated network also breaks the controller's connections. Status requests are retried only
+  // in the second half of the bound, so that recorded runs that settled sooner replay unchanged.
+  const retryFromNs = isVirtual ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
+  const quiet = { quietSeconds, deadlineNs, retryFromNs };
   const unsettled = await waitForQuiet(cluster, cast.system, quiet, signal);
   if (unsettled !== undefined) interpreter.note(notSettled, unsettled);
   return unsettled === undefined && recovered.size > 0 && !signal.aborted;

@@ -123,9 +123,9 @@ describe('a quiet period', () => {
   test('survives lost statuses only if nodes are asked again', async () => {
     let asked = 0;
     const lossy = losingStatuses(() => asked++ % 2 === 0);
-    const waitFrom = (insistsFromNs: number) => {
+    const waitFrom = (retryFromNs: number) => {
       const quiet = { quietSeconds: 1, deadlineNs: cluster.clock.now() + 3 * nsPerSecond };
-      return waitForQuiet(lossy, replicatedLog, { ...quiet, insistsFromNs }, never);
+      return waitForQuiet(lossy, replicatedLog, { ...quiet, retryFromNs }, never);
     };
     expect(await waitFrom(0)).toBeUndefined();
     expect(await waitFrom(Infinity)).toMatchObject({ silent: ['n1'] });

@@ -45,8 +45,8 @@ export interface QuietPeriod {
    * later, a cluster that is found settled at once was settled in time.
    */
   readonly deadlineNs: number;
-  /** From then on a node that does not answer is asked again at once; by default never. */
-  readonly insistsFromNs?: number;
+  /** From this time on, failed status requests are retried. By default they are not. */
+  readonly retryFromNs?: number;
 }
 
 /** The nodes' last statuses, if they did not settle. */
@@ -64,7 +64,7 @@ export interface Unsettled {
 export async function waitForQuiet(
   cluster: Cluster,
   system: System,
-  { quietSeconds, deadlineNs, insistsFromNs = Infinity }: QuietPeriod,
+  { quietSeconds, deadlineNs, retryFromNs = Infinity }: QuietPeriod,
   signal: AbortSignal,
 ): Promise<Unsettled | undefined> {
   const { clock } = cluster;
@@ -75,7 +75,7 @@ export async function waitForQuiet(
   while (!signal.aborted) {
     // A node that exited by itself stays dead, so it is not waited for.
     const running = await runningNodes(cluster.nodes);
-    const attempts = clock.now() < insistsFromNs ? 1 : attemptsMax;
+    const attempts = clock.now() < retryFromNs ? 1 : attemptsMax;
     const { isSettled, statuses } = await askAll(cluster, system, running, attempts);
     const nowNs = clock.now();
     latestNs ??= Math.max(deadlineNs, nowNs);
@@ -84,11 +84,11 @@ export async function waitForQuiet(
     else if (quiet?.leaders !== leaders) quiet = { sinceNs: nowNs, leaders };
     const leftNs = (quiet?.sinceNs ?? nowNs) + quietSeconds * nsPerSecond - nowNs;
     if (quiet !== undefined && leftNs <= 0) return undefined;
-    // They agree too late. What counts is the reason: a node may only have been silent.
+    // Settled after the deadline: report the previous poll, where a node may only have been silent.
     if (quiet !== undefined && quiet.sinceNs > latestNs)
       return problem ?? unsettled(running, statuses);
-    const isClear = isSettled && statuses.length === running.length;
-    problem = isClear ? undefined : unsettled(running, statuses);
+    const allAgree = isSettled && statuses.length === running.length;
+    problem = allAgree ? undefined : unsettled(running, statuses);
     if (!isSettled && nowNs >= latestNs) return problem;
     await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(leftNs, nsPerMs)));
   }

@@ -78,7 +78,7 @@ function sorted({ from, to, kind, size }: Edges, nodes: number): Graph {
   const next = offsets.slice(0, nodes);
   const targets = new Int32Array(size);
   const sortedKinds = new Uint8Array(size);
-  // Made before the loop: V8 compiles a long loop while it runs, and again for new code after it.
+  // Created before the loop, because V8 deoptimizes at code after a hot loop that has not run yet.
   const graph = { nodes, offsets, targets, kinds: sortedKinds };
   for (let edge = 0; edge < size; edge++) {
     const place = next[from[edge]!]!++;

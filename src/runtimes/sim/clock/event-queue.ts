@@ -49,7 +49,7 @@ export class EventQueue {
     const head = this.#head;
     if (head === undefined || this.first() !== head) return this.#heap.takeFirst();
     this.#head = head.next;
-    // An event in V8's old generation would keep all its successors until a full collection.
+    // Unlinked, or an event in V8's old generation would retain its successors until a full GC.
     head.next = undefined;
     this.#listed -= 1;
     return head;

@@ -18,7 +18,7 @@ export class SimulatedConnection {
   readonly backward: SimulatedLink;
   readonly dialler: Endpoint;
   readonly diallerPort: number;
-  /** Never with clients, which pass the values on to code that may change them. */
+  /** Whether frames are delivered uncopied. False for clients: workloads may mutate values. */
   readonly sharesFrames: boolean;
   #acceptor: Endpoint | undefined;
   /** Links on which a blackhole has dropped a frame of this connection. */
