@@ -10,7 +10,7 @@ import type { CompleteConfig } from './schema.ts';
 /** Everything that one run depends on: a plan that is not validated yet. */
 export type Settings = Omit<
   Plan,
-  'format' | 'version' | 'leaderFirst' | 'invariants' | 'checks' | 'schedule'
+  'format' | 'version' | 'rules' | 'leaderFirst' | 'invariants' | 'checks' | 'schedule'
 >;
 
 /** `none` in a list with other nemeses is ignored. */

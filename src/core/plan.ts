@@ -27,6 +27,8 @@ export type NetworkChoice = (typeof networkChoices)[number];
 export interface Plan {
   readonly format: 'dsp-plan';
   readonly version: 1;
+  /** The version of the procedure that the run follows; absent means 1. See `rules.ts`. */
+  readonly rules?: number;
   readonly system: string;
   readonly workload: string;
   /** Families, in the order given; empty for none. */

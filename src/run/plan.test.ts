@@ -4,7 +4,7 @@ import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
 import type { Server, System } from '../core/seams/system.ts';
 import { builtIn, type Definitions } from './definitions.ts';
-import { makePlan } from './plan.ts';
+import { checkPlan, makePlan } from './plan.ts';
 
 const plan = (config: object) =>
   makePlan(settingsOf(configSchema.parse({ seed: '1', ...config })), all);
@@ -43,6 +43,11 @@ describe('a plan', () => {
       concurrency: 10,
       seed: '1',
     });
+  });
+
+  test('runs with older rules, and not with newer ones', () => {
+    expect(() => checkPlan({ ...plan({}), rules: 1 }, all)).not.toThrow();
+    expect(() => checkPlan({ ...plan({}), rules: 99 }, all)).toThrow('the plan has rules 99');
   });
 
   test('is the same for the same settings', () => {

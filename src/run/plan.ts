@@ -12,6 +12,7 @@ import { nearestHint } from '../core/nearest.ts';
 import { nodeIds } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
+import { currentRules, rulesOf } from '../core/rules.ts';
 import type { CallTable } from '../core/seams/calls.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
@@ -33,7 +34,7 @@ export interface Cast {
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const plan: Plan = { format: 'dsp-plan', version: 1, ...settings };
+  const plan: Plan = { format: 'dsp-plan', version: 1, ...settings, rules: currentRules };
   const { system, workload } = checkPlan(plan, definitions);
   return {
     ...plan,
@@ -49,6 +50,7 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
  */
 export function checkPlan(plan: Plan, definitions: Definitions): Cast {
   const cast = castOf(plan, definitions);
+  refuseNewerRules(plan);
   refuseTooFewNodes(plan, cast.system);
   refuseMissingPorts(plan, cast.system);
   refuseForeignImages(plan, definitions);
@@ -106,6 +108,14 @@ function lookUp<T>(
     `${flag}: ${name} is not known`,
     nearestHint(name, [...Object.keys(registry), ...alsoValid]),
   );
+}
+
+function refuseNewerRules(plan: Plan): void {
+  if (rulesOf(plan) > currentRules)
+    throw usageError(
+      `the plan has rules ${rulesOf(plan)}, and this version of dsp runs up to ${currentRules}`,
+      'upgrade dsp',
+    );
 }
 
 function refuseTooFewNodes(plan: Plan, system: System): void {

@@ -28,11 +28,10 @@ describe('the command that makes a run again', () => {
     );
   });
 
-  test('needs the folder of a schedule, and of faults that an older version drew', () => {
-    const { leaderFirst: _, ...older } = simPlan({ nemesis: ['kill'] });
+  test('needs the folder of a schedule, and of a plan with older rules', () => {
+    const plan = simPlan({ nemesis: ['kill'] });
+    const { rules: _, ...older } = plan;
     expect(canRepeatByFlags(older)).toBe(false);
-    expect(canRepeatByFlags({ ...older, nemeses: [] })).toBe(true);
-    const plan = { ...older, leaderFirst: true };
     expect(canRepeatByFlags(plan)).toBe(true);
     expect(canRepeatByFlags({ ...plan, schedule: { operations: [], calm: true } })).toBe(false);
   });

@@ -7,6 +7,7 @@ import { flagName } from '../config/fields.ts';
 import { type ConfigKey, configSchema } from '../config/schema.ts';
 import { checkSecondsOf, type Settings, settingsOf } from '../config/settings.ts';
 import type { Plan } from '../core/plan.ts';
+import { currentRules, rulesOf } from '../core/rules.ts';
 import { settingsThatShow } from './bug-settings.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
@@ -54,9 +55,9 @@ const emptied: Readonly<Record<string, readonly string[]>> = {
   bug: ["--bug ''"],
 };
 
-/** False for a schedule, and for faults that an older version drew in its own way. */
-export const canRepeatByFlags = ({ schedule, nemeses, leaderFirst }: Plan): boolean =>
-  schedule === undefined && (nemeses.length === 0 || leaderFirst !== undefined);
+/** False for a schedule, and for a plan of another version, whose seed would give another run. */
+export const canRepeatByFlags = (plan: Plan): boolean =>
+  plan.schedule === undefined && rulesOf(plan) === currentRules;
 
 /** The command that repeats a run which flags cannot express. */
 export const replayFolderCommand = (folder: string): string => `npx dsp replay ${quoted(folder)}`;

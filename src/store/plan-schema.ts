@@ -24,6 +24,7 @@ const check = object({
 const plan = object({
   format: z.literal('dsp-plan', '"dsp-plan"'),
   version: z.literal(1, '1'),
+  rules: z.int('a whole number').min(1, 'at least 1').exactOptional(),
   system: text,
   workload: text,
   nemeses: texts,

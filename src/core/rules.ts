@@ -1,0 +1,12 @@
+/**
+ * The version of the procedure that a run follows. A plan records it, so that a recorded simulated
+ * run replays exactly after the procedure has changed (docs/adr/0021-rules.md).
+ *
+ * 1. Plans without a number. One successful operation starts the load and proves recovery, and a
+ *    fault counts once it is installed.
+ * 2. The load starts when writes work, recovery needs a success of every kind of operation, and a
+ *    fault counts when it hit something.
+ */
+export const currentRules = 2;
+
+export const rulesOf = ({ rules = 1 }: { readonly rules?: number | undefined }): number => rules;
