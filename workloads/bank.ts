@@ -6,7 +6,7 @@
  * wrong accounts, or reads of an old state: see `write-read`.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction, once } from '../src/generator/operations.ts';
+import { fromFunction, inOrder, once } from '../src/generator/operations.ts';
 import type { Random } from '../src/core/random.ts';
 import type { OperationSpec } from '../src/core/seams/generator.ts';
 import { claimed, promising, type TransactionCalls } from './transactions.ts';
@@ -37,6 +37,8 @@ export const bank = {
     fromFunction(random, (drawn) => (drawn.chance(0.5) ? read : transfer(drawn))),
 
   recovery: ({ random }) => fromFunction(random, transfer),
+
+  trial: ({ random }) => inOrder([transfer(random), read]),
 
   finalReads: () => once(read),
 

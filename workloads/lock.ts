@@ -16,7 +16,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { logUniform, type Random } from '../src/core/random.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
-import { fromFunction, once } from '../src/generator/operations.ts';
+import { fromFunction, inOrder, once } from '../src/generator/operations.ts';
 import { cycle, sequence } from '../src/generator/sequence.ts';
 import { nothing } from '../src/generator/step.ts';
 import { sleep } from '../src/generator/time-limit.ts';
@@ -128,6 +128,11 @@ export const lock = {
 
   recovery: ({ random }, thread) =>
     fromFunction(random, (_, n) => ({ f: 'acquire', key: `recovery-${thread}-${n}`, value: null })),
+
+  trial: (_, unique) =>
+    inOrder(
+      ['acquire', 'write', 'release'].map((f) => ({ f, key: `recovery-${unique}`, value: null })),
+    ),
 
   finalReads: () => nothing,
 

@@ -2,7 +2,7 @@
 import type { Key } from '../src/core/history/entry.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction, inOrder } from '../src/generator/operations.ts';
 import { perKey } from '../src/generator/per-key.ts';
 
 /** Clients use this key to test whether the system works again. */
@@ -65,3 +65,7 @@ export const recoveryAttempts = (
     ...(n % 2 === 0 ? change(n * concurrency + thread) : { f: read, value: asked }),
     key: recoveryKey,
   }));
+
+/** These operations in order, for a workload's trial. */
+export const onRecoveryKey = (operations: readonly OperationSpec[]): Generator =>
+  inOrder(operations.map((operation) => ({ ...operation, key: recoveryKey })));

@@ -8,6 +8,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { Perform, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { fromFunction } from '../src/generator/operations.ts';
+import { onRecoveryKey } from './objects.ts';
 import type { RegisterCalls } from './register-calls.ts';
 
 /** Out of 20 operations. */
@@ -44,6 +45,17 @@ function lastWritten(random: Random, n: number): Value {
     if (kindOf(random.fork(String(before))) !== 'read') return before;
   return null;
 }
+
+/**
+ * Of clients that do this at once, the last to write finds its value, so its comparison succeeds.
+ */
+export const registerTrial = ({ lacks = [] }: WorkloadContext, unique: number): Generator => {
+  const [first, second] = [unique, unique + 1];
+  const swaps = lacks.includes('compare-and-set')
+    ? []
+    : [{ f: 'compare-and-set', value: [first, second] }];
+  return onRecoveryKey([{ f: 'write', value: first }, ...swaps, read()]);
+};
 
 const read = (): OperationSpec => ({ f: 'read', value: null });
 

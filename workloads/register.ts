@@ -12,7 +12,7 @@ import { route } from '../src/generator/route.ts';
 import { recoveryAttempts, keysInTurn, readEveryKey } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
-import { registerClient, registerOperations } from './register-operations.ts';
+import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
 import { session } from './session.ts';
 import { staleMsMaxOf } from './stale-reads.ts';
 
@@ -32,6 +32,8 @@ export const register = {
 
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
+
+  trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 

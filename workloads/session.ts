@@ -10,7 +10,7 @@
 import type { Workload } from '../src/core/seams/workload.ts';
 import { recoveryAttempts, keysInTurn, readEveryKey } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
-import { registerClient, registerOperations } from './register-operations.ts';
+import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
 
 export const session = {
   name: 'session',
@@ -26,6 +26,8 @@ export const session = {
 
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
+
+  trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 

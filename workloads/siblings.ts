@@ -12,7 +12,7 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
 import { operationStep, pending } from '../src/generator/step.ts';
-import { readEveryKey, recoveryAttempts } from './objects.ts';
+import { onRecoveryKey, readEveryKey, recoveryAttempts } from './objects.ts';
 
 /** The values of a key, and the context that a later write needs to replace exactly these. */
 export interface SiblingValues {
@@ -66,6 +66,14 @@ export const siblings = {
 
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'blind-write', value })),
+
+  trial: (_, unique) =>
+    onRecoveryKey([
+      { f: 'blind-write', value: unique },
+      { f: 'read', value: null },
+      { f: 'delete', value: null },
+      { f: 'write', value: unique + 1 },
+    ]),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 

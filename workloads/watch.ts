@@ -15,6 +15,7 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
+import { once } from '../src/generator/operations.ts';
 import { sequence } from '../src/generator/sequence.ts';
 import { done, nothing, operationStep, pending } from '../src/generator/step.ts';
 import { untilCompletion } from '../src/generator/until.ts';
@@ -87,6 +88,8 @@ export const watch = {
   recovery: ({ random }, thread) =>
     following((from, n) => writeOrWatch(random.fork('recovery'), from, n, thread, recoveryKey)),
 
+  trial: (_, unique) => writeAndWatch(unique),
+
   /**
    * Reads every event once more from the start, until there are no more, or the first are
    * compacted. Then every client writes, and watches until it receives that event.
@@ -144,6 +147,22 @@ function writeOrWatch(
 }
 
 const threadsMax = 10_000;
+
+/** Watches from the write's revision, because earlier ones may have been compacted. */
+function writeAndWatch(value: number): Generator {
+  const watching = (from: number): Generator => ({
+    step: (context) => once(watchFrom(from)).step(context),
+    update: (_, entry) => watching(entry.type === 'ok' ? Number(entry.value) : from),
+  });
+  const self: Generator = {
+    step: ({ free }) =>
+      free.length === 0
+        ? pending(self)
+        : operationStep({ f: 'write', key: recoveryKey, value }, watching(firstRevision)),
+    update: () => self,
+  };
+  return self;
+}
 
 const orDelete = (operation: OperationSpec, drawn: Random): OperationSpec =>
   operation.f === 'write' && drawn.chance(0.25) ? { ...operation, value: null } : operation;

@@ -18,6 +18,30 @@ export const isRefusal = ({ type, error }: Outcome): boolean =>
 
 export const isAnswer = (outcome: Outcome): boolean => outcome.type === 'ok' || isRefusal(outcome);
 
+/**
+ * A result that one of dsp's workloads records as `fail` although the system works, such as a
+ * compare-and-set that found another value.
+ */
+export const isWorkloadRefusal = ({ type, error = '' }: Outcome): boolean =>
+  type === 'fail' && workloadRefusals.has(error);
+
+const workloadRefusals = new Set([
+  'other value',
+  'held by another client',
+  'not held',
+  'no token',
+  'newer token seen',
+  'no store that checks tokens',
+  'not read yet',
+  'no deletions',
+]);
+
+/** An exception of the client that dsp could not classify, other than a broken connection. */
+export const isUnclassifiedError = ({ error = '' }: Outcome): boolean =>
+  /^(?:unexpected|read-unanswered): /.test(error) && !connectionError.test(error);
+
+export const isTimeout = ({ error }: Outcome): boolean => error === 'timeout';
+
 /** Errors of errno(3) and getaddrinfo(3): `ECONNREFUSED`, `connect ETIMEDOUT 127.0.0.1:80`. */
 const connectionError =
   /\b(?:ECONN(?:REFUSED|RESET|ABORTED)|ETIMEDOUT|EPIPE|ENOTCONN|E(?:HOST|NET)(?:UNREACH|DOWN)|ENOTFOUND|EAI_AGAIN)\b/;

@@ -1,38 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { nodeIds } from '../../src/core/ids.ts';
-import { type CheckResult, describeVerdict } from '../../src/core/verdict.ts';
-import { checkHistory, type RecordedEntry } from '../check-history.ts';
-import { availability } from './checker.ts';
-
-const check = async (...groups: readonly (readonly RecordedEntry[])[]): Promise<CheckResult> =>
-  checkHistory(availability, groups.flat());
-
-const verdict = async (...groups: readonly (readonly RecordedEntry[])[]): Promise<string> =>
-  describeVerdict((await check(...groups)).verdict);
-
-const phase = (f: string, value: unknown = null): RecordedEntry[] => [
-  { process: 'phase', type: 'info', f, value },
-];
-
-const client = (
-  process: number,
-  f: string,
-  type: Entry['type'],
-  error?: string,
-): RecordedEntry[] => [
-  { process, type: 'invoke', f, value: 1 },
-  { process, type, f, value: 1, ...(error === undefined ? {} : { error }) },
-];
-
-const nemesis = (
-  f: 'start' | 'stop',
-  type: Entry['type'],
-  value: unknown = null,
-): RecordedEntry[] => [
-  { process: 'nemesis:kill', type: 'invoke', f, value: null },
-  { process: 'nemesis:kill', type, f, value },
-];
+import type { RecordedEntry } from '../check-history.ts';
+import { check, client, nemesis, phase, verdict } from './history.fixture.ts';
 
 const works = [...client(0, 'read', 'ok'), ...client(1, 'write', 'ok')];
 

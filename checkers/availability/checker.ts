@@ -10,15 +10,18 @@
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
-import { type CheckResult, combine, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { type CheckResult, combine, unknown, valid } from '../../src/core/verdict.ts';
 import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
-import { countOutcomes, type Counts, type OutcomeCounts } from './counts.ts';
+import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
 import { faultsInForce, type FaultsInForce } from './faults-in-force.ts';
-import { mostOften, recoveryOf } from './recovery.ts';
+import { livenessOf } from './liveness.ts';
+import { recoveryOf } from './recovery.ts';
 import { settlementOf } from './settlement.ts';
+import { shortTimeoutIn } from './short-timeout.ts';
 import { stallsIn } from './stalls.ts';
+import { tooFewSuccesses } from './too-few-successes.ts';
 import { uselessSinceFaults, vacuityOf } from './vacuity.ts';
 
 export const availability: NamedChecker = {
@@ -37,18 +40,19 @@ export const availability: NamedChecker = {
     const emptiness = nothingWorked
       ? `no operation ever succeeded${mostOften(counts.errors)}`
       : (vacuityOf(counts, faults) ??
+        tooFewSuccesses(marks, history) ??
         uselessSinceFaults(marks, history) ??
-        (recovery.kind === 'refused' ? recovery.summary : undefined));
-    // If nothing ever worked, the client is more likely at fault than the system.
-    const violation =
-      recovery.kind === 'not-recovered' && !nothingWorked ? recovery.finding : undefined;
-    const stalled = nothingWorked ? [] : (stalls?.findings ?? []);
-    const violations = violation === undefined ? stalled : [...stalled, violation];
+        (recovery.kind === 'unproven' ? recovery.summary : undefined));
+    const liveness = livenessOf({
+      // If nothing ever worked, the client is more likely at fault than the system.
+      ...(nothingWorked ? {} : { recovery, stalls }),
+      isVacuous: emptiness !== undefined,
+      shortTimeout: () => shortTimeoutIn(marks, history),
+    });
     const notes = failoverNotes(marks, nodes);
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
-      stalled.length === 0 ? undefined : stalls?.summary,
-      violation?.summary,
+      ...liveness.problems,
       isSettled ? undefined : settlement?.summary,
       emptiness,
     ].filter((problem) => problem !== undefined);
@@ -64,11 +68,11 @@ export const availability: NamedChecker = {
       checker: 'availability',
       verdict: combine([
         emptiness === undefined ? valid : unknown('vacuous'),
-        violations.length === 0 ? valid : invalid('liveness'),
+        liveness.verdict,
         settlement?.verdict ?? valid,
       ]),
       summary: parts.filter((part) => part !== undefined).join('; '),
-      findings: [...violations, ...(settlement?.findings ?? []), ...notes],
+      findings: [...liveness.findings, ...(settlement?.findings ?? []), ...notes],
       figures: figuresOf(counts, faults),
     };
   },

@@ -1,5 +1,5 @@
 /** How many operations succeeded, failed or are unknown, per function and per client. */
-import type { ProcessId } from '../../src/core/history/entry.ts';
+import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
 export interface OutcomeCounts {
@@ -35,4 +35,16 @@ function at<Name>(counts: Map<Name, OutcomeCounts>, name: Name): OutcomeCounts {
   const known = counts.get(name) ?? nothing();
   counts.set(name, known);
   return known;
+}
+
+/** How often each error occurs among these completions. */
+export function countErrors(entries: readonly Entry[]): Readonly<Record<string, number>> {
+  const groups = Map.groupBy(entries, ({ error, type }) => error ?? type);
+  return Object.fromEntries(Array.from(groups, ([error, each]) => [error, each.length]));
+}
+
+/** The most frequent error is the best hint at the cause. */
+export function mostOften(errors: Readonly<Record<string, number>>): string {
+  const [most] = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
+  return most === undefined ? '' : ` (mostly: ${most[0]})`;
 }

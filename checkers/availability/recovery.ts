@@ -1,28 +1,34 @@
 /**
- * Liveness after healing, from the marks of the phases: in `recover` each client thread retries
- * until its first `ok`, and all of them must have been answered when the next phase begins:
- * `settle`, or `final-reads` in older histories.
+ * Liveness after healing, from the marks of the phases: in `recover` each client thread retries,
+ * and all of them must have been served when the next phase begins: `settle`, or `final-reads` in
+ * older histories. An interrupted or torn run has neither, and then recovery is not judged.
  *
- * A client that was refused every time was answered too: nine of ten clients get no lock while the
- * tenth holds it. Recovery is proved only by a success, or by refusals with errors that the system
- * already used before the first fault. A new error such as `read-only` proves neither recovery nor
- * a violation.
- *
- * An interrupted or torn run has neither phase, and then there is no statement about recovery.
+ * `recovery-by-kind.ts` judges runs whose clients tried every kind of operation. This file judges
+ * those of rules 1, where a client stopped at its first `ok`. There a client that was refused every
+ * time was answered too: nine of ten clients get no lock while the tenth holds it. Recovery is
+ * proved only by a success, or by refusals with errors that the system already used before the
+ * first fault. A new error such as `read-only` proves neither recovery nor a violation.
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { isAnswer, isRefusal } from './answers.ts';
+import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberIn, wholeNumberIn } from './marks.ts';
+import { recoveryByKind } from './recovery-by-kind.ts';
 
 export type Recovery =
   | { readonly kind: 'not-judged'; readonly summary: string }
   | { readonly kind: 'recovered'; readonly summary: string }
   /** Clients were answered, but nothing proves that the system works. */
-  | { readonly kind: 'refused'; readonly summary: string }
-  | { readonly kind: 'not-recovered'; readonly finding: Finding };
+  | { readonly kind: 'unproven'; readonly summary: string }
+  | {
+      readonly kind: 'not-recovered';
+      readonly finding: Finding;
+      /** The last failure of each client that did not recover. */
+      readonly failures: readonly Entry[];
+    };
 
 export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
   const begin = marks.find(isPhase('recover'));
@@ -37,14 +43,14 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
   const recovered = wholeNumberIn(end, 'recoveredThreads') ?? ok.size;
   const boundSeconds = numberIn(begin, 'boundSeconds');
   const within = boundSeconds === undefined ? '' : ` within ${boundSeconds} s`;
-  const attempts = { threads, within, tried, failedAt: fieldOf(end, 'failedAt') };
+  const attempts = { begin, threads, within, tried, failedAt: fieldOf(end, 'failedAt') };
+  if (fieldOf(begin, 'trials') === true) return recoveryByKind(attempts, history);
   const refused = recovered < threads ? refusedThreads(attempts) : 0;
-  if (recovered + refused < threads)
-    return { kind: 'not-recovered', finding: notRecovered(attempts, recovered + refused) };
-  const refusals = countsOf(tried.filter(isRefusal));
+  if (recovered + refused < threads) return notRecovered(attempts, recovered + refused);
+  const refusals = countErrors(tried.filter(isRefusal));
   if (refused > 0 && (recovered === 0 || !areUsual(refusals, marks, history)))
     return {
-      kind: 'refused',
+      kind: 'unproven',
       summary: `${refused} of ${threads} clients had every operation refused after healing${mostOften(refusals)}, so it is unknown whether the system recovered`,
     };
   const answered = refused === 0 ? '' : `, ${refused} of them refused${mostOften(refusals)}`;
@@ -54,7 +60,9 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
   };
 }
 
-interface Attempts {
+export interface RecoveryPhase {
+  /** The mark that began it. */
+  readonly begin: Entry;
   readonly threads: number;
   readonly within: string;
   readonly tried: readonly Entry[];
@@ -63,13 +71,13 @@ interface Attempts {
 }
 
 const lastOfEach = (
-  { tried, threads }: Attempts,
+  { tried, threads }: RecoveryPhase,
   test: (entry: Entry) => boolean,
 ): ReadonlyMap<number, Entry> =>
   new Map(tried.filter(test).map((entry) => [Number(entry.process) % threads, entry]));
 
 /** How many clients were refused until the end; an `ok` would have ended their attempts. */
-const refusedThreads = (attempts: Attempts): number =>
+const refusedThreads = (attempts: RecoveryPhase): number =>
   [...lastOfEach(attempts, ({ type }) => type !== 'invoke').values()].filter(isRefusal).length;
 
 /** Whether the system refused with each of these errors under load before the first fault. */
@@ -88,38 +96,27 @@ function areUsual(
   return unseen.size === 0;
 }
 
-function notRecovered(attempts: Attempts, answered: number): Finding {
+function notRecovered(attempts: RecoveryPhase, answered: number): Recovery {
   const { threads, within, tried, failedAt } = attempts;
   const completions = lastOfEach(attempts, ({ type }) => type !== 'invoke');
   const failures = new Map([...completions].filter(([, entry]) => !isAnswer(entry)));
   const lastTries = [...lastOfEach(attempts, ({ type }) => type === 'invoke')]
     .filter(([thread]) => !isAnswer(completions.get(thread) ?? { type: 'info' }))
     .map(([, { index }]) => index);
-  const errors = countsOf(tried.filter(({ type }) => type === 'fail' || type === 'info'));
+  const errors = countErrors(tried.filter(({ type }) => type === 'fail' || type === 'info'));
   const missing = `${threads - answered} of ${threads} clients`;
   const why = failures.size === 0 ? '' : `: ${lastFailures(failures, failedAt)}`;
-  return {
+  const finding: Finding = {
     type: 'not-recovered',
     kind: 'liveness',
     summary: `${missing} could not work again${within} after healing${why}`,
     entries: lastTries.slice(0, entriesMax),
     details: { threads, recoveredThreads: answered, errors },
   };
+  return { kind: 'not-recovered', finding, failures: [...failures.values()] };
 }
 
 const wordsOf = ({ error, type }: Entry): string => error ?? type;
-
-function countsOf(entries: readonly Entry[]): Readonly<Record<string, number>> {
-  const counts: Record<string, number> = {};
-  for (const entry of entries) counts[wordsOf(entry)] = (counts[wordsOf(entry)] ?? 0) + 1;
-  return counts;
-}
-
-/** The most frequent error is the best hint at the cause. */
-export function mostOften(errors: Readonly<Record<string, number>>): string {
-  const [most] = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
-  return most === undefined ? '' : ` (mostly: ${most[0]})`;
-}
 
 const entriesMax = 50;
 

@@ -56,8 +56,8 @@ export interface Plan {
   /** Timeout of a status request to a node. */
   readonly statusTimeoutMs: number;
   /**
-   * After healing, every client must have had an `ok` and the cluster must have settled within this
-   * time.
+   * After healing, every kind of operation must work again and the cluster must have settled within
+   * this time.
    */
   readonly recoveryBoundSeconds: number;
   /** How long the cluster must stay settled before the final reads. */

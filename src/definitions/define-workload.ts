@@ -42,10 +42,14 @@ export interface WorkloadDefinition<
    * operations [true]. False for operations that name their keys themselves, such as transactions.
    */
   readonly keyed?: boolean;
-  /**
-   * The load, if independent calls of `operation` are not enough. Recovery still uses `operation`.
-   */
+  /** The load, if independent calls of `operation` are not enough. */
   generator?(context: WorkloadContext): Generator;
+  /**
+   * The operations that a client performs in order to see whether the system works, before the load
+   * and after healing [one of each kind that `operation` draws]. Needed where their order matters,
+   * as for acquire and release. `n` to `n + 19` are free to use as unique values.
+   */
+  trial?(random: Random, n: number): readonly NoInfer<Operation>[];
   /** The function that reads everything at the end, with the value null [none]. */
   readonly finalRead?: NoInfer<Operation>['f'];
   /**

@@ -19,6 +19,7 @@ const schema = z.strictObject(
     operation: func('a function that returns { f, value }'),
     keyed: is('true or false', (value) => typeof value === 'boolean').optional(),
     generator: func('a function that returns a generator').optional(),
+    trial: func('a function that returns a list of { f, value }').optional(),
     finalRead: text('the name of a function of the workload'),
     perform: func('a function that performs an operation'),
     checks: is(

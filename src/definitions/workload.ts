@@ -8,12 +8,7 @@ import { fromFunction } from '../generator/operations.ts';
 import { nothing } from '../generator/step.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 import { isOwnChecker, specOfOwn } from './own-spec.ts';
-
-/**
- * Without keys, operations of the recovery phase are numbered from here, so that none is equal to
- * one under load.
- */
-const recoveryOffset = 1_000_000_000;
+import { trialFrom, unkeyedOffset } from './trial.ts';
 
 /**
  * `place` identifies the definition in messages: `dsp.config.ts: workloads.set-add`. `system` is
@@ -52,8 +47,13 @@ export function workloadFrom(
         const unique = n * concurrency + thread;
         return keyed
           ? { ...operation(drawn, unique), key: recoveryKey }
-          : operation(drawn, recoveryOffset + unique);
+          : operation(drawn, unkeyedOffset + unique);
       }),
+
+    trial: trialFrom({ ...definition, operation, ...checkedTrial(place, definition) }),
+    trialsMayBlock: true,
+    // The operations of dsp's checkers have a known meaning, which has no such refusals.
+    ...(checks.some(isOwnChecker) ? { refusalsMayLast: true } : {}),
 
     finalReads({ random }, keys): Generator {
       if (finalRead === undefined) return nothing;
@@ -73,6 +73,22 @@ export function workloadFrom(
     ownCheckers: new Map(
       checks.flatMap((check, at) => (isOwnChecker(check) ? [[at, check] as const] : [])),
     ),
+  };
+}
+
+function checkedTrial(
+  place: string,
+  definition: WorkloadDefinition,
+): Pick<WorkloadDefinition, 'trial'> {
+  if (definition.trial === undefined) return {};
+  return {
+    trial(random, n) {
+      const made: unknown = definition.trial?.(random, n);
+      if (Array.isArray(made) && made.length > 0 && made.every(isOperation)) return made;
+      throw harnessError(
+        `${place}.trial must return a list of at least one { f, value }, and returned ${JSON.stringify(made) ?? typeof made}`,
+      );
+    },
   };
 }
 

@@ -13,7 +13,7 @@ const nextSteps = {
   vacuous:
     'if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/verdicts.md)',
   undecided:
-    'if the headline asks for a claim, state it; if nodes or the host were too slow, lower --rate or --concurrency',
+    'if the headline names a setting or asks for a claim, change or state it; if nodes or the host were too slow, lower --rate or --concurrency',
   budget: 'raise --check-budget-seconds or --check-memory-megabytes, or lower --concurrency',
   torn: 'repeat the run and let it finish',
   'assumption-broken': 'repeat the run with weaker faults, within what the system tolerates',

@@ -16,6 +16,20 @@ export function once(operation: OperationSpec): Generator {
   return self;
 }
 
+/** These operations, one after the other. */
+export function inOrder(operations: readonly OperationSpec[], from = 0): Generator {
+  const operation = operations[from];
+  if (operation === undefined) return nothing;
+  const self: Generator = {
+    step: (context) =>
+      canTake(context, operation)
+        ? operationStep(operation, inOrder(operations, from + 1))
+        : pending(self),
+    update: () => self,
+  };
+  return self;
+}
+
 /** The same operation, endlessly. */
 export function constant(operation: OperationSpec): Generator {
   const self: Generator = {

@@ -1,12 +1,12 @@
 /**
- * One operation before the load, tried at one node after the other until it succeeds.
+ * One operation before the load, tried at one node after the other until it succeeds. Runs of rules
+ * 1 do this in place of `warm-up.ts`.
  *
  * If no client ever succeeds, the cause is a wrong password or a bug in the client, but the verdict
  * would blame the system for not recovering. The operation is recorded like any other, so checkers
  * know what it has changed.
  */
 import { type DspError, environmentError, rootCauseOf } from '../core/errors.ts';
-import type { NodeId } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Clients } from './clients.ts';
 import { firstGenerator } from './generators.ts';
@@ -30,41 +30,34 @@ export interface FirstOperation {
  */
 const shareOfReadyTime = 2 / 3;
 
-/**
- * Resolves when a client has succeeded or `signal` has aborted; otherwise throws the clients'
- * errors.
- */
-export async function tryFirstOperation(run: FirstOperation): Promise<void> {
-  if ((await isServed(run)) || run.signal.aborted) return;
-  throw noClientWorks(run.clients.failures, secondsFor(run.plan));
-}
-
 /** Whether a client has succeeded in time. */
 export async function isServed(run: FirstOperation): Promise<boolean> {
   const { plan, cast, clients, interpreter, seen, signal } = run;
   seen.phaseBegins();
   clients.goRound(true);
-  await interpreter.interpret(firstGenerator(plan, cast, secondsFor(plan)), signal);
+  await interpreter.interpret(firstGenerator(plan, cast, firstOperationSeconds(plan)), signal);
   clients.goRound(false);
   return seen.threadsWithOk(plan.concurrency).size > 0;
 }
 
-const secondsFor = ({ readyTimeoutMs }: Plan): number =>
+export const firstOperationSeconds = ({ readyTimeoutMs }: Plan): number =>
   Math.ceil((readyTimeoutMs / 1000) * shareOfReadyTime);
 
 /**
  * Begins with the clients' own messages, without duplicates, and with the place in the user's file
  * if it is known.
  */
-function noClientWorks(failures: ReadonlyMap<NodeId, unknown>, seconds: number): DspError {
+export function noClientWorks({ plan, clients: { failures } }: FirstOperation): DspError {
+  const seconds = firstOperationSeconds(plan);
   const byMessage = Map.groupBy(failures, ([, thrown]) => rootCauseOf(thrown));
   const said = Array.from(byMessage, ([message, nodes]) =>
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
   );
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
+  const slow = said.every((each) => /abort|time/i.test(each));
   return environmentError(
     `${said.join('; ') || 'no answer'}: no client could do anything in the first ${seconds} s, at any node`,
-    `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so`,
+    `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
     [...failures.values()][0],
   );
 }

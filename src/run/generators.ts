@@ -64,7 +64,7 @@ function drawnLoad(plan: Plan, cast: Cast): Generator {
 export const healGenerator = (nemeses: readonly Nemesis[]): Generator =>
   any(...nemeses.map(({ family }) => onNemesis(family, once({ f: 'stop', value: null }))));
 
-/** Each client until its first `ok`, within the bound. */
+/** Rules 1: each client until its first `ok`, within the bound. */
 export function recoveryGenerator(plan: Plan, cast: Cast): Generator {
   const context = workloadContext(plan, cast, 'recover');
   const attempts = ownWork({
@@ -104,7 +104,7 @@ export const finalGenerator = (plan: Plan, cast: Cast, keys: readonly Key[]): Ge
     onClients(cast.workload.finalReads(workloadContext(plan, cast, 'final'), keys)),
   );
 
-const workloadContext = (
+export const workloadContext = (
   plan: Plan,
   { system, workload }: Cast,
   phase: string,

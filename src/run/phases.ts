@@ -13,6 +13,8 @@ import { nodeExited } from '../../checkers/unexpected-exits.ts';
 import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import { present } from '../core/present.ts';
+import { rulesOf } from '../core/rules.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import { nsPerSecond } from '../core/time.ts';
@@ -20,7 +22,7 @@ import { endingFaults } from '../generator/ending-faults.ts';
 import type { LineCounts } from '../store/node-logs.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { readLastTime } from './last-reads.ts';
-import { tryFirstOperation } from './first-operation.ts';
+import { isServed, noClientWorks } from './first-operation.ts';
 import { finalGenerator, healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
 import { heldInTheEnd } from './held.ts';
 import type { HostWatch } from './host-lateness.ts';
@@ -30,8 +32,10 @@ import { refuseMistakes, type NeverSettled } from './never-settled.ts';
 import { observations, type Observations } from './observations.ts';
 import type { Cast } from './plan.ts';
 import { waitForQuiet } from './settle.ts';
+import { recoveryTrials, type Trials, trialsOf } from './trials.ts';
 import type { UserCode } from './user-system.ts';
 import { versions } from './versions.ts';
+import { warmUp } from './warm-up.ts';
 
 export interface Stage {
   readonly plan: Plan;
@@ -64,6 +68,7 @@ interface Running extends Stage {
   readonly interpreter: Interpreter;
   readonly clients: Clients;
   readonly seen: Observations;
+  readonly trials: Trials;
 }
 
 /** Resolves when the last phase is over, or when an interrupted run has healed. */
@@ -72,19 +77,14 @@ export async function runPhases(stage: Stage): Promise<void> {
   const seen = observations(cast.workload);
   const clients = clientsOf(cluster, cast, plan, stage.ofUser?.errors.sink);
   await using interpreter = openInterpreter(interpreterOptions(stage, clients, seen));
-  const run: Running = { ...stage, interpreter, clients, seen };
+  const run: Running = { ...stage, interpreter, clients, seen, trials: trialsOf(plan, cast) };
   stage.onStart(interpreter);
   interpreter.markPhase('set-up', { ...versions(), toxiproxy: cluster.toxiproxy });
   cluster.nodes.onUnexpectedExit((node, how) => interpreter.note(nodeExited, { node, how }));
   stage.ofUser?.errors.noteBy(interpreter);
   stage.host?.noteBy(interpreter);
   if (neverSettled === undefined) {
-    // An additional operation would change every recorded run of dsp's own programs in the
-    // simulator, whose clients are known to work.
-    if (!stage.isVirtual || cast.system.node.kind === 'server')
-      await tryFirstOperation(run).catch(async (error: unknown) => {
-        throw cluster.explain === undefined ? error : await cluster.explain(error);
-      });
+    await beforeLoad(run);
     await loadAndAfter(run);
   } else {
     if (stage.ofUser !== undefined)
@@ -94,6 +94,18 @@ export async function runPhases(stage: Stage): Promise<void> {
   stage.host?.flush();
   // If the runtime was lost, the history stays incomplete.
   if (!cluster.lost.aborted) interpreter.markPhase('done', { interrupted: signal.aborted });
+}
+
+/** Throws the clients' errors if none of them succeeds: that is a mistake in the set-up. */
+async function beforeLoad(run: Running): Promise<void> {
+  const { plan, cast, cluster, signal } = run;
+  // The clients of dsp's own simulated programs are known to work, so their failures are judged.
+  const isOwnSimulation = run.isVirtual && cast.system.node.kind !== 'server';
+  if (isOwnSimulation && rulesOf(plan) === 1) return;
+  const works = await (rulesOf(plan) === 1 ? isServed(run) : warmUp(run, cluster.clock));
+  if (works || isOwnSimulation || signal.aborted) return;
+  const error = noClientWorks(run);
+  throw (await cluster.explain?.(error)) ?? error;
 }
 
 async function loadAndAfter(run: Running): Promise<void> {
@@ -122,10 +134,11 @@ async function underLoad(run: Running): Promise<void> {
   const { plan, cast, cluster, interpreter, loadWatch, originNs, signal } = run;
   const ending = loadWatch?.begin(interpreter, cluster.clock, originNs);
   const until = ending === undefined ? signal : AbortSignal.any([signal, ending]);
-  const asked = { ...faultsAsked(run), logLines: run.logLines };
+  const warmedUp = rulesOf(plan) === 1 ? {} : { okInWarmUp: interpreter.progress().ok };
+  const asked = { ...faultsAsked(run), logLines: run.logLines, ...warmedUp };
   const load = loadGenerator(plan, cast);
-  // Additional operations would change recorded runs of the simulator.
-  await phase(run, 'load', run.isVirtual ? load : endingFaults(load), until, asked);
+  const isOldSimulation = run.isVirtual && rulesOf(plan) === 1;
+  await phase(run, 'load', isOldSimulation ? load : endingFaults(load), until, asked);
   await loadWatch?.end();
 }
 
@@ -152,9 +165,19 @@ function faultsAsked({ plan, cast: { nemeses, system } }: Running): object {
 }
 
 async function recover(run: Running): Promise<void> {
-  const { plan, cast, signal } = run;
+  const { plan, cast, cluster, seen, signal } = run;
   const bound = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
-  await phase(run, 'recover', recoveryGenerator(plan, cast), signal, bound);
+  if (rulesOf(plan) === 1) {
+    await phase(run, 'recover', recoveryGenerator(plan, cast), signal, bound);
+    return;
+  }
+  const trials = recoveryTrials(run, seen.recoveryBegins(plan.concurrency), cluster.clock);
+  const { refusalsMayLast } = cast.workload;
+  await phase(run, 'recover', trials, signal, {
+    ...bound,
+    trials: true,
+    ...present({ refusalsMayLast }),
+  });
 }
 
 /**
@@ -178,9 +201,10 @@ async function becomesQuiet(
     threads,
     ...(recovered.size < threads ? { failedAt } : {}),
   });
-  // A simulated network also breaks the controller's connections. Status requests are retried only
-  // in the second half of the bound, so that recorded runs that settled sooner replay unchanged.
-  const retryFromNs = isVirtual ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
+  // A status may be lost, so it is retried once the bound is near. Earlier, a retry would only make
+  // each poll wait longer for a silent node.
+  const retries = isVirtual || rulesOf(plan) > 1;
+  const retryFromNs = retries ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
   const quiet = { quietSeconds, deadlineNs, retryFromNs };
   const unsettled = await waitForQuiet(cluster, cast.system, quiet, signal);
   if (unsettled !== undefined) interpreter.note(notSettled, unsettled);

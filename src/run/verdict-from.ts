@@ -1,4 +1,5 @@
 /** Makes a run's verdict from its checkers' results and from its history. */
+import { wholeNumberIn } from '../../checkers/availability/marks.ts';
 import {
   type Entry,
   isNemesis,
@@ -42,7 +43,7 @@ export function verdictFrom(
     phases,
     error,
   );
-  const deciding = decidingChecks(plan, checks, counts);
+  const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = causesFirst(
     [...checks.flatMap((check) => check.findings), ...notes].toSorted(graver),
@@ -62,6 +63,11 @@ export function verdictFrom(
     versions: versionsOf(phases),
     durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },
   };
+}
+
+function okInWarmUp(phases: readonly Entry[]): number {
+  const load = phases.find(({ f }) => f === 'load');
+  return (load && wholeNumberIn(load, 'okInWarmUp')) ?? 0;
 }
 
 const gravity: readonly Finding['kind'][] = ['safety', 'liveness', 'note'];

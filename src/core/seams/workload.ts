@@ -25,6 +25,8 @@ export type Perform = (operation: OperationSpec, signal: AbortSignal) => Promise
 /** One function for each kind of operation, or one for all. */
 export type Performs = Perform | Readonly<Record<string, Perform>>;
 
+export type TrialPhase = 'warm-up' | 'recover';
+
 export interface Workload<Calls extends object = object> {
   readonly name: string;
   readonly description: string;
@@ -44,10 +46,20 @@ export interface Workload<Calls extends object = object> {
   /** An endless stream of operations under load; the run sets rate and time limit. */
   generator(context: WorkloadContext): Generator;
   /**
-   * An endless stream of attempts by client thread `thread` after healing; the first `ok` ends
-   * them.
+   * An endless stream of attempts by client thread `thread` after healing. Runs of rules 1 follow
+   * it until the first `ok`.
    */
   recovery(context: WorkloadContext, thread: number): Generator;
+  /**
+   * One operation of each kind, for one client, to see whether the system works. It leaves nothing
+   * held, and no other trial writes `unique` or `unique + 1`. By default the first two operations
+   * of `recovery`.
+   */
+  trial?(context: WorkloadContext, unique: number, phase: TrialPhase): Generator;
+  /** A trial may end holding something that the trials of other clients wait for. */
+  readonly trialsMayBlock?: true;
+  /** A healthy system may come to refuse a kind of operation for good, as in `sold out`. */
+  readonly refusalsMayLast?: true;
   /** The keys of an operation, where they are not in its `key`. */
   keysOf?(operation: Pick<OperationSpec, 'value'>): readonly Key[];
   /**

@@ -1,0 +1,107 @@
+/**
+ * What a system did before it was asked to recover: which kinds of operation worked, and which
+ * errors are part of its normal behaviour. The run and the checker feed it the same entries.
+ */
+import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
+import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './answers.ts';
+import { kindOf } from './kinds.ts';
+
+interface KindRecord {
+  workedInWarmUp: boolean;
+  workedUnderLoad: boolean;
+  /** Its unusual failures since the first fault; undefined once it has succeeded since then. */
+  failuresSinceFault: number | undefined;
+  /** The nodes at which it succeeded under load before the first fault. */
+  readonly servedAt: Set<string | undefined>;
+  /** Its errors under load before the first fault, with the nodes that returned each. */
+  readonly errors: Map<string, Set<string | undefined>>;
+}
+
+/** Bounds memory where every error has its own text. */
+const errorsMax = 1000;
+
+export class Baseline {
+  readonly #kinds = new Map<string, KindRecord>();
+  #stage: 'warm-up' | 'before-faults' | 'faults' = 'warm-up';
+
+  /** Takes the entries before the phase `recover`, in order. */
+  note(entry: Entry): void {
+    const { process, type, f, node } = entry;
+    if (process === phaseProcess && f === 'load') this.#stage = 'before-faults';
+    if (isNemesis(process) && f === 'start') this.#stage = 'faults';
+    if (!isClient(process) || type === 'invoke') return;
+    const record = this.#recordOf(kindOf(entry));
+    if (type === 'ok')
+      record[this.#stage === 'warm-up' ? 'workedInWarmUp' : 'workedUnderLoad'] = true;
+    if (this.#stage === 'faults' && record.failuresSinceFault !== undefined)
+      record.failuresSinceFault =
+        type === 'ok' ? undefined : record.failuresSinceFault + Number(!this.isUsual(entry));
+    if (this.#stage !== 'before-faults') return;
+    if (type === 'ok') record.servedAt.add(node);
+    else if (record.errors.size < errorsMax) {
+      const error = withoutNumbers(entry);
+      record.errors.set(error, (record.errors.get(error) ?? new Set()).add(node));
+    }
+  }
+
+  /**
+   * Whether the system must serve this kind again. A kind that worked in the warm-up and then only
+   * failed, before any fault, may be blocked by the warm-up itself, as by a lock that it took.
+   */
+  hasWorked(kind: string): boolean {
+    const record = this.#kinds.get(kind);
+    if (record === undefined) return false;
+    return record.workedUnderLoad || (record.workedInWarmUp && record.errors.size === 0);
+  }
+
+  /** The kinds that worked before the first fault, and have only failed since. */
+  get lostKinds(): readonly string[] {
+    return [...this.#kinds]
+      .filter(
+        ([kind, { failuresSinceFault = 0 }]) => failuresSinceFault > 0 && this.hasWorked(kind),
+      )
+      .map(([kind]) => kind);
+  }
+
+  get hasAnyWorked(): boolean {
+    return this.#kinds.keys().some((kind) => this.hasWorked(kind));
+  }
+
+  /**
+   * Whether the healthy system fails this kind in this way too: with a refusal, or with the error
+   * of a node that does not serve the kind, as a replica does not serve writes.
+   */
+  isUsual(failure: Entry): boolean {
+    if (isWorkloadRefusal(failure)) return true;
+    const record = this.#kinds.get(kindOf(failure));
+    const nodes = record?.errors.get(withoutNumbers(failure));
+    if (record === undefined || nodes === undefined) return false;
+    return (
+      isRefusal(failure) || (isUnclassifiedError(failure) && !nodes.isSubsetOf(record.servedAt))
+    );
+  }
+
+  #recordOf(kind: string): KindRecord {
+    let record = this.#kinds.get(kind);
+    if (record === undefined) {
+      record = {
+        workedInWarmUp: false,
+        workedUnderLoad: false,
+        failuresSinceFault: 0,
+        servedAt: new Set(),
+        errors: new Map(),
+      };
+      this.#kinds.set(kind, record);
+    }
+    return record;
+  }
+}
+
+/**
+ * Messages name keys, amounts and addresses, which differ from one operation to the next. An error
+ * that is only a number is a code, such as `40001` or `503`.
+ */
+const withoutNumbers = ({ error = '' }: Entry): string =>
+  /^(?:unexpected: |HTTP |status )*\d+$/i.test(error)
+    ? error
+    : error.replaceAll(/\d+|\brecovery\b/g, '_');

@@ -1,0 +1,50 @@
+/** Combines recovery and stalls, without blaming the system for a timeout that the user chose. */
+import { type Finding, invalid, unknown, valid, type Verdict } from '../../src/core/verdict.ts';
+import type { Recovery } from './recovery.ts';
+import type { ShortTimeout } from './short-timeout.ts';
+import type { Stalls } from './stalls.ts';
+
+export interface LivenessEvidence {
+  readonly recovery?: Recovery;
+  readonly stalls?: Stalls | undefined;
+  /** Too little succeeded, which a short timeout may explain too. */
+  readonly isVacuous: boolean;
+  /** Reads the history once more, so it is called only if something went wrong. */
+  readonly shortTimeout: () => ShortTimeout | undefined;
+}
+
+export interface Liveness {
+  readonly verdict: Verdict;
+  readonly problems: readonly string[];
+  readonly findings: readonly Finding[];
+}
+
+export function livenessOf({
+  recovery,
+  stalls,
+  isVacuous,
+  shortTimeout,
+}: LivenessEvidence): Liveness {
+  const unrecovered = recovery?.kind === 'not-recovered' ? recovery : undefined;
+  const stalled = stalls !== undefined && stalls.findings.length > 0 ? stalls : undefined;
+  const findings = [...(stalled?.findings ?? []), ...(unrecovered ? [unrecovered.finding] : [])];
+  if (findings.length === 0 && !isVacuous) return { verdict: valid, problems: [], findings };
+  const problems = [stalled?.summary, unrecovered?.finding.summary].filter(
+    (each) => each !== undefined,
+  );
+  const timeout = shortTimeout();
+  if (findings.length === 0 && timeout?.isGeneral !== true)
+    return { verdict: valid, problems, findings };
+  const isExplained =
+    timeout !== undefined &&
+    (stalled === undefined || timeout.isGeneral) &&
+    (unrecovered?.failures ?? []).every((failure) => timeout.explains(failure));
+  if (!isExplained) return { verdict: invalid('liveness'), problems, findings };
+  return {
+    verdict: unknown('undecided'),
+    problems: [timeout.summary],
+    findings: findings.map(asNote),
+  };
+}
+
+const asNote = (finding: Finding): Finding => ({ ...finding, kind: 'note' });

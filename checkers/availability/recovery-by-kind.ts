@@ -1,0 +1,108 @@
+/**
+ * Judges recovery from trials of every kind of operation (see `recovery-progress.ts`).
+ *
+ * A client that got no answer for a kind has not recovered. Neither has a system that refuses a
+ * kind for every client with an error that is new, such as `read-only`. Other refusals prove
+ * nothing either way: a usual one may hide an outage or be chance, and in a workload with rules of
+ * its own a new one may be right, such as `sold out`.
+ */
+import { type Entry, isClient } from '../../src/core/history/entry.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { isRefusal } from './answers.ts';
+import { Baseline } from './baseline.ts';
+import { countErrors, mostOften } from './counts.ts';
+import { isRead, kindOf } from './kinds.ts';
+import { lastFailures } from './last-failures.ts';
+import { fieldOf } from './marks.ts';
+import { RecoveryProgress } from './recovery-progress.ts';
+import type { Recovery, RecoveryPhase } from './recovery.ts';
+
+export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): Recovery {
+  const { begin, threads, within, tried } = phase;
+  const baseline = new Baseline();
+  for (const entry of eachEntry(history, 0, begin.index)) baseline.note(entry);
+  if (!baseline.hasAnyWorked) return { kind: 'unproven', summary: nothingWorkedUnderLoad };
+  const progress = new RecoveryProgress(baseline, threads);
+  for (const entry of tried) progress.note(entry);
+  const refusalsMayLast = fieldOf(begin, 'refusalsMayLast') === true;
+  const isOutage = (failure: Entry, thread: number): boolean => {
+    if (!progress.isAnswered(thread)) return true;
+    if (baseline.isUsual(failure)) return false;
+    return !isRefusal(failure) || !(refusalsMayLast || progress.hasSucceeded(kindOf(failure)));
+  };
+  const failures = Array.from({ length: threads }, (_, thread) => progress.failuresOf(thread));
+  const outages = new Map(
+    failures.flatMap((own, thread) => {
+      const outage = own.find((failure) => isOutage(failure, thread));
+      return outage === undefined ? [] : [[thread, outage] as const];
+    }),
+  );
+  if (outages.size > 0)
+    return {
+      kind: 'not-recovered',
+      finding: notRecovered(phase, outages, progress),
+      failures: [...outages.values()],
+    };
+  const triedKinds = new Set(tried.map(kindOf));
+  const untried = baseline.lostKinds.filter((kind) => !triedKinds.has(kind) && !isRead(kind));
+  if (untried.length > 0)
+    return {
+      kind: 'unproven',
+      summary: `no ${untried.join(' or ')} succeeded since the first fault began, and none was tried after healing: add it to the workload's \`trial\``,
+    };
+  const refusals = failures.flat();
+  if (refusals.length === 0)
+    return {
+      kind: 'recovered',
+      summary: `all ${threads} clients worked again${within} after healing`,
+    };
+  const refused = failures.filter((own) => own.length > 0).length;
+  return {
+    kind: 'unproven',
+    summary: `${refused} of ${threads} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}, so it is unknown whether the system recovered`,
+  };
+}
+
+const nothingWorkedUnderLoad =
+  "no operation succeeded under load; if the warm-up's operations block later ones, as a lock does, list others in the workload's `trial`";
+
+function notRecovered(
+  { threads, within, tried, failedAt }: RecoveryPhase,
+  outages: ReadonlyMap<number, Entry>,
+  progress: RecoveryProgress,
+): Finding {
+  const failures = [...outages.values()];
+  const clients = `${outages.size} of ${threads} clients`;
+  const what = outages.keys().every((thread) => progress.isAnswered(thread))
+    ? `no ${kindsIn(failures, 'or')} succeeded for ${clients}`
+    : `${clients} could not work again`;
+  return {
+    type: 'not-recovered',
+    kind: 'liveness',
+    summary: `${what}${within} after healing: ${lastFailures(outages, failedAt)}`,
+    entries: invocationsOf(failures, tried).slice(0, entriesMax),
+    details: {
+      threads,
+      recoveredThreads: threads - outages.size,
+      errors: countErrors(tried.filter(({ type }) => type === 'fail' || type === 'info')),
+    },
+  };
+}
+
+const kindsIn = (entries: readonly Entry[], conjunction: string): string =>
+  [...new Set(entries.map(kindOf))].toSorted().join(` ${conjunction} `);
+
+function invocationsOf(completions: readonly Entry[], entries: readonly Entry[]): number[] {
+  const wanted = new Set(completions);
+  const open = new Map<number, number>();
+  const found: number[] = [];
+  for (const entry of entries) {
+    if (!isClient(entry.process)) continue;
+    if (entry.type === 'invoke') open.set(entry.process, entry.index);
+    else if (wanted.has(entry)) found.push(open.get(entry.process) ?? entry.index);
+  }
+  return found;
+}
+
+const entriesMax = 50;

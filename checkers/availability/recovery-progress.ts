@@ -1,0 +1,68 @@
+/**
+ * What each client thread still has to show after healing. The run retries until nothing is
+ * missing, and the checker reports what was still missing at the bound.
+ *
+ * Every kind of operation that worked before must succeed again for some client, and every client
+ * needs a success or a usual error for each such kind. A success for every client would be too
+ * much: a replica refuses writes, and after a failover other clients talk to a replica.
+ */
+import { type Entry, isClient } from '../../src/core/history/entry.ts';
+import { isAnswer } from './answers.ts';
+import type { Baseline } from './baseline.ts';
+import { kindOf } from './kinds.ts';
+
+interface ThreadProgress {
+  /** Whether the system has answered any of its operations. */
+  isAnswered: boolean;
+  /** By kind: a success if there was one, otherwise the latest failure. */
+  readonly results: Map<string, Entry>;
+}
+
+export class RecoveryProgress {
+  readonly #baseline: Baseline;
+  readonly #threadCount: number;
+  readonly #threads = new Map<number, ThreadProgress>();
+  readonly #succeeded = new Set<string>();
+
+  constructor(baseline: Baseline, threads: number) {
+    this.#baseline = baseline;
+    this.#threadCount = threads;
+  }
+
+  /** Takes the entries of the phase `recover`, in order. */
+  note(entry: Entry): void {
+    if (!isClient(entry.process) || entry.type === 'invoke') return;
+    // Thread t runs as process t, then t + n, t + 2n …
+    const thread = entry.process % this.#threadCount;
+    const progress = this.#threads.get(thread) ?? { isAnswered: false, results: new Map() };
+    this.#threads.set(thread, progress);
+    const kind = kindOf(entry);
+    if (entry.type === 'ok') this.#succeeded.add(kind);
+    if (progress.results.get(kind)?.type !== 'ok') progress.results.set(kind, entry);
+    progress.isAnswered ||= isAnswer(entry);
+  }
+
+  /** Whether the kind has succeeded for any client. */
+  hasSucceeded(kind: string): boolean {
+    return this.#succeeded.has(kind);
+  }
+
+  isAnswered(thread: number): boolean {
+    return this.#threads.get(thread)?.isAnswered === true;
+  }
+
+  /** The thread's latest failure of each kind that it still has to show. */
+  failuresOf(thread: number): readonly Entry[] {
+    const results = [...(this.#threads.get(thread)?.results.values() ?? [])];
+    if (!this.isAnswered(thread)) return results;
+    return results.filter((result) => {
+      const kind = kindOf(result);
+      if (result.type === 'ok' || !this.#baseline.hasWorked(kind)) return false;
+      return !(this.hasSucceeded(kind) && this.#baseline.isUsual(result));
+    });
+  }
+
+  isRecovered(thread: number): boolean {
+    return this.isAnswered(thread) && this.failuresOf(thread).length === 0;
+  }
+}

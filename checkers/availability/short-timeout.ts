@@ -1,0 +1,78 @@
+/**
+ * Recognises an operation timeout that is too short for the healthy system. Clients that time out
+ * then say nothing about liveness: the user's setting made them give up.
+ *
+ * Only the load before the first fault is evidence, and timeouts alone are not enough, because a
+ * system may hang without any fault. Either successful operations came close to the timeout, or the
+ * client was never served in time, as one whose node is far away.
+ */
+import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { pairsOf } from '../../src/core/history/operation.ts';
+import { grouped } from '../../src/core/numbers.ts';
+import { nsPerMs } from '../../src/core/time.ts';
+import { isTimeout } from './answers.ts';
+import { kindOf } from './kinds.ts';
+import { wholeNumberIn } from './marks.ts';
+
+export interface ShortTimeout {
+  /** Names the setting and the evidence. */
+  readonly summary: string;
+  /** Whether the timeout is too short for any client, not only for some. */
+  readonly isGeneral: boolean;
+  /** Whether it explains this failure of a client. */
+  explains(failure: Entry): boolean;
+}
+
+/** A request through a follower, on a new connection, takes up to three times as many hops. */
+const latencyShareMax = 1 / 3;
+
+/** Undefined if nothing timed out before the first fault. */
+export function shortTimeoutIn(
+  marks: readonly Entry[],
+  history: HistoryEntries,
+): ShortTimeout | undefined {
+  const phase = (name: string) =>
+    marks.find(({ process, f }) => process === phaseProcess && f === name);
+  const load = phase('load');
+  if (load === undefined) return undefined;
+  const end = marks.find(({ process, f }) => isNemesis(process) && f === 'start') ?? phase('heal');
+  const threads = wholeNumberIn(phase('recover') ?? load, 'threads') ?? Infinity;
+  const clientAndKind = (entry: Entry): string =>
+    `${Number(entry.process) % threads} ${kindOf(entry)}`;
+  const latencies = new Map<string, number[]>();
+  const timeouts: number[] = [];
+  const [served, timedOut] = [new Set<string>(), new Set<string>()];
+  for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, end?.index))) {
+    if (completion === undefined) continue;
+    const tookNs = completion.timeNs - invoke.timeNs;
+    if (isTimeout(completion)) {
+      timeouts.push(tookNs);
+      timedOut.add(clientAndKind(invoke));
+    } else if (completion.type === 'ok') {
+      const ofKind = latencies.get(kindOf(invoke)) ?? [];
+      latencies.set(kindOf(invoke), ofKind);
+      ofKind.push(tookNs);
+      served.add(clientAndKind(invoke));
+    }
+  }
+  if (timeouts.length === 0) return undefined;
+  const timeoutNs = medianOf(timeouts);
+  const usualNs = Math.max(0, ...latencies.values().map(medianOf));
+  const isGeneral = latencies.size === 0 || usualNs > timeoutNs * latencyShareMax;
+  const neverServed = timedOut.difference(served);
+  if (!isGeneral && neverServed.size === 0) return undefined;
+  const usual =
+    usualNs > timeoutNs * latencyShareMax ? `, and successful ones took ${msOf(usualNs)}` : '';
+  return {
+    summary: `--operation-timeout-ms may be too short: without any fault ${grouped(timeouts.length)} of the operations timed out after ${msOf(timeoutNs)}${usual}`,
+    isGeneral,
+    explains: (failure) =>
+      isTimeout(failure) && (isGeneral || neverServed.has(clientAndKind(failure))),
+  };
+}
+
+const medianOf = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1]!;
+
+const msOf = (ns: number): string => `${grouped(Math.round(ns / nsPerMs))} ms`;
