@@ -74,6 +74,9 @@ process.exitCode = isAsExpected ? 0 : 1;
 function isInstalled(name: string, { needs, finding }: ExampleFinding): boolean {
   const missing = missingPrograms(needs);
   for (const program of missing) say(`${name}: ${finding}: left out, ${program} is not on PATH`);
+  // CI installs the servers of all fast examples.
+  if (missing.length > 0 && fast && process.env['DSP_TEST_NEEDS'] === 'required')
+    isAsExpected = false;
   return missing.length === 0;
 }
 

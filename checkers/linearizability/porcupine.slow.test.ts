@@ -5,6 +5,7 @@
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isAvailable } from '../../test/support/needs.ts';
 import { scaled } from '../../test/support/size.ts';
 import { simulatedHistory } from '../../bench/simulated-history.ts';
 import { openPorcupine, type Porcupine, questionOf } from '../../bench/porcupine.ts';
@@ -61,7 +62,7 @@ function decided(family: Family, failedIsEvidence: boolean, history: History): s
 /** Makes a skipped comparison visible in the output. */
 function orSkip(skip: (why: string) => void): Porcupine {
   if ('judge' in porcupine) return porcupine;
-  console.warn(`\n!!! NOT COMPARED WITH PORCUPINE: ${porcupine.missing}\n`);
+  isAvailable('porcupine', porcupine.missing);
   skip(porcupine.missing);
   throw new Error('a skipped test goes no further');
 }

@@ -321,7 +321,9 @@ describe('whatever is read', () => {
       { numRuns: scaled(3000) },
     );
   });
+});
 
+describePublicHistories('damaged public histories', () => {
   test('a recorded history with one character changed is a history or a data error', () => {
     const samples = [
       'etcd-jepsen/etcd_000.log',

@@ -6,6 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
+import { isAvailable } from '../../test/support/needs.ts';
 import { serverProgram } from './server-program.ts';
 import { type RunningToxiproxy, startToxiproxy } from './serve.ts';
 
@@ -25,12 +26,10 @@ export const servers: readonly ServerUnderTest[] = [
   ...(realServer === undefined ? [] : [realServer]),
 ];
 
-if (realServer === undefined) {
-  console.warn(
-    '\n*** NO REAL TOXIPROXY: the conformance suite ran against the embedded server alone. ***\n' +
-      '*** Put toxiproxy-server 2.12 on PATH, or its path in TOXIPROXY_SERVER, to run it against both. ***\n',
-  );
-}
+isAvailable(
+  'toxiproxy',
+  realServer ? undefined : 'toxiproxy-server is not on PATH, and TOXIPROXY_SERVER is not set',
+);
 
 async function findReal(): Promise<ServerUnderTest | undefined> {
   const named = process.env['TOXIPROXY_SERVER'] ?? '';

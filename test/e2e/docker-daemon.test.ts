@@ -5,17 +5,16 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { freshFolder, launcher } from '../support/dsp.ts';
+import { hasProgram, isAvailable } from '../support/needs.ts';
 
 const waiting = { timeout: 90_000, interval: 200 };
 
 /** Only root can start a daemon of its own; it needs the images that the other tests use. */
 const possible =
   (await dockerForTests()) !== undefined &&
-  process.getuid?.() === 0 &&
-  imagesForTests['base'] !== undefined &&
-  (await execa('dockerd', ['--version'], { reject: false })).exitCode === 0;
-if (!possible)
-  process.stderr.write('\n*** NO DAEMON OF ITS OWN: the test of its restart is left out\n\n');
+  isAvailable('docker', process.getuid?.() === 0 ? undefined : 'a second daemon needs root') &&
+  isAvailable('docker', 'base' in imagesForTests ? undefined : 'DSP_IMAGE names no base image') &&
+  hasProgram('docker', 'dockerd');
 
 /**
  * A network of its own, for the daemon's bridges and firewall rules, and for the run that it

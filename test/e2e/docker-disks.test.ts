@@ -11,10 +11,10 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests, leftInDocker } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 import { canServeDisks } from '../support/served-disk.ts';
+import { hasProgram } from '../support/needs.ts';
 
 const docker = await dockerForTests();
-const hasRedis = (await execa('redis-server', ['--version'], { reject: false })).exitCode === 0;
-if (!hasRedis) process.stderr.write('\n*** NO redis-server ON PATH: its tests are left out\n\n');
+const hasRedis = hasProgram('redis', 'redis-server');
 
 /** Makes an image of this host's server and its libraries. */
 const makeImage = `

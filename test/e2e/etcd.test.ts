@@ -1,6 +1,5 @@
 import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { etcd } from '../../nodes/etcd/system.ts';
 import { type NodeId, nodeIds } from '../../src/core/ids.ts';
@@ -11,10 +10,9 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
 
-const onThisHost = (await execa('etcd', ['--version'], { reject: false })).exitCode === 0;
-if (!onThisHost)
-  process.stderr.write('\n*** NO etcd ON PATH: its tests on this host are left out\n\n');
+const onThisHost = hasProgram('etcd', 'etcd');
 const runtimes = [
   ...(onThisHost ? ['process'] : []),
   ...((await dockerForTests()) === undefined ? [] : ['docker']),

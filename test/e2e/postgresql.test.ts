@@ -8,11 +8,15 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { freshFolder } from '../support/dsp.ts';
+import { isAvailable } from '../support/needs.ts';
 
 const folder = fileURLToPath(new URL('../../examples/postgresql', import.meta.url));
 
-const isInstalled = globSync('/usr/lib/postgresql/*/bin/initdb').length > 0;
-if (!isInstalled) process.stderr.write('\n*** NO PostgreSQL HERE: its example is left out\n\n');
+const programs = '/usr/lib/postgresql/*/bin/initdb';
+const isInstalled = isAvailable(
+  'postgresql',
+  globSync(programs).length > 0 ? undefined : `${programs} is missing`,
+);
 
 let out: string;
 beforeAll(async () => {

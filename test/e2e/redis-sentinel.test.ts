@@ -3,13 +3,12 @@
  * it is back.
  */
 import { rmSync } from 'node:fs';
-import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
 
-const onThisHost = (await execa('redis-server', ['--version'], { reject: false })).exitCode === 0;
-if (!onThisHost) process.stderr.write('\n*** NO redis-server ON PATH: its tests are left out\n\n');
+const onThisHost = hasProgram('redis', 'redis-server');
 
 describe.runIf(onThisHost)('Redis Sentinel', () => {
   let out: string;

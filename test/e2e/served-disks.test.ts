@@ -1,13 +1,12 @@
 /** Faults of the disk of a server that knows nothing of them: Redis, which syncs its log or not. */
 import { globSync, rmSync } from 'node:fs';
-import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
 import { canServeDisks } from '../support/served-disk.ts';
+import { hasProgram } from '../support/needs.ts';
 
-const hasRedis = (await execa('redis-server', ['--version'], { reject: false })).exitCode === 0;
-if (!hasRedis) process.stderr.write('\n*** NO redis-server ON PATH: its tests are left out\n\n');
+const hasRedis = hasProgram('redis', 'redis-server');
 
 describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () => {
   let out: string;

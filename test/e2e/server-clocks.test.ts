@@ -3,10 +3,10 @@
  * out twice.
  */
 import { rmSync } from 'node:fs';
-import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
 
 let out: string;
 beforeEach(() => void (out = freshFolder()));
@@ -36,8 +36,7 @@ describe('under a wrong clock, a lock with a lease', () => {
   });
 });
 
-const hasRedis = (await execa('redis-server', ['--version'], { reject: false })).exitCode === 0;
-if (!hasRedis) process.stderr.write('\n*** NO redis-server ON PATH: its test is left out\n\n');
+const hasRedis = hasProgram('redis', 'redis-server');
 
 test.runIf(hasRedis)('a key of Redis expires too early, and its lock has two holders', async () => {
   const verdict = await run('--system', 'redis');

@@ -1,22 +1,18 @@
-/**
- * Docker in tests: whether there is any, which images to use, and what of a run is left in it.
- * Where no daemon answers, tests that need one are left out, and say so; `DSP_TEST_DOCKER=required`
- * makes that a failure, as in CI.
- */
+/** Docker in tests: whether there is any, which images to use, and what a run has left in it. */
 import { configSchema } from '../../src/config/schema.ts';
 import { fromText } from '../../src/config/fields.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import { connectDocker, type Docker } from '../../src/runtimes/docker/daemon.ts';
 import { label } from '../../src/runtimes/docker/labels.ts';
 import { thingsOf } from '../../src/runtimes/docker/leftovers.ts';
+import { isAvailable } from './needs.ts';
 
 /** The daemon, or undefined, loudly, where there is none. */
 export async function dockerForTests(): Promise<Docker | undefined> {
   try {
     return await connectDocker();
   } catch (thrown) {
-    if (process.env['DSP_TEST_DOCKER'] === 'required') throw thrown;
-    process.stderr.write(`\n*** NO DOCKER: its tests are left out (${messageOf(thrown)})\n\n`);
+    isAvailable('docker', messageOf(thrown));
     return undefined;
   }
 }

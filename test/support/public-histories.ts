@@ -5,17 +5,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { describe, test } from 'vitest';
+import { isAvailable } from './needs.ts';
 
 const folder = fileURLToPath(new URL('../../../shared/histories', import.meta.url));
 
 export const publicHistory = (...path: readonly string[]): string => join(folder, ...path);
 
-/** A suite that needs them; elsewhere one test says that they are not there. */
+/** Vitest also runs the body of a skipped suite, and these read their files there. */
 export function describePublicHistories(name: string, suite: () => void): void {
-  if (existsSync(folder)) describe(name, suite);
-  else
-    test(`${name}: not tested, ${folder} is missing`, () => {
-      expect(existsSync(folder)).toBe(false);
-    });
+  if (isAvailable('histories', existsSync(folder) ? undefined : `${folder} is missing`))
+    describe(name, suite);
+  else test(name, ({ skip }) => skip('the public histories are missing'));
 }

@@ -4,12 +4,13 @@ import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { execa, execaSync } from 'execa';
+import { execa } from 'execa';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
+import { hasProgram } from './needs.ts';
 
 const program = process.env['DSP_TEST_QUEUE_SERVER'] ?? 'redis-server';
 
-export const hasRedis = !execaSync(program, ['--version'], { reject: false }).failed;
+export const hasRedis = hasProgram('redis', program);
 
 export interface TestServer extends AsyncDisposable {
   readonly url: string;

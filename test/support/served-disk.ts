@@ -1,7 +1,4 @@
-/**
- * Served disks in tests. Where none can be mounted, tests that need one are left out, and say so;
- * `DSP_TEST_DISKS=required` makes that a failure, as in CI.
- */
+/** Served disks in tests. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,14 +7,10 @@ import {
   type DiskProcess,
 } from '../../src/runtimes/process/disks/disk-process.ts';
 import { noServedDisks } from '../../src/runtimes/process/disks/no-disks.ts';
+import { isAvailable } from './needs.ts';
 
-export function canServeDisks(): boolean {
-  const why = process.getuid?.() === 0 ? noServedDisks() : 'only root can look into them';
-  if (why === undefined) return true;
-  if (process.env['DSP_TEST_DISKS'] === 'required') throw new Error(why);
-  process.stderr.write(`\n*** NO SERVED DISKS: their tests are left out (${why})\n\n`);
-  return false;
-}
+export const canServeDisks = (): boolean =>
+  isAvailable('disks', process.getuid?.() === 0 ? noServedDisks() : 'only root can look into them');
 
 export interface DiskForTests extends AsyncDisposable {
   readonly disk: DiskProcess['disk'];

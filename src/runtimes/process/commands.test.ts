@@ -36,7 +36,13 @@ const places: Places = {
 };
 
 describe('the command of a server', () => {
-  const command = (told: ServerNode) => ['etcd', '--name', told.id, '--listen', told.listenHost];
+  const command = (told: ServerNode) => [
+    process.execPath,
+    '--name',
+    told.id,
+    '--listen',
+    told.listenHost,
+  ];
   const ports = { client: 2379, peers: [2380] };
 
   const of = (server: Partial<Server> = {}) => {
@@ -52,7 +58,7 @@ describe('the command of a server', () => {
 
   test("is its own, with the node's name, under the node's hosts file", () => {
     const started = of();
-    const own = ['etcd', '--name', 'n1', '--listen', '127.128.0.1'];
+    const own = [process.execPath, '--name', 'n1', '--listen', '127.128.0.1'];
     expect(started.arguments.slice(-own.length - 1)).toEqual([
       join(nodeFolder(folder, n1), 'hosts'),
       ...own,

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { isAvailable } from '../../../test/support/needs.ts';
 import { noHostsFile, underHostsFile } from './hosts-file.ts';
 
 let folder: string;
@@ -20,7 +21,7 @@ function run(...command: readonly string[]) {
   return execa(file!, args, { reject: false });
 }
 
-describe.runIf(noHostsFile() === undefined)('under a hosts file', () => {
+describe.runIf(isAvailable('namespaces', noHostsFile()))('under a hosts file', () => {
   test("a process finds it at /etc/hosts, and the host's own is as it was", async () => {
     const before = ownHosts();
     const running = run('sh', '-c', 'cat /etc/hosts && read -r _');
