@@ -107,13 +107,13 @@ const historiesOf = (calls: fc.Arbitrary<Call>) =>
 
 /** The first violation that is reported while the history grows. */
 async function earliest(spec: CheckerSpec, history: History): Promise<string | undefined> {
-  const { checker, violationIn } = earlyCheck(spec)!;
+  const { checker, violationsIn } = earlyCheck(spec)!;
   const prefix: Entry[] = [];
   for (const entry of history.entries) {
     prefix.push(entry);
     if (entry.type !== 'ok') continue;
-    const found = violationIn(await checkHistory(checker, { ...history, entries: [...prefix] }));
-    if (found !== undefined) return found;
+    const [found] = violationsIn(await checkHistory(checker, { ...history, entries: [...prefix] }));
+    if (found !== undefined) return found.summary;
   }
   return undefined;
 }

@@ -6,7 +6,7 @@
  * queue. Checkers that are not listed judge only whole histories.
  */
 import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
-import type { CheckResult } from '../src/core/verdict.ts';
+import type { CheckResult, Finding } from '../src/core/verdict.ts';
 import { invariantsOf, patternNames } from '../nodes/patterns/registry.ts';
 import type { Invariant } from '../src/core/seams/invariant.ts';
 import { makeChecker } from './registry.ts';
@@ -15,8 +15,8 @@ export interface EarlyCheck {
   readonly checker: Checker;
   /** Whether the operations of each key can be judged by themselves. */
   readonly byKey: boolean;
-  /** The violation that the result proves, in one sentence. */
-  readonly violationIn: (result: CheckResult) => string | undefined;
+  /** The violations that the result proves. */
+  readonly violationsIn: (result: CheckResult) => readonly Finding[];
 }
 
 interface Early {
@@ -60,10 +60,10 @@ export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyC
   return {
     checker: makeChecker({ checker: name, options: { ...options, ...known.options?.(options) } }),
     byKey: known.byKey,
-    violationIn: ({ verdict, findings }) =>
+    violationsIn: ({ verdict, findings }) =>
       verdict.verdict === 'invalid'
-        ? findings.find(({ kind, type }) => kind === 'safety' && !notYet.includes(type))?.summary
-        : undefined,
+        ? findings.filter(({ kind, type }) => kind === 'safety' && !notYet.includes(type))
+        : [],
   };
 }
 

@@ -7,6 +7,7 @@
  */
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
+import { messageTitle } from '../src/core/log-message.ts';
 import type { Held } from '../src/core/seams/system.ts';
 import { type Finding, invalid, valid } from '../src/core/verdict.ts';
 import type { NamedChecker } from './spec.ts';
@@ -47,6 +48,7 @@ const leaksIn = ({ index, value }: Entry): readonly Finding[] =>
       .filter(([, each]) => each && isLeak(each))
       .map(([what, { count, max }]) => ({
         type: 'leak',
+        title: messageTitle(what),
         kind: 'liveness' as const,
         summary: `${node} still held ${count} ${what} when no client sent requests; the limit is ${max}`,
         entries: [index],

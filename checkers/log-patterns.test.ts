@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { defaultBudget, type NodeLog } from '../src/core/seams/checker.ts';
 import { traceOf } from '../src/core/trace.ts';
@@ -71,6 +72,9 @@ describe('log-patterns', () => {
     '[2026-12-17 08:04:08,542] FATAL [KafkaServer id=1] Fatal error during startup. Prepare to shutdown',
     "server: log.c:10: append: Assertion `size > 0' failed.",
     '=== ASSERTION FAILED ===',
+    'AssertionError [ERR_ASSERTION]: balance must not be negative',
+    '{"level":50,"err":{"type":"AssertionError","message":"negative balance"}}',
+    "request failed: AssertionError('negative balance')",
     'libc++abi: terminating due to uncaught exception of type std::bad_alloc',
   ])('a crash is found: %s', (line) => {
     expect(checked(wrote(line))).toMatchObject({ verdict: { verdict: 'invalid' } });
@@ -85,9 +89,51 @@ describe('log-patterns', () => {
     '# !!! Warning: short read while loading the AOF file !!!',
     'no panicking here',
     'a non-fatal error',
+    '    at new AssertionError (node:internal/assert/assertion_error:452:5)',
+    '    except AssertionError:',
     'started with --on-panic=restart panic=abort --fatal-errors',
   ])('a line that a correct server writes is not: %s', (line) => {
     expect(checked(wrote(line))).toMatchObject({ verdict: { verdict: 'valid' } });
+  });
+
+  test.each([
+    ['liveness', 'FATAL: cannot reach the primary, giving up'],
+    ['liveness', '{"level":"fatal","msg":"lost the lease"}'],
+    ['liveness', 'FATAL ERROR: Reached heap limit Allocation failed'],
+    ['liveness', 'fatal error: runtime: out of memory'],
+    ['safety', 'fatal error: concurrent map writes'],
+    ['safety', 'FATAL: the index is corrupt'],
+    ['safety', 'FATAL: assertion failed'],
+  ])('a fatal line violates %s: %s', (kind, line) => {
+    expect(checked(wrote(line))).toMatchObject({ verdict: { kind }, findings: [{ kind }] });
+    expect(checked(wrote(line), { patterns: 'fatal' })).toMatchObject({
+      verdict: { kind: 'safety' },
+    });
+  });
+
+  test('many servers that give up hide no panic', () => {
+    const lines = [...Array.from({ length: 30 }, () => 'FATAL: giving up'), 'panic: bad index'];
+    expect(checked(wrote(...lines))).toMatchObject({
+      verdict: { kind: 'safety' },
+      summary: expect.stringMatching(/panic: bad index$/),
+    });
+  });
+
+  test.each([
+    ['py-log', 'AssertionError: negative balance'],
+    ['java-assert', 'Exception in thread "main" java.lang.AssertionError: negative balance'],
+    [
+      'rust-unwrap',
+      "thread 'main' (_) panicked at r.rs:_: called `Option::unwrap()` on a `None` value",
+    ],
+    ['etcd-db-zap', 'failed to open database: invalid database', 'panic: failed to open database'],
+    ['redis-panic', 'Guru Meditation: DEBUG PANIC called at Unix time _ debug.c:_'],
+  ])('titles %s by its messages, without stack frames, and reads on', (name, ...titles) => {
+    const path = new URL(`../test/fixtures/crashes/${name}.txt`, import.meta.url);
+    const lines = [...readFileSync(path, 'utf8').split('\n'), 'panic: later'];
+    expect(checked(wrote(...lines))).toMatchObject({
+      findings: [...titles, 'panic: later'].map((title) => ({ title })),
+    });
   });
 
   test('colours do not hide a word, and are not in the summary', () => {

@@ -4,7 +4,8 @@
  *
  * A match is a violation regardless of what clients saw, because the node itself reports a failure.
  * Its evidence is the node, the file and the line, not entries of the history. Colours and other
- * control sequences are removed before matching.
+ * control sequences are removed before matching. The result has a finding for every different
+ * message, however often others were logged before it.
  *
  * A node whose disk fails, is full or damaged may end itself with such a line, so its logs are only
  * judged by patterns from the options.
@@ -21,29 +22,27 @@ import {
   type ProcessId,
 } from '../src/core/history/entry.ts';
 import { entryCount, marksIn } from '../src/core/history/entry-columns.ts';
+import { sampleFindings } from '../src/core/finding-title.ts';
+import { announcesCrash, messageTitle } from '../src/core/log-message.ts';
+import { stackTraceFilter } from '../src/core/stack-trace.ts';
 import type { NodeLog } from '../src/core/seams/checker.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../src/core/verdict.ts';
+import {
+  type CheckResult,
+  type Finding,
+  type InvalidKind,
+  invalid,
+  unknown,
+  valid,
+} from '../src/core/verdict.ts';
 import { fieldOf } from './availability/marks.ts';
 import { type GivenOptions, type OptionReader, readOptions } from './claims/options.ts';
 import { counted } from './claims/shown.ts';
+import { defaultPatterns, kindOfLine } from './log-patterns-default.ts';
 import type { NamedChecker } from './spec.ts';
-
-/**
- * Messages that servers log only when they crash. PostgreSQL ends a single session with `FATAL:  `
- * and two spaces, also for every client that connects while it starts, so that does not match.
- * Neither do options such as `on-panic` and `panic=abort`.
- */
-const defaultPatterns = [
-  '(?<![\\w-])panic(?![\\w=-])',
-  'panicked at',
-  '(?<![\\w-]|\\bnon )fatal(?![\\w=-]|: {2})',
-  'assertion (.{1,200} )?failed',
-  'uncaught exception',
-];
 
 /** `patterns`: case-insensitive regular expressions that replace the default ones. */
 export function logPatternsFrom(given: GivenOptions): NamedChecker {
-  const { patterns = defaultPatterns.map(toPattern) } = readOptions('log-patterns', given, {
+  const { patterns = defaultPatterns } = readOptions('log-patterns', given, {
     patterns: expressions,
   });
   const spec = { checker: 'log-patterns' };
@@ -121,40 +120,93 @@ function resultOf(
   patterns: readonly RegExp[],
   skippedIn: (log: NodeLog) => number,
 ): CheckResult {
-  const findings: Finding[] = [];
   const figures = { lines: 0, linesMatched: 0 };
+  const kept: Finding[] = [];
+  const seen = new Set<string>();
   for (const log of logs) {
-    const skipped = skippedIn(log);
-    let lineNumber = 0;
-    for (const line of log.lines) {
-      lineNumber += 1;
-      if (line === '' || lineNumber <= skipped) continue;
+    const isStackTrace = stackTraceFilter();
+    let hasMatched = false;
+    for (const line of messagesIn(log, skippedIn(log))) {
       figures.lines += 1;
-      const text = stripVTControlCharacters(line).slice(0, lineLengthMax);
-      if (!patterns.some((pattern) => pattern.test(text))) continue;
+      // A frame such as `zap.(*Logger).Panic(…)` belongs to the crash that was just reported.
+      if (hasMatched && patterns === defaultPatterns && isStackTrace(line.text)) continue;
+      if (!patterns.some((pattern) => pattern.test(line.text))) continue;
+      hasMatched = true;
       figures.linesMatched += 1;
-      if (findings.length < findingsMax) findings.push(findingOf(log, lineNumber, text));
+      const kind = patterns === defaultPatterns ? kindOfLine(line.text) : 'safety';
+      const found = findingOf(log, line, kind);
+      const finding = seen.has(keyOf(found)) || seen.size < titlesMax ? found : tooMany(kind);
+      if (kept.length < findingsMax || !seen.has(keyOf(finding))) kept.push(finding);
+      seen.add(keyOf(finding));
     }
   }
+  const findings = sampleFindings(
+    kept.toSorted((a, b) => Number(b.kind === 'safety') - Number(a.kind === 'safety')),
+    findingsMax,
+  );
+  const [first] = findings;
   return {
     checker: 'log-patterns',
-    verdict: findings.length === 0 ? valid : invalid('safety'),
-    summary:
-      findings[0]?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs matches`,
+    verdict: first === undefined ? valid : invalid(first.kind as InvalidKind),
+    summary: first?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs matches`,
     findings,
     judged: figures.lines,
     figures,
   };
 }
 
-const findingOf = ({ node, file }: NodeLog, line: number, text: string): Finding => ({
+const keyOf = ({ kind, title }: Finding): string => `${kind} ${title}`;
+
+interface LogLine {
+  readonly number: number;
+  readonly text: string;
+  /** The next line with words, if this one only announces a crash. */
+  readonly next?: string;
+}
+
+/** The lines after the first `skipped` that are not empty. An announcement waits for its sequel. */
+function* messagesIn({ lines }: NodeLog, skipped: number): Generator<LogLine, void> {
+  let number = 0;
+  let announcement: LogLine | undefined;
+  for (const raw of lines) {
+    number += 1;
+    if (raw === '' || number <= skipped) continue;
+    const line = { number, text: stripVTControlCharacters(raw).slice(0, lineLengthMax) };
+    if (announcement !== undefined && /\p{L}/u.test(line.text)) {
+      yield { ...announcement, next: line.text.trim() };
+      announcement = undefined;
+    }
+    if (announcesCrash(line.text)) announcement = line;
+    else yield line;
+  }
+  if (announcement !== undefined) yield announcement;
+}
+
+const findingOf = (
+  { node, file }: NodeLog,
+  { number, text, next }: LogLine,
+  kind: InvalidKind,
+): Finding => ({
   type: 'log-pattern',
-  kind: 'safety',
-  summary: `node ${node} wrote on line ${line} of ${file}: ${text.slice(0, shownLengthMax)}`,
+  title: messageTitle(next === undefined ? text : `${text} ${next}`),
+  kind,
+  // Older `--known` files match the quoted text, so its length must stay the same.
+  summary: `node ${node} wrote on line ${number} of ${file}: ${text.slice(0, shownLengthMax)}`,
+  ...(next !== undefined && { story: [`The log continues: ${next.slice(0, shownLengthMax)}`] }),
   entries: [],
-  details: { node, file, line, text },
+  details: { node, file, line: number, text },
+});
+
+/** Stands for the messages beyond the limit, so that a gate does not pass them unseen. */
+const tooMany = (kind: InvalidKind): Finding => ({
+  type: 'log-pattern',
+  title: 'too many different messages',
+  kind,
+  summary: `more than ${titlesMax} different messages match; the others are not listed`,
+  entries: [],
 });
 
 const findingsMax = 20;
+const titlesMax = 200;
 const lineLengthMax = 10_000;
 const shownLengthMax = 120;

@@ -8,9 +8,11 @@
 import type { Checker } from '../src/core/seams/checker.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
+import { messageTitle } from '../src/core/log-message.ts';
 import { type Finding, invalid, valid } from '../src/core/verdict.ts';
+import { shortened } from '../src/core/visible-text.ts';
 
-/** The `f` of the mark, whose value is `{ node, how }`. */
+/** The `f` of the mark, whose value is `{ node, how, error }`. */
 export const nodeExited = 'node-exited';
 
 /** A node that exits by itself has given up or crashed: both are findings. */
@@ -33,14 +35,23 @@ export const unexpectedExits: Checker = {
 interface NodeExit {
   readonly node: string;
   readonly how: string;
+  /** The line of the node's log that says why; absent if there is none, and in older runs. */
+  readonly error: unknown;
 }
 
 function toFinding({ index, value }: Entry): Finding {
-  const { node = 'without a name', how = 'unknown how' } = (value ?? {}) as Partial<NodeExit>;
+  const exit = (value ?? {}) as Partial<NodeExit>;
+  const { node = 'without a name', how = 'unknown how' } = exit;
+  const error = typeof exit.error === 'string' ? exit.error : '';
+  // The semicolon matters: older `--known` files match the summary up to it.
+  const logged = error === '' ? '' : `; it logged: ${shortened(error, shownLengthMax)}`;
   return {
     type: 'unexpected-exit',
+    title: `${how}: ${messageTitle(error) || 'cause unknown'}`,
     kind: 'liveness',
-    summary: `node ${node} ended by itself: ${how}`,
+    summary: `node ${node} ended by itself: ${how}${logged}`,
     entries: [index],
   };
 }
+
+const shownLengthMax = 300;

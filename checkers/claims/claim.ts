@@ -11,6 +11,7 @@ import { phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
+import { unfinishedNote } from '../../src/core/unfinished-check.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { splitByObject } from '../linearizability/split.ts';
 import type { NamedChecker } from '../spec.ts';
@@ -95,6 +96,10 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
         }
       } catch (thrown) {
         if (!(thrown instanceof BudgetEnded)) throw thrown;
+        const result = resultOf(claim, judged, objects.length);
+        return isViolated
+          ? { ...result, findings: [...result.findings, unfinishedNote()] }
+          : result;
       }
       return resultOf(claim, judged, objects.length);
     },

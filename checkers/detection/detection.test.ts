@@ -66,6 +66,13 @@ describe('a dead node', () => {
     ]);
   });
 
+  test('that is missed many times hides no wrong suspicion', async () => {
+    const missed = Array.from({ length: 25 }, (_, index) => answer(13 + index / 10, [])).flat();
+    expect(await check(...killed, ...missed, ...answer(23, ['n2']))).toContain(
+      'n1 suspected n2 at 23.00 s, which was alive and reachable',
+    );
+  });
+
   test('must be trusted again some time after it was started', async () => {
     expect(await check(...killed, ...answer(21, ['n2']), ...answer(23, []))).toEqual(['valid']);
     expect(await check(...killed, ...answer(23, ['n2']))).toEqual([

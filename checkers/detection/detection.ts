@@ -6,6 +6,7 @@
  * and which may have been silent. A pause is a reason to suspect the paused node, but not for
  * suspecting others, not even for the paused node itself. Neither is a wrong clock or a slow disk.
  */
+import { sampleFindings } from '../../src/core/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
 import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
@@ -144,7 +145,7 @@ function resultOf(judged: readonly Judged[]): CheckResult {
   const findings = judged.flatMap((each) => each.findings);
   const opinions = judged.reduce((sum, each) => sum + each.opinions, 0);
   const figures = { answers: judged.length, opinions, wrong: findings.length };
-  const shared = { checker: 'detection', findings: findings.slice(0, findingsMax), figures };
+  const shared = { checker: 'detection', findings: sampleFindings(findings, findingsMax), figures };
   if (findings.length > 0)
     return { ...shared, verdict: invalid('safety'), summary: findings[0]!.summary };
   return opinions === 0

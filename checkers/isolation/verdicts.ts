@@ -1,4 +1,5 @@
 /** Converts the detected anomalies to a verdict, findings and a summary. */
+import { unfinishedNote } from '../../src/core/unfinished-check.ts';
 import {
   type CheckResult,
   type Finding,
@@ -72,7 +73,7 @@ export function resultOf(found: Found): CheckResult {
     checker: found.checker,
     verdict,
     summary: summarySentence(found, verdict, counts, findings, isolation.not),
-    findings,
+    findings: violated && found.spent !== undefined ? [...findings, unfinishedNote()] : findings,
     isolation,
     figures: found.figures,
   };

@@ -70,7 +70,8 @@ describe('an adversarial history', () => {
     const history = numbered([...adversarial(30), ...adversarial(2, 'easy', 100)]);
     const result = await check(kv, history, { ...generous, timeMsMax: 2000 });
     expect(result.verdict).toEqual({ verdict: 'invalid', kind: 'safety' });
-    expect(result.findings.map(({ summary }) => summary)).toEqual([
+    const violations = result.findings.filter(({ kind }) => kind !== 'note');
+    expect(violations.map(({ summary }) => summary)).toEqual([
       expect.stringMatching(/^impossible read of key easy: client 100 read "aaaaaaa"/),
     ]);
   });

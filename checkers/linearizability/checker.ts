@@ -11,14 +11,15 @@ import { usageError } from '../../src/core/errors.ts';
 import { entryCount, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nearestHint } from '../../src/core/nearest.ts';
 import type { Budget, Found } from '../../src/core/seams/checker.ts';
+import { unfinishedNote } from '../../src/core/unfinished-check.ts';
 import type { CheckResult } from '../../src/core/verdict.ts';
 import { BudgetEnded } from '../meter.ts';
 import type { NamedChecker } from '../spec.ts';
-import type { EngineName } from './engines.ts';
+import { type EngineName, engines } from './engines.ts';
 import { decide, type Decided, limitsOf } from './decide.ts';
 import type { Limits } from './engine.ts';
 import { onKey } from './headline.ts';
-import { entryOf, findingsOf, refutation } from './findings.ts';
+import { entryOf, explainer, findingsOf, refutation } from './findings.ts';
 import type { Model } from './model.ts';
 import {
   type ModelName,
@@ -27,6 +28,7 @@ import {
   models,
   startsAnywhere,
 } from './models/registry.ts';
+import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
 import { disputed, linear, undecided, unproven, unread, vacuous, violated } from './results.ts';
 
@@ -110,8 +112,22 @@ function explain(
   const { parts, violations, refuted } = decided;
   const findings = findingsOf(engine, parts, violations, limits, counterexamples);
   const proven = findings.filter(({ kind }) => kind === 'safety');
-  if (proven.length > 0)
-    return violated(decided, violations.length - (findings.length - proven.length), proven);
+  if (proven.length > 0) {
+    const first = violated(decided, violations.length - (findings.length - proven.length), proven);
+    if (!counterexamples) return first;
+    const others = findingsOfOtherTitles(decided, proven, {
+      engine: engines[engine],
+      limits,
+      explain: explainer(engine, parts, limits, true),
+    });
+    const isCutShort =
+      performance.now() > limits.deadlineMs ||
+      decided.undecided.some(({ outcome }) => outcome.by !== 'steps');
+    return {
+      ...first,
+      findings: [...proven, ...others, ...(isCutShort ? [unfinishedNote()] : [])],
+    };
+  }
   const notes = [...findings, ...refuted.map((part) => refutation(engine, part))];
   const disputes = notes.filter(({ type }) => type === 'engines-disagree');
   if (disputes.length > 0) return disputed(decided, disputes);

@@ -33,10 +33,23 @@ export function findingsOf(
   counterexamples: boolean,
 ): Finding[] {
   const shown = violations.toSorted((a, b) => entryOf(a) - entryOf(b)).slice(0, findingsMax);
+  const findings = shown.map(explainer(engine, parts, limits, counterexamples, shown.length));
+  // The blocked operation may be a later one than the search reported.
+  return findings.toSorted((a, b) => lookedAt(a) - lookedAt(b));
+}
+
+/** Turns a violation into a finding, with one of `sharers` equal parts of the budget for that. */
+export function explainer(
+  engine: EngineName,
+  parts: readonly Part[],
+  limits: Omit<Limits, 'stepsMax'>,
+  counterexamples: boolean,
+  sharers = findingsMax,
+): (violation: Violation) => Finding {
   const bySearch = ({ place, problem, furthestEvent: reached }: Violation): Finding => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
-    const stepsInAll = stepsForAllFindings / shown.length;
+    const stepsInAll = stepsForAllFindings / sharers;
     const furthest =
       engine === 'dsp'
         ? furthestEventOf(attemptsOf(engines.dsp, shrinking, stepsInAll), problem, reached)
@@ -67,15 +80,12 @@ export function findingsOf(
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
     return bySearch({ place, problem, furthestEvent: outcome.furthestEvent });
   };
-  const findings = shown.map((violation) =>
+  return (violation) =>
     withCause(
       byQueueCore(violation) ?? bySearch(violation),
       violation.problem.model,
       parts[violation.place]!.recorded(),
-    ),
-  );
-  // The blocked operation may be a later one than the search reported.
-  return findings.toSorted((a, b) => lookedAt(a) - lookedAt(b));
+    );
 }
 
 /** The first operation that a reader should look at. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { signatureOf } from '../../src/core/finding-title.ts';
 import { pair } from '../../src/core/history/operation.ts';
 import { describeVerdict } from '../../src/core/verdict.ts';
 import { scaled } from '../../test/support/size.ts';
@@ -181,3 +182,17 @@ function randomHistory(tape: readonly number[]): RecordedEntry[] {
   }
   return entries;
 }
+
+test('one kind of violation hides no other', async () => {
+  const written = ['a', 'b', 'c', 'd'].flatMap((row, index) => write(row, index + 1));
+  const unsorted = scan({ b: 2, a: 1, c: 3 });
+  const wrong = [...scan({}, ['a', 'e']), ...scan({ d: 99 }, ['d', 'e'])];
+  const { findings } = await judged([...written, ...unsorted, ...wrong]);
+  expect(findings.map(signatureOf)).toEqual(
+    expect.arrayContaining([
+      'rows-out-of-order',
+      'not-linearizable stale read',
+      'not-linearizable impossible read',
+    ]),
+  );
+});

@@ -34,18 +34,22 @@ export function scansFrom(options: Readonly<Record<string, unknown>>): NamedChec
     spec: { checker: name, options: { consistency } },
     async check(input, budget, found) {
       const alone = await claimChecker(answers).check(input, budget, found);
-      if (alone.verdict.verdict !== 'valid') return alone;
-      const named = (result: CheckResult): CheckResult =>
-        result.verdict.verdict === 'valid'
+      if (alone.verdict.verdict === 'unknown') return alone;
+      const combined = (result: CheckResult): CheckResult => {
+        if (alone.verdict.verdict === 'invalid')
+          return { ...alone, findings: [...alone.findings, ...result.findings] };
+        return result.verdict.verdict === 'valid'
           ? { ...result, checker: name, summary: `${alone.summary}; ${result.summary}` }
           : { ...result, checker: name };
+      };
       const asked = { ...input, history: asTransactions(input.history) };
-      const result = named(await rows.check(asked, budget, (soFar) => found?.(named(soFar))));
-      if (result.verdict.verdict !== 'invalid') return result;
+      const result = await rows.check(asked, budget, (soFar) => found?.(combined(soFar)));
+      if (result.verdict.verdict !== 'invalid') return combined(result);
       const stale = await staleRows(asked, budget);
-      if (stale.length === 0) return result;
+      if (stale[0]?.kind !== 'safety')
+        return combined({ ...result, findings: [...result.findings, ...stale] });
       const others = result.findings.filter(({ type }) => type !== 'cyclic-versions');
-      return { ...result, summary: stale[0]!.summary, findings: [...stale, ...others] };
+      return combined({ ...result, summary: stale[0].summary, findings: [...stale, ...others] });
     },
   };
 }

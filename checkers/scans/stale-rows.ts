@@ -4,13 +4,15 @@
  * isolation anomaly that they also cause.
  */
 import { addTo } from '../claims/groups.ts';
+import { sampleFindings } from '../../src/core/finding-title.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Budget, CheckInput } from '../../src/core/seams/checker.ts';
+import { unfinishedNote } from '../../src/core/unfinished-check.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { linearizable } from '../linearizability/checker.ts';
 import type { Step } from './as-transactions.ts';
 
-const rowsMax = 3;
+const findingsMax = 3;
 
 /**
  * `input` has scans and writes as transactions. The result is empty if only several rows together
@@ -19,13 +21,15 @@ const rowsMax = 3;
 export async function staleRows(input: CheckInput, budget: Budget): Promise<readonly Finding[]> {
   const register = linearizable('register');
   const findings: Finding[] = [];
+  const deadlineMs = performance.now() + budget.timeMsMax;
   for (const entries of entriesByRow(input.history.entries).values()) {
     const history = { header: input.history.header, entries, torn: false };
-    const result = await register.check({ ...input, history }, budget);
-    findings.push(...result.findings.filter(({ kind }) => kind === 'safety').slice(0, 1));
-    if (findings.length === rowsMax) break;
+    const timeMsMax = deadlineMs - performance.now();
+    if (timeMsMax <= 0) return [...sampleFindings(findings, findingsMax), unfinishedNote()];
+    const result = await register.check({ ...input, history }, { ...budget, timeMsMax });
+    findings.push(...result.findings.filter(({ kind }) => kind === 'safety'));
   }
-  return findings;
+  return sampleFindings(findings, findingsMax);
 }
 
 /** The history of each row, as reads and writes of a register. */

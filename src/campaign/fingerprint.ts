@@ -1,8 +1,11 @@
 /**
  * A fingerprint names a kind of failure without the values of one run: the verdict, the checker,
  * the type of the finding and its title: `invalid linearizable not-linearizable stale read`.
- * Users keep fingerprints in files, so their form must stay the same.
+ * Users keep fingerprints in files, so a form that was once printed must keep matching.
  */
+import { titleFromSummary, titleOf } from '../core/finding-title.ts';
+import { messageTitle } from '../core/log-message.ts';
+import { unfinishedCheck } from '../core/unfinished-check.ts';
 import type { CheckResult, Finding } from '../core/verdict.ts';
 import { visibleLine } from '../core/visible-text.ts';
 import { isIgnored } from '../gate/ignored-check.ts';
@@ -14,7 +17,7 @@ export interface FailureKind {
   readonly summary: string;
 }
 
-type BriefFinding = Pick<Finding, 'type' | 'kind' | 'summary'>;
+type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>;
 type Words = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
 interface BriefCheck extends Pick<
@@ -32,7 +35,9 @@ interface Judged extends Words, Pick<VerdictFile, 'error'> {
 export function failureKindsOf(run: Judged): FailureKind[] {
   if (run.verdict === 'valid') return [];
   if (run.verdict === 'error') return [kindFromWords(run)];
-  const kinds = run.checks.filter((check) => !isIgnored(run, check)).flatMap(kindsOfCheck);
+  const kinds = run.checks
+    .filter((check) => !isIgnored(run, check))
+    .flatMap((check) => kindsOfCheck(check, run));
   if (!kinds.some(({ fingerprint }) => verdictIn(fingerprint) === run.verdict))
     kinds.unshift(kindFromWords(run));
   if (run.error !== undefined)
@@ -47,59 +52,66 @@ export function kindFromWords(
 ): FailureKind {
   const { verdict, summary, checker = 'run' } = run;
   if (verdict === 'error')
-    return named(summary, verdict, run.errorCode ?? 'harness', withoutValues(summary));
+    return named(summary, verdict, run.errorCode ?? 'harness', messageTitle(summary));
   const type = verdict === 'unknown' ? run.reason : (run.finding ?? run.kind);
-  return named(summary, verdict, checker, type ?? verdict, titleOf(type, summary));
+  return named(summary, verdict, checker, type ?? verdict, titleFromSummary(type ?? '', summary));
 }
 
 export const verdictIn = (fingerprint: string): string => fingerprint.split(' ', 1)[0]!;
 
-/** The line of `--known` that covers every title of a checker's `not-linearizable`. */
-export const untitled = (fingerprint: string): string =>
-  /^invalid .+ not-linearizable(?= )/.exec(fingerprint)?.[0] ?? fingerprint;
+/** A check that crashed has tested nothing, like a run that did. */
+export const isError = (fingerprint: string): boolean =>
+  /^error |^unknown .* check-failed$/.test(fingerprint);
+
+/** The wider fingerprints that earlier versions gave this failure, which still excuse it. */
+export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
+  const [untitled, type = ''] = typesWithTitles.exec(fingerprint) ?? [];
+  if (untitled === undefined)
+    return fingerprint.endsWith(afterCrash) ? [fingerprint.slice(0, -afterCrash.length)] : [];
+  const former = normalFingerprint(`${untitled} ${titleFromSummary(type, summary)}`);
+  return type === 'not-linearizable' ? [untitled] : [former];
+}
+
+const typesWithTitles = /^invalid .+? (not-linearizable|log-pattern|unexpected-exit|leak)(?= )/;
+
+/** A crash leaves clients without a server. Excusing that must not excuse a server that hangs. */
+const afterCrash = ' after a crash';
 
 /** Completes a kind from a row that was written without titles. */
 export const titled = (kind: FailureKind): FailureKind =>
   kind.fingerprint.endsWith(' not-linearizable')
-    ? named(kind.summary, kind.fingerprint, titleOf('not-linearizable', kind.summary))
+    ? named(kind.summary, kind.fingerprint, titleFromSummary('not-linearizable', kind.summary))
     : kind;
 
 export const normalFingerprint = (text: string): string =>
   visibleLine(text.trim().replaceAll(/\s+/g, ' '));
 
-export function kindsOfCheck({
-  checker,
-  verdict,
-  summary,
-  findings = [],
-}: BriefCheck): FailureKind[] {
+export function kindsOfCheck(check: BriefCheck, run: Pick<Judged, 'checks'>): FailureKind[] {
+  const { checker, verdict, summary, findings = [] } = check;
   if (verdict.verdict === 'valid') return [];
   const violations = findings.filter(({ kind }) => kind !== 'note');
   if (verdict.verdict === 'unknown' || violations.length === 0)
     return [kindFromWords({ ...verdict, checker, summary })];
-  return violations.map((each) =>
-    kindFromWords({ verdict: 'invalid', checker, finding: each.type, summary: each.summary }),
-  );
+  const unfinished = findings.filter(({ type }) => type === unfinishedCheck);
+  return [
+    ...violations.map((finding) => kindOfFinding(checker, finding, run)),
+    ...unfinished.map((note) => named(note.summary, 'unknown', checker, titleOf(note))),
+  ];
+}
+
+/** `run` is absent while the load lasts. */
+export function kindOfFinding(
+  checker: string,
+  finding: Omit<BriefFinding, 'kind'>,
+  run?: Pick<Judged, 'checks'>,
+): FailureKind {
+  const hasCrash = ({ findings = [] }: BriefCheck) =>
+    findings.some(({ type }) => type === 'unexpected-exit');
+  const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
+  return named(finding.summary, 'invalid', checker, finding.type, titleOf(finding), cause);
 }
 
 const named = (summary: string, ...words: readonly string[]): FailureKind => ({
   fingerprint: normalFingerprint(words.join(' ')),
   summary,
 });
-
-/** Most types are their own title. These three cover any crash, log line and wrong answer. */
-function titleOf(type: string | undefined, summary: string): string {
-  if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? 'contradiction';
-  return type === 'log-pattern' || type === 'unexpected-exit'
-    ? withoutValues(summary.slice(summary.indexOf(': ') + 1).split(';', 1)[0]!)
-    : '';
-}
-
-/** A closed list, because keys and values may be any words. */
-const anomalies = /^(stale read|lost update|impossible (read|update))/;
-
-const titleLengthMax = 200;
-
-/** Words with digits are times, ids and addresses, which differ from run to run. */
-const withoutValues = (text: string): string =>
-  text.replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word)).slice(0, titleLengthMax);

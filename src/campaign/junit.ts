@@ -6,7 +6,7 @@ import { verdictWords } from '../gate/judged-run.ts';
 import { suitesXml, type Case, type Suite } from '../gate/junit-xml.ts';
 import { verdictIn } from './fingerprint.ts';
 import { groupLine, kindsOfRun, type FailureGroup } from './groups.ts';
-import type { Gate } from './policy.ts';
+import type { Gate } from './gate.ts';
 import type { CampaignSummary, CellSummary } from './summary.ts';
 import type { Row } from './row.ts';
 

@@ -8,7 +8,7 @@ import { codeBlock, markdownTable, markdownText } from '../gate/markdown.ts';
 import { signs } from '../gate/summary.ts';
 import type { Campaign } from './campaign.ts';
 import { groupLine } from './groups.ts';
-import { gateLines } from './policy.ts';
+import { gateLines } from './gate.ts';
 import type { CampaignSummary } from './summary.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */

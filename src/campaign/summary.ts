@@ -5,8 +5,9 @@
  */
 import { confidenceSentence } from '../core/confidence.ts';
 import { runsPlanned, type Campaign } from './campaign.ts';
+import { openGate, type Gate } from './gate.ts';
 import { openGroups, type FailureGroup } from './groups.ts';
-import { gateOf, type Gate, type Policy } from './policy.ts';
+import type { Policy } from './policy.ts';
 import type { Row } from './row.ts';
 
 /** The content of `summary.json`. */
@@ -65,6 +66,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
   const failures: Row[] = [];
   const groups = openGroups();
   const groupsByCell = new Map(campaign.cells.map(({ name }) => [name, openGroups()]));
+  const gate = policy && openGate(policy);
   let failed = 0;
   const total = (): Counts => [...cells.values()].reduce(sum, none);
   let worst: Pick<Row, 'verdict' | 'errorCode'> = { verdict: 'valid' };
@@ -79,6 +81,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
       if (row.verdict === 'valid') return;
       failed += 1;
       groups.add(row);
+      gate?.add(row);
       groupsByCell.get(row.cell)!.add(row);
       if (failures.length < failuresMax) failures.push(row);
     },
@@ -103,7 +106,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
         failures: [...failures],
         failuresBeyond: failed - failures.length,
         groups: groups.all(),
-        ...(policy && { gate: gateOf(groups.all(), policy, complete) }),
+        ...(gate && { gate: gate.result(groups.all(), complete) }),
       };
     },
   };

@@ -1,5 +1,5 @@
 /** The exit status under `--known` or `--fail-on`: that of the worst failure not excused. */
-import type { Gate } from '../campaign/policy.ts';
+import type { Gate } from '../campaign/gate.ts';
 import { exitStatus } from '../core/errors.ts';
 import { worstStatus } from './verdict-status.ts';
 

@@ -1,4 +1,6 @@
 /** Makes one run for the command line: shows its progress, and handles signals. */
+import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
+import { fails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
@@ -11,6 +13,7 @@ export interface OneRunOptions {
   readonly outFolder: string;
   readonly keep: boolean;
   readonly stopOnViolation: boolean;
+  readonly policy?: Policy | undefined;
   /** Shown above the progress. */
   readonly title: string;
   readonly quiet: boolean;
@@ -21,6 +24,8 @@ export interface OneRunOptions {
 export interface OneRun {
   /** Absent if the run was stopped at once. */
   readonly result: RunResult | undefined;
+  /** The violation that ended the load. */
+  readonly stoppedBy?: FailureKind | undefined;
   /** 130 or 143 when a signal ended it. */
   readonly interruptedBy: number | undefined;
 }
@@ -29,6 +34,8 @@ export interface OneRun {
 export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun> {
   await using view = progressView(options.title, options.quiet, statusLine);
   using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
+  const { policy } = options;
+  let stoppedBy: FailureKind | undefined;
   try {
     const result = await runPlan(plan, {
       definitions: options.definitions,
@@ -37,15 +44,17 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
       checkDeterminism: options.checkDeterminism,
       onProgress: (snapshot) => view.update(snapshot),
       stopOnViolation: options.stopOnViolation,
-      onViolation: ({ seconds, summary }) =>
-        view.note(
-          `violation after ${Math.round(seconds)} s: ${summary}${options.stopOnViolation ? '; ending the load' : ''}`,
-        ),
+      isExcused: policy && ((seen) => !fails(kindOfFinding(seen.checker, seen), policy)),
+      onViolation(seen) {
+        if (seen.endsLoad) stoppedBy = kindOfFinding(seen.checker, seen);
+        const sequel = seen.endsLoad ? '; ending the load' : seen.isExcused ? '; excused' : '';
+        view.note(`violation after ${Math.round(seen.seconds)} s: ${seen.summary}${sequel}`);
+      },
       onFolder: (folder) => options.verbose && view.note(folder),
       signal: interruption.graceful,
       stopNow: interruption.now,
     });
-    return { result, interruptedBy: interruption.status };
+    return { result, stoppedBy, interruptedBy: interruption.status };
   } catch (thrown) {
     if (!interruption.now.aborted) throw thrown;
     return { result: undefined, interruptedBy: interruption.status };

@@ -4,12 +4,12 @@
  */
 import { type CompleteConfig, configSchema } from '../config/schema.ts';
 import { existsSync, readFileSync } from 'node:fs';
-import { failureKindsOf } from '../campaign/fingerprint.ts';
+import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
-import { gateLines, gateOf, runFails, type Policy } from '../campaign/policy.ts';
-import { runName } from '../gate/judged-run.ts';
+import type { Policy } from '../campaign/policy.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../gate/terminal.ts';
 import { readJudgedRun } from '../gate/write-gate-files.ts';
@@ -18,6 +18,7 @@ import type { Definitions } from '../run/definitions.ts';
 import { shrinkCommand } from '../run/replay.ts';
 import { refuseFileForResults } from '../store/run-folder.ts';
 import type { RunResult } from '../run/run.ts';
+import { gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
 import { oneRun } from './one-run.ts';
@@ -50,6 +51,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   const kept: VerdictFile[] = [];
   const { policy } = options;
   const groups = openGroups();
+  const gate = policy && openGate(policy);
   let status: number = exitStatus.valid;
   let interruption: number | undefined;
   let toShrink: FailedTest | undefined;
@@ -57,7 +59,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   for (const plan of plans) {
     const title = titleOf(plan, ++ordinal, runs);
     if (options.verbose) sayJson(plan);
-    const { result, interruptedBy } = await oneRun(plan, {
+    const { result, stoppedBy, interruptedBy } = await oneRun(plan, {
       ...options,
       outFolder: options.out,
       title,
@@ -65,17 +67,18 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     let hasFailed = true;
     if (result !== undefined) {
       const { verdict } = result;
-      const run = { ...verdict, cell: runName(plan), failureKinds: failureKindsOf(verdict) };
-      groups.add(run);
-      hasFailed = runFails(run, policy);
+      const gated = gatedRun(plan, verdict, policy, stoppedBy);
+      groups.add(gated.run);
+      gate?.add(gated.run);
+      hasFailed = gated.hasFailed;
       if (hasFailed && verdict.verdict === 'invalid' && plan.runtime === 'sim')
-        toShrink ??= { folder: result.folder, plan };
+        toShrink ??= { folder: result.folder, plan, finding: gated.newFinding };
       if (policy === undefined) status = worstStatus([status, statusOf(verdict)]);
-      status = worstStatus([status, await writeReports(result.folder, policy)]);
+      status = worstStatus([status, await writeReports(result.folder, gated.junitPolicy)]);
       updateIndex(options.out);
       tally.set(verdict.verdict, (tally.get(verdict.verdict) ?? 0) + 1);
       if (options.json) kept.push(verdict);
-      tell(result, plan, runs, options);
+      tell(result, plan, runs, options, gated.newFinding);
       if (!options.json && (hasFailed || verdict.verdict === 'valid')) annotate(result.folder);
       options.onResult?.(result);
     }
@@ -85,10 +88,10 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   }
   if (options.json) printJson(runs === 1 ? kept[0] : kept);
   else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
-  if (policy !== undefined) {
-    const gate = gateOf(groups.all(), policy, interruption === undefined);
-    (options.json ? say : print)(gateLines(gate));
-    status = worstStatus([status, gateStatus(gate)]);
+  if (gate !== undefined) {
+    const outcome = gate.result(groups.all(), interruption === undefined);
+    (options.json ? say : print)(gateLines(outcome));
+    status = worstStatus([status, gateStatus(outcome)]);
   }
   if (options.shrink && toShrink !== undefined && interruption === undefined)
     await shrinkAfterTest(toShrink, options);
@@ -103,9 +106,11 @@ function tell(
   plan: Plan,
   runs: number,
   { json, checkDeterminism, definitions }: RunAllOptions,
+  newFinding: Finding | undefined,
 ): void {
   const { verdict } = result.verdict;
   const more = {
+    ...(newFinding === undefined ? {} : { new: newFinding.summary }),
     ...(definitions.file === undefined && isForgotten(plan)
       ? { tested: `dsp's own ${plan.system}: this folder has no dsp.config.ts` }
       : {}),

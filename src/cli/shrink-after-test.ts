@@ -4,6 +4,7 @@
  */
 import { messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import type { Finding } from '../core/verdict.ts';
 import { renderReport } from '../report/render.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { shrinkBriefly } from '../shrink/shrink-briefly.ts';
@@ -14,10 +15,12 @@ import { counted } from './progress/shrink-status.ts';
 export interface FailedTest {
   readonly folder: string;
   readonly plan: Plan;
+  /** The violation to preserve; by default the most severe one. */
+  readonly finding?: Finding | undefined;
 }
 
 export async function shrinkAfterTest(
-  { folder, plan }: FailedTest,
+  { folder, plan, finding }: FailedTest,
   { definitions, quiet }: { readonly definitions: Definitions; readonly quiet: boolean },
 ): Promise<void> {
   using interruption = listenForInterruption(() => {});
@@ -25,7 +28,7 @@ export async function shrinkAfterTest(
   const note = quiet ? (): void => {} : say;
   note(`shrinking seed ${plan.seed} for the report; Ctrl-C or --no-shrink skips this`);
   try {
-    const counts = await shrinkBriefly(folder, plan, definitions, graceful);
+    const counts = await shrinkBriefly(folder, plan, definitions, graceful, finding);
     if (counts === undefined) return note(`not shrunk: ${graceful.aborted ? 'interrupted' : none}`);
     await renderReport(folder);
     const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;

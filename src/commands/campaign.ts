@@ -46,8 +46,8 @@ export class Campaign extends DspCommand {
 
   override async run(): Promise<number> {
     const { flags } = await this.parse(Campaign);
-    const { readPolicy } = await import('../campaign/policy.ts');
-    const policy = readPolicy(flags.known, flags['fail-on']);
+    const { policyOf } = await import('../cli/policy.ts');
+    const policy = policyOf(flags);
     const { openCampaign } = await import('../cli/campaign/open.ts');
     const opened = await openCampaign(flags);
     if (flags['dry-run']) {

@@ -27,9 +27,10 @@ export class Report extends DspCommand {
     const { args, flags } = await this.parse(Report);
     const { renderReport } = await import('../report/render.ts');
     const { writeGateFiles } = await import('../gate/write-gate-files.ts');
-    const { excusedBy, readPolicy } = await import('../campaign/policy.ts');
+    const { excusedBy } = await import('../campaign/policy.ts');
+    const { policyOf } = await import('../cli/policy.ts');
     const folder = await namedRun(args.run, flags);
-    writeGateFiles(folder, excusedBy(readPolicy(flags.known, flags['fail-on'])));
+    writeGateFiles(folder, excusedBy(policyOf(flags)));
     print(await renderReport(folder));
     return exitStatus.valid;
   }

@@ -47,8 +47,8 @@ export class Test extends DspCommand {
 
   override async run(): Promise<number> {
     const { flags } = await this.parse(Test);
-    const { readPolicy } = await import('../campaign/policy.ts');
-    const policy = readPolicy(flags.known, flags['fail-on']);
+    const { policyOf } = await import('../cli/policy.ts');
+    const policy = policyOf(flags);
     const resolved = await resolveWithFile({
       flags: typedSettings(flags),
       environment: process.env,

@@ -82,6 +82,11 @@ export function describeVerdict(verdict: Verdict): string {
 export interface Finding {
   /** A stable, short name of the problem: `not-linearizable`, `two-leaders-in-a-generation`. */
   readonly type: string;
+  /**
+   * Tells apart different failures of one type, such as the message of a crash. It is part of the
+   * fingerprint, so it must not contain values that differ from run to run.
+   */
+  readonly title?: string;
   readonly kind: InvalidKind | 'note';
   /** One sentence that can be understood without the data. */
   readonly summary: string;

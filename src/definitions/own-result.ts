@@ -14,6 +14,7 @@ const texts = z.array(is('a text', isText), 'a list of texts');
 const finding = z.object(
   {
     type: is<string>('a short name', isText),
+    title: z.string('a string').optional(),
     kind: z.enum(['safety', 'liveness', 'note'], "'safety', 'liveness' or 'note'"),
     summary: is<string>('a sentence', isText),
     entries: z.array(z.int('an index').min(0, 'an index'), 'a list of indexes of the history'),

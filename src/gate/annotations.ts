@@ -5,6 +5,7 @@
  * become a command: text is put on one line, and the characters that end a message or a property
  * are encoded.
  */
+import { sampleFindings } from '../core/finding-title.ts';
 import { shortened, visibleLine } from '../core/visible-text.ts';
 import { explanationOf } from './explanation.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
@@ -27,7 +28,10 @@ export function annotations({ folder, plan, verdict }: JudgedRun): string[] {
         `${explained(verdict.error ?? verdict.summary, explanationOf(verdict))} ${where}`,
       ),
     ];
-  const shown = grave.length <= annotationsMax ? grave : grave.slice(0, annotationsMax - 1);
+  const shown =
+    grave.length <= annotationsMax
+      ? grave
+      : sampleFindings(grave, annotationsMax - 1).slice(0, annotationsMax - 1);
   const more = grave.length - shown.length;
   return [
     ...shown.map(({ type, summary, story }) =>

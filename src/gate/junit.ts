@@ -14,7 +14,7 @@ import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
 
 /** Whether `--known` or `--fail-on` lets a check pass that is not valid. */
-export type IsExcused = (check: CheckResult) => boolean;
+export type IsExcused = (check: CheckResult, run: JudgedRun['verdict']) => boolean;
 
 export const junitXml = (runs: readonly JudgedRun[], isExcused: IsExcused = () => false): string =>
   suitesXml(runs.map((run) => suiteOf(run, isExcused)));
@@ -67,7 +67,7 @@ export const outcomes = {
 
 function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, isExcused: IsExcused): Case {
   const outcome = isIgnored(verdict, check) ? 'passed' : outcomes[check.verdict.verdict];
-  const excused = outcome !== 'passed' && isExcused(check);
+  const excused = outcome !== 'passed' && isExcused(check, verdict);
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${finding.kind}): ${visibleLine(finding.summary)}`].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),

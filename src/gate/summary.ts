@@ -2,6 +2,7 @@
  * `summary.md`: a run on one screen, for the summary of a job in continuous integration or a
  * comment on a change.
  */
+import { sampleFindings } from '../core/finding-title.ts';
 import { shortened } from '../core/visible-text.ts';
 import { describeVerdict } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -45,7 +46,7 @@ const failure = ({ error, errorHint, interrupted }: VerdictFile): string[] => [
 
 function findings({ findings: all }: VerdictFile): string[] {
   if (all.length === 0) return [];
-  const items = all
+  const items = sampleFindings(all, findingsMax)
     .slice(0, findingsMax)
     .map(({ type, kind, summary }) => `- **${markdownText(type)}** (${kind}): ${line(summary)}`);
   const more = all.length - items.length;

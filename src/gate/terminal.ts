@@ -2,6 +2,7 @@
  * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
  * Callers must escape control characters (`src/cli/output.ts`).
  */
+import { sampleFindings } from '../core/finding-title.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
 import { grouped } from '../core/numbers.ts';
@@ -200,7 +201,9 @@ function checkLines(
     `${paint(colour, signs[verdict.verdict])} ${paint('bold', checker)}: ${describeVerdict(verdict)}`,
     `    ${summary}`,
     ...(numbers.length === 0 ? [] : [`    ${paint('dim', numbers.join(' · '))}`]),
-    ...findings.slice(0, findingsMax).map((finding) => findingLine(finding, paint)),
+    ...sampleFindings(findings, findingsMax)
+      .slice(0, findingsMax)
+      .map((finding) => findingLine(finding, paint)),
     ...(more > 0 ? [`    and ${more} more findings in verdict.json`] : []),
   ];
 }

@@ -41,6 +41,7 @@ describe('a checker that cannot have the memory that it asks for', () => {
   test('has still found what it had found', async () => {
     expect(await resultOf(greedy(stale))).toEqual({
       ...stale,
+      findings: [...stale.findings, expect.objectContaining({ kind: 'note', title: 'budget' })],
       summary: 'a stale read; the check was not finished: more memory was asked for than there is',
     });
   });

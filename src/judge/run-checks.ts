@@ -2,6 +2,7 @@
 import { userPlaceIn } from '../config/user-place.ts';
 import { dataError, messageOf } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, Found } from '../core/seams/checker.ts';
+import { unfinishedNote } from '../core/unfinished-check.ts';
 import { type CheckResult, unknown, type UnknownReason } from '../core/verdict.ts';
 import { timerMsMax } from './child.ts';
 import { withCircumstances } from './circumstances.ts';
@@ -107,4 +108,8 @@ const unfinished = (
 ): CheckResult =>
   soFar === undefined
     ? { checker, verdict: unknown(reason), summary: why, findings: [] }
-    : { ...soFar, summary: `${soFar.summary}; ${why}` };
+    : {
+        ...soFar,
+        summary: `${soFar.summary}; ${why}`,
+        findings: [...soFar.findings, unfinishedNote(reason, why)],
+      };

@@ -14,18 +14,22 @@ export interface LoadWatchOptions {
   readonly onViolation?: (violation: SeenViolation) => void;
   /** End the load at the first violation. */
   readonly stopOnViolation?: boolean;
+  /** The load goes on after a violation that this accepts. */
+  readonly isExcused?: ((violation: Violation) => boolean) | undefined;
 }
 
 export interface SeenViolation extends Violation {
   /** Since the run's origin. */
   readonly seconds: number;
+  readonly isExcused: boolean;
+  readonly endsLoad: boolean;
 }
 
 export interface LoadWatch extends AsyncDisposable {
   /** Called when the nodes are up: its process starts while they elect a leader. */
   prepare(): void;
   /** Called when the load begins. The signal aborts to end it. */
-  begin(interpreter: Interpreter, clock: Clock, originNs: number): AbortSignal;
+  begin(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): AbortSignal;
   /** Called when the load has ended. */
   end(): Promise<void>;
 }
@@ -40,7 +44,7 @@ const loadSecondsMin = 10;
 export function watchLoad(
   plan: Plan,
   folder: string,
-  { onViolation, stopOnViolation = false }: LoadWatchOptions,
+  { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
 ): LoadWatch | undefined {
   const isShort = plan.timeLimitSeconds < loadSecondsMin;
   if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
@@ -51,12 +55,20 @@ export function watchLoad(
     prepare: () => void started(),
     begin(interpreter, clock, originNs) {
       const ending = new AbortController();
-      const request = { folder, nodes: plan.nodes, checks: specsOf(plan) };
+      const request = {
+        folder,
+        nodes: plan.nodes,
+        checks: specsOf(plan),
+        everyKind: stopOnViolation && isExcused !== undefined,
+      };
       started().follow(request, (violation) => {
         if (ending.signal.aborted) return;
         interpreter.note(violationSeen, violation);
-        onViolation?.({ ...violation, seconds: (clock.now() - originNs) / nsPerSecond });
-        if (stopOnViolation) ending.abort();
+        const seconds = (clock.now() - originNs) / nsPerSecond;
+        const excused = isExcused?.(violation) === true;
+        const endsLoad = stopOnViolation && !excused;
+        onViolation?.({ ...violation, seconds, isExcused: excused, endsLoad });
+        if (endsLoad) ending.abort();
       });
       return ending.signal;
     },

@@ -80,7 +80,9 @@ export async function runPhases(stage: Stage): Promise<void> {
   const run: Running = { ...stage, interpreter, clients, seen, trials: trialsOf(plan, cast) };
   stage.onStart(interpreter);
   interpreter.markPhase('set-up', { ...versions(), toxiproxy: cluster.toxiproxy });
-  cluster.nodes.onUnexpectedExit((node, how) => interpreter.note(nodeExited, { node, how }));
+  cluster.nodes.onUnexpectedExit((node, how, error) =>
+    interpreter.note(nodeExited, { node, how, ...(rulesOf(plan) >= 2 && present({ error })) }),
+  );
   stage.ofUser?.errors.noteBy(interpreter);
   stage.host?.noteBy(interpreter);
   if (neverSettled === undefined) {

@@ -81,13 +81,20 @@ const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false 
  * there is none.
  */
 export function errorLine(folder: string, since: OutputSizes): string | undefined {
-  return errorLineIn([
-    tailOf(join(folder, 'stderr.log'), since.stderr),
-    tailOf(join(folder, 'stdout.log'), since.stdout),
-  ]);
+  return errorLineIn(outputsSince(folder, since));
 }
 
-/** The same for outputs that are not in files. */
+/** The ends of stderr and stdout, as far as they were written after `since`. */
+export const outputsSince = (
+  folder: string,
+  since: OutputSizes,
+  bytesMax = tailBytesMax,
+): string[] => [
+  tailOf(join(folder, 'stderr.log'), since.stderr, bytesMax),
+  tailOf(join(folder, 'stdout.log'), since.stdout, bytesMax),
+];
+
+/** Like `errorLine`, for outputs that have been read. */
 export function errorLineIn(texts: readonly string[]): string | undefined {
   const outputs = texts.map((text) => stripVTControlCharacters(text).split(/\r?\n/));
   for (const rank of ranks)
@@ -124,12 +131,12 @@ function messageAt(lines: readonly string[], at: number): string[] {
 }
 
 /** The text of the file from `begin` on, limited to its last part; empty if it cannot be read. */
-function tailOf(path: string, begin: number): string {
+function tailOf(path: string, begin: number, bytesMax: number): string {
   let file: number | undefined;
   try {
     file = openSync(path, 'r');
     const { size } = fstatSync(file);
-    const tail = Buffer.alloc(Math.min(tailBytesMax, Math.max(0, size - begin)));
+    const tail = Buffer.alloc(Math.min(bytesMax, Math.max(0, size - begin)));
     readSync(file, tail, 0, tail.length, size - tail.length);
     return tail.toString();
   } catch {

@@ -9,11 +9,12 @@
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
-import type { ClusterSpec, Nodes, NodeState } from '../core/seams/runtime.ts';
+import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock, nsPerMs, sleep } from '../core/time.ts';
 import { createMutex } from '../links/mutex.ts';
-import { errorLine, outputSizes, type OutputSizes } from './error-line.ts';
+import { crashBytesMax, crashLineIn } from './crash-line.ts';
+import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
 import { diedAtStart, didNotAnswer } from './failed-start.ts';
 
 const readyPollMs = 20;
@@ -30,8 +31,8 @@ export interface RunningNode {
   kill(): Promise<void>;
   pause(): Promise<void>;
   resume(): Promise<void>;
-  /** The message that says why it ended; by default looked for in the files of its output. */
-  errorLine?(): string | undefined;
+  /** What it has logged; by default read from the files of its output. */
+  output?(): string;
 }
 
 type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Promise<Answer>;
@@ -85,8 +86,8 @@ export function launchedNodes(
   /** Restarted nodes that are not ready yet. */
   const restarting = new Set<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
-  const unexpectedEnds: { readonly node: NodeId; readonly how: string }[] = [];
-  const listeners: ((node: NodeId, how: string) => void)[] = [];
+  const unexpectedEnds: Parameters<ExitListener>[] = [];
+  const listeners: ExitListener[] = [];
 
   const inTurn = <T>(node: NodeId, work: () => Promise<T>): Promise<T> => turns.get(node)!(work);
 
@@ -102,15 +103,18 @@ export function launchedNodes(
   const start = async (node: NodeId): Promise<RunningNode> => {
     await killNow(node);
     if (closed) throw harnessError(`${node} was to be started after the end of its cluster`);
-    outputBefore.set(node, outputSizes(nodeFolder(spec.runFolder, node)));
+    const folder = nodeFolder(spec.runFolder, node);
+    const before = outputSizes(folder);
+    outputBefore.set(node, before);
     expectedEnds.delete(node);
     const started = await launch(node);
     if (expectedEnds.has(node)) expectedEnds.add(started);
     running.set(node, started);
     void started.ended.then((how) => {
       if (expectedEnds.has(started) || hasFaultyDisk(node)) return;
-      unexpectedEnds.push({ node, how });
-      for (const listener of listeners) listener(node, how);
+      const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), how);
+      unexpectedEnds.push([node, how, error]);
+      for (const listener of listeners) listener(node, how, error);
     });
     return started;
   };
@@ -161,7 +165,11 @@ export function launchedNodes(
       signal?.throwIfAborted();
       if (ended !== undefined && hasFaultyDisk(node)) return;
       if (ended !== undefined)
-        throw diedAtStart(start, ended, whyEnded(started, start.folder, outputBefore.get(node)!));
+        throw diedAtStart(
+          start,
+          ended,
+          errorLineIn(outputsOf(started, start.folder, outputBefore.get(node)!)),
+        );
       if ((await started.state()) === 'paused') return;
       if (clock.now() > deadline)
         throw didNotAnswer(start, spec.readyTimeoutMs, unanswered.get(node));
@@ -183,7 +191,7 @@ export function launchedNodes(
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
     areSettled: async () => haveSettled(spec, await Promise.all(spec.nodes.map(status))),
     onUnexpectedExit(listener) {
-      for (const { node, how } of unexpectedEnds) listener(node, how);
+      for (const exit of unexpectedEnds) listener(...exit);
       listeners.push(listener);
     },
     async startAll(signal) {
@@ -255,5 +263,10 @@ export const atTheirAddresses = ({ system, options }: ClusterSpec): Omit<Asking,
   }),
 });
 
-const whyEnded = (started: RunningNode, folder: string, before: OutputSizes): string | undefined =>
-  started.errorLine === undefined ? errorLine(folder, before) : started.errorLine();
+const outputsOf = (
+  started: RunningNode,
+  folder: string,
+  before: OutputSizes,
+  bytesMax?: number,
+): string[] =>
+  started.output === undefined ? outputsSince(folder, before, bytesMax) : [started.output()];

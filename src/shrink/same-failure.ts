@@ -1,29 +1,51 @@
 /**
  * Decides whether a smaller run has the same failure as the original: it must be invalid with the
- * same kind, and have a finding of the same type as the original's most severe one. The cause is
- * then probably the same, but this is not proved.
+ * same kind, and have a finding of the same type and title. So a crash does not shrink to another
+ * crash. The cause is then probably the same, but this is not proved.
  */
-import type { InvalidKind } from '../core/verdict.ts';
+import { titleOf, unclassified } from '../core/finding-title.ts';
+import type { Finding, InvalidKind } from '../core/verdict.ts';
 import type { BriefVerdict } from '../workers/task.ts';
 
 export interface Failure {
+  /** Of the original run. */
   readonly kind: InvalidKind;
-  /** The type of the most severe finding. */
+  /** The type of the finding. */
   readonly finding: string;
+  /** Absent if any title will do. */
+  readonly title?: string;
 }
 
 type Judged = Pick<BriefVerdict, 'verdict' | 'kind' | 'findings'>;
+type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>;
 
-/** Undefined for a run that did not fail. */
-export function failureOf({ verdict, kind, findings }: Judged): Failure | undefined {
-  const [gravest] = findings;
-  if (verdict !== 'invalid' || gravest === undefined || kind === undefined) return undefined;
-  return { kind, finding: gravest.type };
+/**
+ * The failure of `chosen`, by default of the most severe finding. Undefined for a run that did not
+ * fail.
+ */
+export function failureOf(
+  { verdict, kind, findings }: Judged,
+  chosen?: BriefFinding,
+): Failure | undefined {
+  const finding = chosen ?? findings[0];
+  if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
+  const title = titleOf(finding);
+  // With fewer concurrent operations, a contradiction often turns out to be a plain stale read.
+  const isOpen = title === '' || (title === unclassified && chosen === undefined);
+  return { kind, finding: finding.type, ...(isOpen ? {} : { title }) };
 }
 
-/** Whether the run has this failure, possibly among others. */
-export const failsAs = (
-  { kind, finding }: Failure,
-  { verdict, kind: found, findings }: Judged,
-): boolean =>
-  verdict === 'invalid' && found === kind && findings.some(({ type }) => type === finding);
+export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): boolean =>
+  found.type === finding && (title === undefined || titleOf(found) === title);
+
+/**
+ * Whether the run has this failure, possibly among others. A crash that was chosen from a run with
+ * a safety violation may lose that violation.
+ */
+export const failsAs = (failure: Failure, { verdict, kind, findings }: Judged): boolean =>
+  verdict === 'invalid' &&
+  findings.some(
+    (found) =>
+      isFindingOf(failure, found) &&
+      (kind === failure.kind || (failure.kind === 'safety' && found.kind === kind)),
+  );

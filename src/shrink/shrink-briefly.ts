@@ -4,6 +4,7 @@
  */
 import { harnessError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import type { Finding } from '../core/verdict.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { packSmallRun } from '../store/small-run.ts';
@@ -21,8 +22,9 @@ export async function shrinkBriefly(
   plan: Plan,
   definitions: Definitions,
   signal: AbortSignal,
+  finding?: Finding,
 ): Promise<RunCounts | undefined> {
-  const failed = await failedRun(folder, plan);
+  const failed = await failedRun(folder, plan, finding);
   using scratch = temporaryFolder();
   await using worker = openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
   signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });

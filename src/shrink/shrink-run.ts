@@ -2,6 +2,7 @@
 import { usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { scheduleOf } from '../core/schedule.ts';
+import type { Finding } from '../core/verdict.ts';
 import { judgeRun } from '../run/judge.ts';
 import { readHistory } from '../store/read-history.ts';
 import type { Definitions } from '../run/definitions.ts';
@@ -11,7 +12,7 @@ import { hasVerdict } from '../store/run-folder.ts';
 import { openWorker } from '../workers/worker.ts';
 import { evidenceOf, type Evidence } from './evidence.ts';
 import { guesses } from './guesses.ts';
-import { failureOf, type Failure } from './same-failure.ts';
+import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { howOften, tryCandidate, type Trials } from './trials.ts';
@@ -35,18 +36,21 @@ export interface ShrinkRunOptions {
   readonly onProgress: (progress: ShrinkProgress) => void;
 }
 
-/** Reads the run of `plan` in `folder`; throws a usage error if it did not fail. */
-export async function failedRun(folder: string, plan: Plan): Promise<FailedRun> {
+/**
+ * Reads the run of `plan` in `folder`; throws a usage error if it did not fail. `chosen` is the
+ * finding to preserve, by default the most severe one.
+ */
+export async function failedRun(folder: string, plan: Plan, chosen?: Finding): Promise<FailedRun> {
   const history = readHistory(folder);
   const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
-  const failure = failureOf(verdict);
+  const failure = failureOf(verdict, chosen);
   if (failure === undefined)
     throw usageError(
       `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
       'dsp test --until-fail goes on until a run is',
     );
   const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
-  const findings = verdict.findings.filter(({ type }) => type === failure.finding);
+  const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
   return { failure, start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
 }
 

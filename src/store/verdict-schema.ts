@@ -11,6 +11,7 @@ const moment = object({ timeNs: z.number('a number'), node: text, text });
 const clue = object({ name: text, sentence: text, moments: z.array(moment, 'a list of moments') });
 const finding = object({
   type: findingName,
+  title: text.exactOptional(),
   kind: oneOf('safety', 'liveness', 'note'),
   summary: text,
   story: texts.exactOptional(),

@@ -71,8 +71,9 @@ export function briefly(verdict: RunVerdict): BriefVerdict {
     interrupted: verdict.interrupted,
     seed: verdict.seed,
     counts: verdict.counts,
-    findings: verdict.findings.map(({ type, kind: gravity, summary, entries }) => ({
+    findings: verdict.findings.map(({ type, title, kind: gravity, summary, entries }) => ({
       type,
+      ...present({ title }),
       kind: gravity,
       summary,
       entries,
@@ -82,6 +83,7 @@ export function briefly(verdict: RunVerdict): BriefVerdict {
       ...present({ notApplicable }),
       findings: findings.map((each) => ({
         type: each.type,
+        ...present({ title: each.title }),
         kind: each.kind,
         summary: each.summary,
       })),

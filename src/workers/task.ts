@@ -68,7 +68,7 @@ export interface BriefVerdict extends Pick<
     CheckResult,
     'checker' | 'verdict' | 'summary' | 'notApplicable'
   > & {
-    readonly findings?: readonly Pick<Finding, 'type' | 'kind' | 'summary'>[];
+    readonly findings?: readonly Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>[];
   })[];
   readonly durationSeconds: VerdictFile['durationSeconds'];
 }

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { campaignFiles } from '../../campaign/campaign-folder.ts';
 import { groupLine, type FailureGroup } from '../../campaign/groups.ts';
-import { gateLines } from '../../campaign/policy.ts';
+import { gateLines } from '../../campaign/gate.ts';
 import type { Row } from '../../campaign/row.ts';
 import type { CampaignSummary, CellSummary } from '../../campaign/summary.ts';
 import { verdictWords } from '../../gate/judged-run.ts';

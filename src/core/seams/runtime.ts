@@ -163,8 +163,11 @@ export interface Nodes {
    * Reports every node that exited without being killed and without a fault of its disk, including
    * exits before this call.
    */
-  onUnexpectedExit(listener: (node: NodeId, how: string) => void): void;
+  onUnexpectedExit(listener: ExitListener): void;
 }
+
+/** `how` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */
+export type ExitListener = (node: NodeId, how: string, error?: string) => void;
 
 /**
  * A fault of the traffic from one host to another. `src/links` translates it into Toxiproxy's terms

@@ -7,8 +7,8 @@ import { growingHistory } from './growing-history.ts';
 const registers = earlyCheck({ checker: 'linearizable', options: { model: 'register' } })!;
 const transactions = earlyCheck({ checker: 'list-append' })!;
 
-function begin(checks = [registers], entriesMax = 100) {
-  const history = growingHistory(checks, defaultBudget, entriesMax);
+function begin(checks = [registers], entriesMax = 100, everyKind = false) {
+  const history = growingHistory(checks, defaultBudget, { entriesMax, everyKind });
   let index = 0;
   const add = (process: number, type: Entry['type'], f: string, value: unknown, key = 1) =>
     history.add({ index, timeNs: index++, process, type, f, value, key });
@@ -34,6 +34,17 @@ describe('a history that grows', () => {
     expect(await history.found()).toEqual([expect.stringContaining('stale read')]);
     history.do('read', 1);
     expect(await history.found()).toEqual([]);
+  });
+
+  test('has each kind of violation reported once, if all are wanted', async () => {
+    const history = begin([registers], 100, true);
+    for (const value of [1, 2]) history.do('write', value);
+    history.do('read', 1);
+    expect(await history.found()).toEqual([expect.stringContaining('stale read')]);
+    history.do('read', 1);
+    expect(await history.found()).toEqual([]);
+    history.do('read', 7);
+    expect(await history.found()).toEqual([expect.stringContaining('impossible read')]);
   });
 
   test('has none where an operation that is still open explains the answer', async () => {

@@ -1,15 +1,18 @@
 /**
  * Judges a history while it grows: after each answer the operations of its key, or all operations
- * where a check spans keys. A check that has found a violation is done.
+ * where a check spans keys. A check that has found a violation is done, unless every kind of
+ * violation is wanted.
  *
  * Memory is limited: the keys that have been idle for longest are forgotten first, and then never
  * judged again.
  */
+import { signatureOf } from '../../core/finding-title.ts';
 import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
 import type { EarlyCheck } from '../../../checkers/early.ts';
 import type { Budget } from '../../core/seams/checker.ts';
 import { traceOf } from '../../core/trace.ts';
-import type { Violation } from './messages.ts';
+import type { Finding } from '../../core/verdict.ts';
+import type { LiveRequest, Violation } from './messages.ts';
 
 export interface GrowingHistory {
   add(entry: Entry): void;
@@ -17,13 +20,18 @@ export interface GrowingHistory {
   judge(): AsyncGenerator<Violation, void>;
 }
 
-/** `entriesMax`: how many entries are kept in memory. */
+export interface GrowingOptions extends Pick<LiveRequest, 'everyKind'> {
+  /** How many entries are kept in memory. */
+  readonly entriesMax?: number;
+}
+
 export function growingHistory(
   checks: readonly EarlyCheck[],
   budget: Budget,
-  entriesMax = 1_000_000,
+  { everyKind = false, entriesMax = 1_000_000 }: GrowingOptions = {},
 ): GrowingHistory {
   const open = new Set(checks);
+  const reported = new Set<string>();
   const keys = new Map<Key | undefined, Part>();
   const whole = newPart();
   let count = 0;
@@ -58,10 +66,15 @@ export function growingHistory(
         part.hasGrown = false;
         for (const check of open) {
           if (check.byKey === (part === whole)) continue;
-          const summary = await violationIn(part.entries, check, budget);
-          if (summary === undefined) continue;
-          open.delete(check);
-          yield { checker: check.checker.name, summary };
+          const checker = check.checker.name;
+          const findings = await violationsIn(part.entries, check, budget);
+          if (findings.length > 0 && !everyKind) open.delete(check);
+          for (const finding of everyKind ? findings : findings.slice(0, 1)) {
+            const kind = `${checker} ${signatureOf(finding)}`;
+            if (!reported.has(kind))
+              yield { checker, type: finding.type, summary: finding.summary };
+            reported.add(kind);
+          }
         }
       }
     },
@@ -76,12 +89,12 @@ interface Part {
 
 const newPart = (): Part => ({ entries: [], hasGrown: false });
 
-async function violationIn(
+async function violationsIn(
   entries: readonly Entry[],
-  { checker, violationIn }: EarlyCheck,
+  { checker, violationsIn }: EarlyCheck,
   budget: Budget,
-): Promise<string | undefined> {
+): Promise<readonly Finding[]> {
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries, torn: false };
-  return violationIn(await checker.check({ history, trace: traceOf([]), nodes: [] }, budget));
+  return violationsIn(await checker.check({ history, trace: traceOf([]), nodes: [] }, budget));
 }

@@ -30,7 +30,8 @@ describe('traces that grow', () => {
     write('n2', line.slice(20));
     expect(traces.judge(29)).toEqual([]);
     const summary = 'n1 and n2 both led generation 1';
-    expect(traces.judge(30)).toEqual([{ checker: 'one-leader-per-generation', summary }]);
+    const checker = 'one-leader-per-generation';
+    expect(traces.judge(30)).toEqual([{ checker, type: checker, summary }]);
     expect(traces.judge(40)).toEqual([]);
   });
 

@@ -29,7 +29,7 @@ export function growingTraces({ folder, nodes, checks }: LiveRequest): GrowingTr
   const trace = readTraces(folder, { nodes });
   const pass = openPass(invariants, { trace, healedNs: () => undefined }, ({ name }, outcome) => {
     if (outcome === 'alone' || outcome instanceof Error || outcome.kind !== 'violated') return;
-    violations.push({ checker: name, summary: outcome.summary });
+    violations.push({ checker: name, type: name, summary: outcome.summary });
   });
   let judgedNs = Number.NEGATIVE_INFINITY;
 

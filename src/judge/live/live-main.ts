@@ -40,7 +40,7 @@ process.on('message', (request: LiveRequest) => void follow(request));
 async function follow(request: LiveRequest): Promise<void> {
   await watched;
   const checks = request.checks.flatMap((spec) => earlyCheck(spec) ?? []);
-  const history = growingHistory(checks, budget);
+  const history = growingHistory(checks, budget, request);
   const file = new GrowingFile(join(request.folder, runFiles.history));
   const traces = growingTraces(request);
   for (let isLoad = true; isLoad;) {

@@ -6,9 +6,13 @@ export interface LiveRequest {
   readonly folder: string;
   readonly nodes: number;
   readonly checks: readonly CheckerSpec[];
+  /** Report each kind of violation, not only the first violation of each check. */
+  readonly everyKind?: boolean;
 }
 
 export interface Violation {
   readonly checker: string;
+  /** The type of the finding. */
+  readonly type: string;
   readonly summary: string;
 }

@@ -13,7 +13,6 @@ import type { NodeId } from '../../core/ids.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { runtimeTraits } from '../capabilities.ts';
-import { errorLineIn } from '../error-line.ts';
 import { type Asking, launchedNodes, type Launch } from '../nodes.ts';
 import { simulatedClocks } from './clock/clocks.ts';
 import { virtualClock, virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
@@ -200,7 +199,7 @@ const launchIn =
       },
       pause: async () => simulation.pause(node),
       resume: async () => simulation.resume(node),
-      errorLine: () => errorLineIn([log.join('\n')]),
+      output: () => log.join('\n'),
     };
   };
 

@@ -1,0 +1,86 @@
+/**
+ * Looks for violations of other kinds than those already found, also behind the first violation of
+ * a key. Otherwise a known stale read would hide that the same key later returns garbage.
+ *
+ * One pass finds the kinds that have a name (anomalies.ts). Then the results of those operations
+ * are ignored, which is sound (relax.ts), and a search finds what is left.
+ */
+import type { LinearizabilityCounterexample } from '../../src/core/counterexample.ts';
+import { titleOf, unclassified } from '../../src/core/finding-title.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { anomaliesIn, proofOf } from './anomalies.ts';
+import type { Decided } from './decide.ts';
+import type { Engine, Limits } from './engine.ts';
+import type { Problem } from './problem.ts';
+import { forget, relax, upTo } from './relax.ts';
+import type { Violation } from './search.ts';
+
+export interface TitleSearch {
+  readonly engine: Engine;
+  readonly limits: Omit<Limits, 'stepsMax'>;
+  readonly explain: (violation: Violation) => Finding;
+}
+
+/** One finding for each title that `found` lacks. */
+export function findingsOfOtherTitles(
+  { parts, violations, undecided }: Decided,
+  found: readonly Finding[],
+  { engine, limits, explain }: TitleSearch,
+): Finding[] {
+  // Without effects every violation has the same title.
+  if (violations[0]?.problem.model.effect === undefined) return [];
+  const titles = new Set(found.map(titleOf));
+  const others: Finding[] = [];
+  const tried = new Map<string, number>();
+  /** Undefined if too many attempts for this title have only led to known ones. */
+  const attempt = (wanted: string, violation: Violation): Finding | undefined => {
+    tried.set(wanted, (tried.get(wanted) ?? 0) + 1);
+    if (tried.get(wanted)! > attemptsMax) return undefined;
+    const finding = explain(violation);
+    if (hasCertainTitle(finding) && !titles.has(titleOf(finding))) {
+      titles.add(titleOf(finding));
+      others.push(finding);
+    }
+    return finding;
+  };
+  let stepsLeft = stepsInAll;
+  const open = [...violations, ...undecided.map(({ place }) => ({ place, problem: undefined }))];
+  for (const { place, problem = parts[place]!.problem() } of open) {
+    if (performance.now() > limits.deadlineMs) break;
+    const anomalies = anomaliesIn(problem);
+    for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
+      if (titles.has(title)) continue;
+      const proof = relax(problem, proofOf(problem, first!)).problem;
+      attempt(title, { place, problem: proof, furthestEvent: proof.events.length - 1 });
+    }
+    stepsLeft += stepsPerOperation * problem.size;
+    const ignored = new Set(anomalies.map(({ operation }) => operation));
+    while (stepsLeft > 0 && (tried.get(unclassified) ?? 0) < attemptsMax) {
+      const rest = without(problem, ignored);
+      const outcome = engine(rest, { ...limits, stepsMax: stepsLeft });
+      stepsLeft -= outcome.steps;
+      if (outcome.kind !== 'not-linearizable') break;
+      const { furthestEvent } = outcome;
+      const [blocked] = attempt(unclassified, { place, problem: rest, furthestEvent })!.entries;
+      ignored.add(problem.operations.findIndex(({ invokeIndex }) => invokeIndex === blocked));
+    }
+  }
+  return others;
+}
+
+const attemptsMax = 10;
+const stepsInAll = 200_000;
+const stepsPerOperation = 10;
+
+/** A counterexample that was not fully minimized may be a stale read that looks like less. */
+const hasCertainTitle = (finding: Finding): boolean =>
+  finding.kind === 'safety' &&
+  (titleOf(finding) !== unclassified ||
+    (finding.details as LinearizabilityCounterexample | undefined)?.smallest === true);
+
+function without(problem: Problem, ignored: ReadonlySet<number>): Problem {
+  const retention = upTo(problem, problem.events.length - 1).map((what, operation) =>
+    ignored.has(operation) ? forget(problem, operation) : what,
+  );
+  return relax(problem, retention).problem;
+}

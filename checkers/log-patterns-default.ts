@@ -1,0 +1,38 @@
+/** The log lines that `log-patterns` reports without options, and how grave each one is. */
+import type { InvalidKind } from '../src/core/verdict.ts';
+
+/** Options such as `on-panic` and `panic=abort` do not match. */
+const panic = /(?<![\w-])panic(?![\w=-])/i;
+
+/**
+ * PostgreSQL ends a single session with `FATAL:  ` and two spaces, also for every client that
+ * connects while it starts, so that does not match.
+ */
+const fatal = /(?<![\w-]|\bnon )fatal(?![\w=-]|: {2})/i;
+
+/** The exception of Node.js, Python and Java, but not a stack frame or a source line. */
+const assertionError = /(?<!(new|raise|except) )\bAssertion(Failed)?Error\b(?!\.\S)/i;
+
+export const defaultPatterns: readonly RegExp[] = [
+  panic,
+  /panicked at/i,
+  fatal,
+  /assertion (.{1,200} )?failed/i,
+  assertionError,
+  /uncaught exception/i,
+];
+
+/**
+ * The kind of a line that matches a default pattern. A server that logs `FATAL` because it cannot
+ * reach a peer or has run out of memory gives up, but has done nothing wrong to its data.
+ */
+export function kindOfLine(line: string): InvalidKind {
+  const isFatalOnly = defaultPatterns.every((pattern) => pattern === fatal || !pattern.test(line));
+  return isFatalOnly && !runtimeCrash.test(line) && !brokenState.test(line) ? 'liveness' : 'safety';
+}
+
+/** Of the Go runtime and of the JVM. */
+const runtimeCrash = /^fatal error: (?!.*out of memory)|A fatal error has been detected/;
+
+const brokenState =
+  /corrupt|inconsisten|invariant|mismatch|checksum|diverge|split.brain|data loss|lost data/i;

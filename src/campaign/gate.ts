@@ -1,0 +1,79 @@
+/** Applies a policy to all runs of a command, and lists what is new, known and gone. */
+import { isError } from './fingerprint.ts';
+import { kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
+import type { KnownLine } from './known-file.ts';
+import { fails, linesFor, type Policy } from './policy.ts';
+
+/** The fingerprints that occurred or were expected, by what the policy makes of them. */
+export interface Gate {
+  readonly passed: boolean;
+  readonly failing: readonly string[];
+  readonly known: readonly string[];
+  /** Not known, but `--fail-on` leaves out their verdict. */
+  readonly allowed: readonly string[];
+  /** Known, but in none of the runs. */
+  readonly gone: readonly string[];
+  /** Lines that excused a failure without being its fingerprint; absent if there are none. */
+  readonly inexact?: readonly string[];
+}
+
+export interface OpenGate {
+  add(run: GroupedRun): void;
+  /** Runs that were not made are never excused, so only a complete command passes. */
+  result(groups: readonly FailureGroup[], isComplete: boolean): Gate;
+}
+
+/** Judges each run, because an older line may match some runs of a group and not others. */
+export function openGate(policy: Policy): OpenGate {
+  const [failing, unlisted] = [new Set<string>(), new Set<string>()];
+  const [used, inexact] = [new Set<KnownLine>(), new Set<KnownLine>()];
+  const textsOf = (lines: readonly KnownLine[]) => [...new Set(lines.map(textOf))];
+  return {
+    add(run) {
+      for (const kind of kindsOfRun(run)) {
+        const lines = linesFor(kind, policy);
+        if (fails(kind, policy)) failing.add(kind.fingerprint);
+        if (lines.length === 0) unlisted.add(kind.fingerprint);
+        for (const line of lines) used.add(line);
+        if (lines.some(({ readings }) => readings.includes(kind.fingerprint))) continue;
+        for (const line of lines) inexact.add(line);
+      }
+    },
+    result(groups, isComplete) {
+      const seen = groups.map(({ fingerprint }) => fingerprint);
+      return {
+        passed: isComplete && failing.size === 0,
+        failing: seen.filter((each) => failing.has(each)),
+        known: seen.filter((each) => !unlisted.has(each)),
+        allowed: seen.filter((each) => unlisted.has(each) && !failing.has(each)),
+        gone: textsOf(policy.known.filter((line) => !used.has(line))),
+        ...(inexact.size > 0 && {
+          inexact: textsOf(policy.known.filter((line) => inexact.has(line))),
+        }),
+      };
+    },
+  };
+}
+
+/** In a log line, what looks like a comment may be part of the message. */
+const textOf = ({ fingerprint, readings }: KnownLine): string =>
+  fingerprint.includes(' log-pattern') ? readings.at(-1)! : fingerprint;
+
+/** Each fingerprint has a line of its own, ready to be copied into the list of known ones. */
+export function gateLines(gate: Gate): string[] {
+  const part = (title: string, all: readonly string[] = []): string[] =>
+    all.length === 0 ? [] : [`  ${title}:`, ...all.map((each) => `    ${each}`)];
+  const why = gate.failing.length === 0 ? ': not all runs were made' : '';
+  return [
+    gate.passed ? 'gate passed' : `gate failed${why}`,
+    ...part(
+      'new',
+      gate.failing.filter((each) => !isError(each)),
+    ),
+    ...part('errors, which always fail', gate.failing.filter(isError)),
+    ...part('known', gate.known),
+    ...part('too wide or outdated, replace with the known fingerprints above', gate.inexact),
+    ...part('allowed by --fail-on', gate.allowed),
+    ...part('known, but gone from these runs', gate.gone),
+  ];
+}

@@ -1,0 +1,57 @@
+/** Reads a `--known` file: one fingerprint on each line, with optional `#` comments. */
+import { readFileSync } from 'node:fs';
+import { decodeText } from '../core/decode-text.ts';
+import { messageOf, usageError } from '../core/errors.ts';
+import { shown } from '../core/shown.ts';
+import { isError, normalFingerprint } from './fingerprint.ts';
+
+export interface KnownLine {
+  /** Without its comment. */
+  readonly fingerprint: string;
+  /**
+   * What the line may mean. A current fingerprint never contains ` #`, but that of a log line from
+   * an earlier version may, so each ` #` may be text or begin the comment.
+   */
+  readonly readings: readonly string[];
+  readonly warning?: string;
+}
+
+/** Throws a usage error for a file that cannot be read or has an invalid line. */
+export function readKnownFile(path: string): KnownLine[] {
+  return linesOf(path).flatMap((line, index) => {
+    const text = normalFingerprint(line);
+    if (text === '' || text.startsWith('#')) return [];
+    const cuts = Array.from(text.matchAll(/ #/g), (match) => text.slice(0, match.index));
+    const [fingerprint = text] = cuts;
+    const where = `--known: ${path}:${index + 1}`;
+    if (isError(fingerprint))
+      throw usageError(`${where}: an error cannot be excused`, 'remove the line');
+    if (!/^(invalid|unknown) \S+ \S/.test(fingerprint))
+      throw usageError(
+        `${where}: ${shown(line)} is not a fingerprint`,
+        'one on each line, such as: invalid linearizable not-linearizable stale read',
+      );
+    const known = { fingerprint, readings: [...cuts, text] };
+    const covered = tooWide.find(([pattern]) => pattern.test(fingerprint))?.[1];
+    if (covered === undefined) return [known];
+    const hint = 'replace it with the fingerprints that the gate lists as known';
+    return [{ ...known, warning: `${where}: "${fingerprint}" excuses ${covered}; ${hint}` }];
+  });
+}
+
+const tooWide: readonly (readonly [RegExp, string])[] = [
+  [/^invalid \S+ unexpected-exit exit code _$/, 'all crashes with an exit code, also new ones'],
+  [/^invalid \S+ unexpected-exit SIG\w+$/, 'all crashes with this signal, also new ones'],
+  [/^invalid .+ not-linearizable$/, 'all violations of linearizability, also new kinds'],
+];
+
+function linesOf(path: string): string[] {
+  try {
+    return decodeText(readFileSync(path)).split('\n');
+  } catch (thrown) {
+    throw usageError(
+      `--known: ${path} cannot be read: ${messageOf(thrown)}`,
+      'begin with an empty file; dsp then prints the lines to add',
+    );
+  }
+}

@@ -1,0 +1,52 @@
+/** Applies `--known` and `--fail-on` to one run of `dsp test`. */
+import { failureKindsOf, kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
+import type { GroupedRun } from '../campaign/groups.ts';
+import { fails, runFails, type Policy } from '../campaign/policy.ts';
+import type { Plan } from '../core/plan.ts';
+import type { Finding } from '../core/verdict.ts';
+import { runName } from '../gate/judged-run.ts';
+import type { VerdictFile } from '../store/verdict-file.ts';
+
+export interface GatedRun {
+  readonly run: GroupedRun;
+  readonly hasFailed: boolean;
+  /** The first violation that fails the gate, if others of the run are excused. */
+  readonly newFinding: Finding | undefined;
+  /** What `junit.xml` may excuse. */
+  readonly junitPolicy: Policy | undefined;
+}
+
+/**
+ * `stoppedBy` is the violation that ended the load early. The whole history may explain it as
+ * another, known one. The run must fail all the same, because most of its load never ran.
+ */
+export function gatedRun(
+  plan: Plan,
+  verdict: VerdictFile,
+  policy: Policy | undefined,
+  stoppedBy?: FailureKind,
+): GatedRun {
+  const run = { ...verdict, cell: runName(plan), failureKinds: failureKindsOf(verdict) };
+  const hasFailed = runFails(run, policy);
+  if (policy !== undefined && stoppedBy !== undefined && !hasFailed) {
+    const failureKinds = [...run.failureKinds, stoppedBy];
+    const stopped = { ...run, verdict: 'invalid' as const, failureKinds };
+    return { run: stopped, hasFailed: true, newFinding: undefined, junitPolicy: undefined };
+  }
+  const violations = verdict.checks.flatMap(({ checker, findings }) =>
+    findings
+      .filter(({ kind }) => kind !== 'note')
+      .map((finding) => ({
+        finding,
+        isNew: fails(kindOfFinding(checker, finding, verdict), policy),
+      })),
+  );
+  const fresh = violations.filter(({ isNew }) => isNew).map(({ finding }) => finding);
+  // A crash says more than the clients that it left waiting.
+  const first =
+    fresh.find(({ kind }) => kind === 'safety') ??
+    fresh.find(({ type }) => type === 'unexpected-exit') ??
+    fresh[0];
+  const newFinding = fresh.length < violations.length ? first : undefined;
+  return { run, hasFailed, newFinding, junitPolicy: policy };
+}
