@@ -103,6 +103,17 @@ describe('a known crash', () => {
     ]);
   });
 
+  test('of an earlier version, without a title, can be shrunk', async () => {
+    const run = runOf(await crash());
+    const findings = run.findings.map(({ type, kind, summary, entries }) => ({
+      type,
+      kind,
+      summary,
+      entries,
+    }));
+    expect(failsAs(failureOf({ ...run, findings })!, run)).toBe(true);
+  });
+
   test('does not take the place of another one in shrinking', async () => {
     const failure = failureOf(runOf(await crash('RangeError: no entry 1')))!;
     expect(failsAs(failure, briefly(runOf(await crash('RangeError: no entry 2'))))).toBe(true);

@@ -252,7 +252,10 @@ describe('what goes beyond the limits', () => {
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary:
         'no order of the operations explains all answers; the check was not finished: the memory of its process was full',
-      findings: [{ type: 'not-linearizable', kind: 'safety' }],
+      findings: [
+        { type: 'not-linearizable', kind: 'safety' },
+        { type: 'unfinished-check', kind: 'note' },
+      ],
     });
   });
 

@@ -29,7 +29,8 @@ export function failureOf(
 ): Failure | undefined {
   const finding = chosen ?? findings[0];
   if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
-  const title = titleOf(finding);
+  // Crashes and log lines of earlier versions have no title that a new run could match.
+  const title = finding.type === 'not-linearizable' ? titleOf(finding) : (finding.title ?? '');
   // With fewer concurrent operations, a contradiction often turns out to be a plain stale read.
   const isOpen = title === '' || (title === unclassified && chosen === undefined);
   return { kind, finding: finding.type, ...(isOpen ? {} : { title }) };
