@@ -152,6 +152,9 @@ describe('log-patterns', () => {
     expect(checked(wrote('panic', 'a torn block'), options)).toMatchObject({
       summary: 'node n2 wrote on line 2 of stderr.log: a torn block',
     });
+    expect(checked(wrote('E1234'), { patterns: 'E\\d+' })).toMatchObject({
+      findings: [{ title: '_' }],
+    });
     expect(logPatternsFrom(options).spec).toEqual({ checker: 'log-patterns', options });
     for (const patterns of [['('], [], [3]])
       expect(() => logPatternsFrom({ patterns })).toThrow('must be regular expressions');

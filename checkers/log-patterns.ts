@@ -188,7 +188,7 @@ const findingOf = (
   kind: InvalidKind,
 ): Finding => ({
   type: 'log-pattern',
-  title: messageTitle(next === undefined ? text : `${text} ${next}`),
+  title: messageTitle(next === undefined ? text : `${text} ${next}`) || '_',
   kind,
   // Older `--known` files match the quoted text, so its length must stay the same.
   summary: `node ${node} wrote on line ${number} of ${file}: ${text.slice(0, shownLengthMax)}`,
