@@ -39,6 +39,10 @@ export const detection = {
   options: {
     'suspect-within-ms':
       'how soon all others must suspect a dead node, and trust a live one again (default 2000, or what the system promises)',
+    'suspect-after-ms':
+      'the shortest silence after which a node suspects another (default unknown, or what the system promises); a simulated network that causes longer ones excuses wrong suspicions',
+    'alive-every-ms':
+      'how often a node tells the others that it is alive (default 0, or what the system promises)',
   },
   calls,
 
@@ -77,10 +81,17 @@ export const detection = {
     },
   }),
 
-  checks: ({ 'suspect-within-ms': withinMs }) => [
-    {
-      checker: 'detection',
-      ...(withinMs === undefined ? {} : { options: { withinMs: Number(withinMs) } }),
-    },
-  ],
+  checks(given) {
+    const options = Object.entries({
+      withinMs: given['suspect-within-ms'],
+      timeoutMs: given['suspect-after-ms'],
+      heartbeatMs: given['alive-every-ms'],
+    }).flatMap(([name, ms]) => (ms === undefined ? [] : [[name, Number(ms)] as const]));
+    return [
+      {
+        checker: 'detection',
+        ...(options.length === 0 ? {} : { options: Object.fromEntries(options) }),
+      },
+    ];
+  },
 } satisfies Workload<DetectionCalls>;

@@ -3,6 +3,12 @@ import type { Entry } from '../../src/core/history/entry.ts';
 import { nodeIds } from '../../src/core/ids.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
 import { describeVerdict } from '../../src/core/verdict.ts';
+import {
+  type Conditions,
+  describeConditions,
+  quietConditions,
+} from '../../src/runtimes/sim/conditions.ts';
+import type { GivenOptions } from '../claims/options.ts';
 import { inputOf } from '../input.fixture.ts';
 import { detectionFrom } from './detection.ts';
 
@@ -43,12 +49,14 @@ const answer = (atSeconds: number, suspected: readonly string[], node = 'n1'): T
     node: node as Entry['node'] & string,
   }));
 
-async function check(...timed: readonly Timed[]) {
+const check = (...timed: readonly Timed[]) => checkWith({}, ...timed);
+
+async function checkWith(options: GivenOptions, ...timed: readonly Timed[]) {
   const entries = timed
     .toSorted((a, b) => a.atSeconds - b.atSeconds)
     .map(({ atSeconds, ...entry }) => Object.assign(entry, { timeNs: atSeconds * 1e9 }));
   const input = inputOf(entries, nodeIds(3));
-  const { verdict, findings } = await detectionFrom({}).check(input, defaultBudget);
+  const { verdict, findings } = await detectionFrom(options).check(input, defaultBudget);
   return [describeVerdict(verdict), ...findings.map(({ summary }) => summary)];
 }
 
@@ -112,6 +120,45 @@ test('a cut link is a reason to suspect anybody, a wrong clock is none', async (
   ]);
   const [verdict] = await check(...faultOf('clock', 'wrong').map(withoutStates), ...suspecting);
   expect(verdict).toBe('invalid (safety)');
+});
+
+describe('a simulated network', () => {
+  const detector = { heartbeatMs: 200, timeoutMs: 400 };
+  const setUp = (conditions: Partial<Conditions>): Timed => ({
+    atSeconds: 0,
+    process: 'phase',
+    type: 'info',
+    f: 'set-up',
+    value: { toxiproxy: describeConditions({ ...quietConditions, ...conditions }) },
+  });
+  const lossy = setUp({ lossesPerHour: 1000 });
+
+  test.each([
+    [{ latencyMsMax: 30 }, 'invalid (safety)'],
+    [{ latencyMsMax: 10, slowShare: 0.2 }, 'invalid (safety)'],
+    [{ latencyMsMax: 30, slowShare: 0.2 }, 'unknown (assumption-broken)'],
+    [{ lossesPerHour: 1000 }, 'unknown (assumption-broken)'],
+  ])('with %j makes a wrong suspicion %s', async (conditions, expected) => {
+    const [verdict] = await checkWith(detector, setUp(conditions), ...answer(13, ['n3']));
+    expect(verdict).toBe(expected);
+  });
+
+  test('does not excuse a detector with a long or an unknown timeout', async () => {
+    for (const options of [{ ...detector, timeoutMs: 1000 }, {}])
+      expect(await checkWith(options, lossy, ...answer(13, ['n3']))).toContain('invalid (safety)');
+  });
+
+  test('does not excuse missing a dead node, however many wrong suspicions come first', async () => {
+    const wrong = Array.from({ length: 30 }, (_, n) => answer(3 + n / 10, ['n3'])).flat();
+    const missed = [...faultOf('kill', 'dead'), ...answer(13, [])];
+    const found = await checkWith(detector, lossy, ...wrong, ...missed);
+    expect(found[0]).toBe('invalid (safety)');
+    expect(found).toContain('n1 did not suspect n2, which had been dead for 2.90 s');
+  });
+
+  test('leaves a run without wrong suspicions valid', async () => {
+    expect(await checkWith(detector, lossy, ...answer(13, []))).toEqual(['valid']);
+  });
 });
 
 const withoutStates = (entry: Timed): Timed => ({ ...entry, value: null });

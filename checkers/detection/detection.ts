@@ -15,14 +15,26 @@ import { type CheckResult, type Finding, invalid, unknown, valid } from '../../s
 import { aNumber, type GivenOptions, readOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
+import { silenceMsMax } from './network.ts';
 import { type Outage, type Outages, outagesIn } from './outages.ts';
 
 const withinMsDefault = 2000;
 const findingsMax = 20;
 
-/** `withinMs`: the maximum time until a dead node is suspected, and a live one trusted again. */
+/**
+ * `withinMs`: the maximum time until a dead node is suspected, and a live one trusted again.
+ * `heartbeatMs` and `timeoutMs`: the detector's interval and its shortest timeout, if known.
+ */
 export function detectionFrom(given: GivenOptions): NamedChecker {
-  const { withinMs = withinMsDefault } = readOptions('detection', given, { withinMs: aNumber });
+  const {
+    withinMs = withinMsDefault,
+    heartbeatMs = 0,
+    timeoutMs = Infinity,
+  } = readOptions('detection', given, {
+    withinMs: aNumber,
+    heartbeatMs: aNumber,
+    timeoutMs: aNumber,
+  });
   if (withinMs <= 0)
     throw usageError('the option withinMs of the checker detection must be above 0');
   return {
@@ -31,11 +43,14 @@ export function detectionFrom(given: GivenOptions): NamedChecker {
       'every dead node is suspected by all others in time, and no live one without a reason',
     spec: { checker: 'detection', ...(Object.keys(given).length === 0 ? {} : { options: given }) },
     check({ history, nodes }) {
-      const outages = outagesIn(marksIn(history));
+      const marks = marksIn(history);
+      const outages = outagesIn(marks);
       const judged = answersIn(eachEntry(history)).map((answer) =>
         judge(answer, nodes, outages, withinMs * nsPerMs),
       );
-      return resultOf(judged);
+      const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
+      const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;
+      return resultOf(judged, silenceMs >= timeoutMs ? excuse : undefined);
     },
   };
 }
@@ -141,13 +156,23 @@ const wrong = ({ node, toNs, entries }: Answer, peer: string): Finding => ({
   entries,
 });
 
-function resultOf(judged: readonly Judged[]): CheckResult {
-  const findings = judged.flatMap((each) => each.findings);
+/** `excuse`: why the detector cannot be blamed for suspecting live nodes. */
+function resultOf(judged: readonly Judged[], excuse: string | undefined): CheckResult {
+  const all = judged.flatMap((each) => each.findings);
   const opinions = judged.reduce((sum, each) => sum + each.opinions, 0);
-  const figures = { answers: judged.length, opinions, wrong: findings.length };
-  const shared = { checker: 'detection', findings: sampleFindings(findings, findingsMax), figures };
+  const figures = { answers: judged.length, opinions, wrong: all.length };
+  const sample = sampleFindings(all, findingsMax);
+  const findings = excuse === undefined ? sample : sample.map(excused);
+  const shared = { checker: 'detection', findings, figures };
+  const violation = findings.find(({ kind }) => kind !== 'note');
+  if (violation !== undefined)
+    return { ...shared, verdict: invalid('safety'), summary: violation.summary };
   if (findings.length > 0)
-    return { ...shared, verdict: invalid('safety'), summary: findings[0]!.summary };
+    return {
+      ...shared,
+      verdict: unknown('assumption-broken'),
+      summary: `${excuse}: ${findings[0]!.summary}`,
+    };
   return opinions === 0
     ? {
         ...shared,
@@ -160,3 +185,6 @@ function resultOf(judged: readonly Judged[]): CheckResult {
         summary: `${counted(opinions, 'opinion')} of nodes about others, all correct`,
       };
 }
+
+const excused = (finding: Finding): Finding =>
+  finding.type === 'suspects-live-node' ? { ...finding, kind: 'note' } : finding;

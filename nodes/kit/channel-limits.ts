@@ -9,5 +9,13 @@ export const channelLimits: ChannelLimits = {
   backoff: { delayMsMin: 20, delayMsMax: 320 },
 };
 
+const handshakesMs = 100;
+
+/**
+ * How long a peer may take to reconnect to a restarted node. It backs off twice: until its next
+ * attempt, and again when it learns that the node has lost the stream.
+ */
+export const reconnectMsMax = 2 * channelLimits.backoff.delayMsMax + handshakesMs;
+
 /** Frequent enough to keep a sender's buffer small, rare enough to cost nothing. */
 export const receiverLimits: ReceiverLimits = { acknowledgeEvery: 32, acknowledgeAfterMs: 100 };

@@ -1,9 +1,10 @@
 /** Monitors the other nodes of the store, and answers clients that ask for the suspected ones. */
 import type { NodeId } from '../../src/core/ids.ts';
+import { reconnectMsMax } from '../kit/channel-limits.ts';
 import type { Serve } from '../kit/request-server.ts';
 import { fixedTimeout, type SuspicionPolicy } from '../patterns/heartbeat/failure-detector.ts';
 import type { PeerMonitor } from '../patterns/heartbeat/peer-monitor.ts';
-import { phiAccrual } from '../patterns/heartbeat/phi-accrual.ts';
+import { phiAccrual, silenceMsAt } from '../patterns/heartbeat/phi-accrual.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Alive, StoreCall, SuspectedNodes } from './messages.ts';
 import type { Options } from './options.ts';
@@ -29,16 +30,25 @@ export function watchPeers(
           suspectAtPhi: options['suspect-at-phi'],
           gapsMax: 100,
           gapMsExpected: intervalMs,
-          deviationMsMin: intervalMs / 2,
+          deviationMsMin: regularGaps(intervalMs).deviationMs,
           extraMsMax: 0,
         });
   return parts.peerMonitor(env, {
     peers: [...peers.keys()],
     intervalMs,
+    connectMsMax: reconnectMsMax,
     suspicion,
     send: (to) => void peers.get(to)?.channel.datagram(alive),
   });
 }
+
+/** The silence after which a peer with regular heartbeats is suspected. */
+export const peerTimeoutMsMin = (options: Options): number =>
+  options['suspect-at-phi'] === 0
+    ? options['peer-timeout-ms']
+    : Math.floor(silenceMsAt(options['suspect-at-phi'], regularGaps(options['peer-heartbeat-ms'])));
+
+const regularGaps = (intervalMs: number) => ({ meanMs: intervalMs, deviationMs: intervalMs / 2 });
 
 /** Answers queries about this node; `others` handles all other requests. */
 export const answerForSelf =

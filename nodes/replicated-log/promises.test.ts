@@ -15,6 +15,11 @@ test('a longer timeout of peers allows later suspicion, and a shorter one no ear
   expect(withinMs('400')).toBe('2000');
 });
 
+test('the shortest timeout of peers is the fixed one, or that of phi for regular heartbeats', () => {
+  expect(promises({ 'peer-timeout-ms': '400' })['suspect-after-ms']).toBe('400');
+  expect(Number(promises({ 'suspect-at-phi': '1' })['suspect-after-ms'])).toBeCloseTo(328, -1);
+});
+
 test('reads of followers may be as old as the limit says, of any age without one, and of leaders never', () => {
   const staleMsMax = (given: Record<string, string>) => promises(given)['stale-ms-max'];
   expect(staleMsMax({ reads: 'follower', 'read-stale-ms-max': '500' })).toBe('500');

@@ -1,15 +1,19 @@
 /** The system's guarantees to its clients. Some take longer with longer timeouts. */
 import { readOptions } from './options.ts';
+import { peerTimeoutMsMin } from './peer-watch.ts';
 
 type Given = Readonly<Record<string, string>>;
 
 /** Options of workloads, for a system with the given options. */
 export function promises(given: Given): Given {
-  const { reads, 'peer-timeout-ms': timeoutMs, 'read-stale-ms-max': staleMs } = readOptions(given);
+  const options = readOptions(given);
+  const { reads, 'peer-timeout-ms': timeoutMs, 'read-stale-ms-max': staleMs } = options;
   return {
     // A lock is a lease that its holder's session keeps alive.
     'ends-with': 'session',
     'suspect-within-ms': String(Math.max(2000, 2 * timeoutMs)),
+    'suspect-after-ms': String(peerTimeoutMsMin(options)),
+    'alive-every-ms': String(options['peer-heartbeat-ms']),
     ...(reads === 'follower'
       ? { 'stale-ms-max': staleMs === 0 ? 'unlimited' : String(staleMs) }
       : {}),

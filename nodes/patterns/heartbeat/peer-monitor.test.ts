@@ -17,6 +17,7 @@ function monitorWith(make: MakePeerMonitor = peerMonitor) {
   const monitor = make(given, {
     peers: [a, b],
     intervalMs: 100,
+    connectMsMax: 700,
     suspicion: () => fixedTimeout(given.random, { timeoutMsMin: 500, timeoutMsMax: 500 }),
     send: (to) => sent.push(to),
   });
@@ -45,6 +46,16 @@ describe('a monitor of peers', () => {
     silent.clear();
     await simulation.run(110);
     expect(monitor.suspected()).toEqual([]);
+  });
+
+  test('waits for peers to connect after it starts, and then suspects one that has not', async () => {
+    const { simulation, monitor, silent } = monitorWith();
+    silent.add(a).add(b);
+    await simulation.run(750);
+    expect(monitor.suspected()).toEqual([]);
+    silent.delete(a);
+    await simulation.run(200);
+    expect(monitor.suspected()).toEqual([b]);
   });
 
   test('suspects nobody after it was suspended itself', async () => {

@@ -7,6 +7,11 @@
  *   it would suspect all others, although n1 itself was the slow node.
  * So each interval between two of its own heartbeats counts as two intervals at most, however long
  * it took. Source: Lifeguard solves the same problem in SWIM (Dadgar et al. 2017).
+ *
+ * The first heartbeat may take longer than the timeout:
+ *   n1 restarts while its peers back off from failed connection attempts. They send nothing until
+ *   they have reconnected, so n1 would suspect all of them.
+ * So a peer is not suspected before it has had time to connect and send one heartbeat.
  */
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
@@ -22,6 +27,8 @@ export interface PeerMonitor {
 export interface PeerMonitorOptions {
   readonly peers: readonly NodeId[];
   readonly intervalMs: number;
+  /** How long a live peer may take to connect to this node after it starts. */
+  readonly connectMsMax: number;
   /** A policy for one peer, which measures time with this clock. */
   readonly suspicion: (clock: Pick<Env, 'monotonicNow'>) => SuspicionPolicy;
   readonly send: (to: NodeId) => void;
@@ -43,6 +50,8 @@ export interface SilenceClock extends Pick<Env, 'monotonicNow'> {
 interface Watched {
   readonly policy: SuspicionPolicy;
   receivedAt: number;
+  /** Shorter silences are never suspicious, whatever the policy says. */
+  graceMs: number;
   isSuspected: boolean;
 }
 
@@ -52,17 +61,22 @@ export const peerMonitor = (env: PeerMonitorEnv, options: PeerMonitorOptions): P
 export function monitorBy(
   clock: SilenceClock,
   env: PeerMonitorEnv,
-  { peers, intervalMs, suspicion, send }: PeerMonitorOptions,
+  { peers, intervalMs, connectMsMax, suspicion, send }: PeerMonitorOptions,
 ): PeerMonitor {
   const watched = new Map<NodeId, Watched>(
     peers.map((peer) => [
       peer,
-      { policy: suspicion(clock), receivedAt: clock.monotonicNow(), isSuspected: false },
+      {
+        policy: suspicion(clock),
+        receivedAt: clock.monotonicNow(),
+        graceMs: connectMsMax + intervalMs,
+        isSuspected: false,
+      },
     ]),
   );
   const check = (peer: NodeId, one: Watched): void => {
     const silenceMs = clock.monotonicNow() - one.receivedAt;
-    if (one.isSuspected || silenceMs <= intervalMs || silenceMs < one.policy.timeoutMs()) return;
+    if (one.isSuspected || silenceMs <= one.graceMs || silenceMs < one.policy.timeoutMs()) return;
     one.isSuspected = true;
     one.policy.suspected();
     env.trace('node-suspected', { peer });
@@ -79,6 +93,7 @@ export function monitorBy(
       const one = watched.get(peer);
       if (one === undefined) return;
       one.receivedAt = clock.monotonicNow();
+      one.graceMs = intervalMs;
       one.policy.heartbeat();
       if (one.isSuspected) env.trace('node-trusted', { peer });
       one.isSuspected = false;

@@ -1,0 +1,30 @@
+/**
+ * How long a simulated network may hold back a live node's heartbeats without any injected fault.
+ * No detector with a shorter timeout can avoid suspecting that node.
+ */
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { fieldOf } from '../availability/marks.ts';
+
+/** A slow frame takes up to this many times the highest latency. */
+const slowFactor = 10;
+/** Connections break at random, so several heartbeats in a row may be lost. */
+const heartbeatsLostMax = 3;
+/** Two round trips to connect and resume, before the next heartbeat can be sent. */
+const reconnectFrames = 4;
+
+/**
+ * Reads the conditions from the mark `set-up` (`describeConditions` of the simulator). Undefined
+ * for a real network, whose conditions are not known.
+ */
+export function silenceMsMax(marks: readonly Entry[], heartbeatMs: number): number | undefined {
+  const setUp = marks.find(({ process, f }) => process === phaseProcess && f === 'set-up');
+  const conditions = setUp && fieldOf(setUp, 'toxiproxy');
+  if (typeof conditions !== 'string') return undefined;
+  const latencyMsMax = /latency [\d.]+–([\d.]+) ms/.exec(conditions)?.[1];
+  if (latencyMsMax === undefined) return undefined;
+  const delayMs = Number(latencyMsMax) * (conditions.includes('% slow') ? slowFactor : 1);
+  const lossMs = conditions.includes('losses an hour')
+    ? heartbeatsLostMax * heartbeatMs + reconnectFrames * delayMs
+    : 0;
+  return Math.ceil(heartbeatMs + delayMs + lossMs);
+}
