@@ -11,7 +11,7 @@ import { causalTimesFrom } from './causal/causal-times.ts';
 import { type Claim, claimChecker } from './claims/claim.ts';
 import { readOptions } from './claims/options.ts';
 import { convergedFrom } from './converged/converged.ts';
-import { counterFrom } from './counter.ts';
+import { counterFrom } from './counter/counter.ts';
 import { detectionFrom } from './detection/detection.ts';
 import { externalTimesFrom } from './external/external-times.ts';
 import { invariantCheckers } from './invariants.ts';

@@ -2,12 +2,21 @@
  * counter: counters that are incremented and read.
  *
  * Detects increments that were lost or counted twice, and reads that miss an increment acknowledged
- * before them. Does not identify the lost increment, and checks nothing that spans keys.
+ * before them. Checks nothing that spans keys.
+ *
+ * Each counter gets the amounts 1, 3, 9, … once each, and is then replaced by a new one. So a count
+ * says how often each add was applied, and an add that timed out cannot hide a duplicate of another
+ * (`checkers/counter/digits.ts`).
  */
+import { usageError } from '../src/core/errors.ts';
+import type { Random } from '../src/core/random.ts';
+import { rulesOf } from '../src/core/rules.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
+import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
+import { fromFunction } from '../src/generator/operations.ts';
 import { route } from '../src/generator/route.ts';
-import { recoveryAttempts, readEveryKey, operationsOnKeys } from './objects.ts';
+import { keysInTurn, recoveryAttempts, readEveryKey, operationsOnKeys } from './objects.ts';
 import { readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
@@ -32,7 +41,10 @@ const calls: CallTable<CounterCalls> = {
   },
 };
 
-const amountMax = 5;
+/** Twelve adds for each counter, whose sum fits a 32-bit integer or float many times. */
+const amountMaxDefault = 3 ** 11;
+/** Keeps a count exact even if every add is applied several times. */
+const amountMaxLimit = 3 ** 30;
 
 export const counter = {
   name: 'counter',
@@ -40,6 +52,7 @@ export const counter = {
   options: {
     'stale-ms-max':
       'for how long reads may miss an increment after it was made (default 0, or what the system promises); unlimited if only the final reads need all',
+    'amount-max': `the largest amount of one add (default ${amountMaxDefault}); with less, each counter gets fewer adds`,
   },
   calls,
 
@@ -57,14 +70,12 @@ export const counter = {
   },
   poolsSessions: true,
 
-  generator: ({ random }) =>
+  generator: (context) =>
     route(
       readersApart,
-      operationsOnKeys(random, (drawn) =>
-        drawn.chance(0.5)
-          ? { f: 'read', value: null }
-          : { f: 'add', value: drawn.integer(1, amountMax) },
-      ),
+      rulesOf(context) >= 2
+        ? distinctAmounts(context.random, amountsOf(context.options))
+        : smallAmounts(context.random),
     ),
 
   recovery: ({ random, concurrency }, thread) =>
@@ -81,6 +92,8 @@ export const counter = {
   }),
 
   checks(options) {
+    // Refuses an invalid `amount-max` before the run starts.
+    amountsOf(options);
     const staleMsMax = staleMsMaxOf(options);
     if (staleMsMax === 0) return [{ checker: 'counter' }];
     return staleMsMax === Infinity
@@ -88,3 +101,31 @@ export const counter = {
       : [{ checker: 'counter', options: { staleMsMax } }];
   },
 } satisfies Workload<CounterCalls>;
+
+/** Each counter gets the amounts in ascending order, shuffled among as many reads. */
+const distinctAmounts = (random: Random, amounts: readonly number[]): Generator =>
+  keysInTurn(random, (ofKey) => {
+    const remaining = amounts.toReversed();
+    const operations = ofKey
+      .shuffle(amounts.flatMap(() => ['add', 'read']))
+      .map((f): OperationSpec => ({ f, value: f === 'add' ? remaining.pop() : null }));
+    return fromFunction(ofKey, (_, n) => operations[n]);
+  });
+
+/** The load of plans with rules 1. */
+const smallAmounts = (random: Random): Generator =>
+  operationsOnKeys(random, (drawn) =>
+    drawn.chance(0.5) ? { f: 'read', value: null } : { f: 'add', value: drawn.integer(1, 5) },
+  );
+
+/** The powers of three up to the option `amount-max`. */
+function amountsOf({ 'amount-max': given }: Readonly<Record<string, string>>): number[] {
+  const amountMax = Number(given ?? amountMaxDefault);
+  if (!Number.isInteger(amountMax) || amountMax < 1 || amountMax > amountMaxLimit)
+    throw usageError(
+      `--option amount-max is "${given}", expected a whole number from 1 to ${amountMaxLimit}`,
+    );
+  const amounts: number[] = [];
+  for (let amount = 1; amount <= amountMax; amount *= 3) amounts.push(amount);
+  return amounts;
+}

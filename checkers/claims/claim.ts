@@ -7,8 +7,7 @@
  * nothing to check.
  */
 import { dataError } from '../../src/core/errors.ts';
-import { phaseProcess } from '../../src/core/history/entry.ts';
-import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
+import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import { unfinishedNote } from '../../src/core/unfinished-check.ts';
@@ -16,6 +15,7 @@ import type { Finding } from '../../src/core/verdict.ts';
 import { splitByObject } from '../linearizability/split.ts';
 import type { NamedChecker } from '../spec.ts';
 import { BudgetEnded, type Meter, meterOf } from '../meter.ts';
+import { type Ending, endingOf } from './ending.ts';
 import { type JudgedObject, resultOf } from './results.ts';
 
 export interface Claim {
@@ -28,19 +28,12 @@ export interface Claim {
   readonly reads: readonly string[];
   /** Whether each key is a separate object, or the claim spans keys. */
   readonly objects: 'by-key' | 'together';
-  /**
-   * Checks one object; its operations are in the order of their invocations. `finalReads` returns
-   * the index from which on everything was read once more, if the run had settled. `hasPhases`
-   * is false for the histories of other tools.
-   */
-  judge(
-    operations: readonly Operation[],
-    meter: Meter,
-    finalReads: () => number | undefined,
-    hasPhases: () => boolean,
-  ): Judgement;
+  /** Checks one object; its operations are in the order of their invocations. */
+  judge(operations: readonly Operation[], meter: Meter, ending: Ending): Judgement;
   /** One sentence that states what was checked without a violation. */
   held(figures: Figures): string;
+  /** Notes on what a valid result could not rule out, from the figures of all objects. */
+  readonly caveats?: (figures: Figures) => readonly Finding[];
   /**
    * The summary of many violations, by the type of their finding: `199 of 1,033 acknowledged
    * elements are lost`. An example is appended.
@@ -80,15 +73,12 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
           ? splitByObject(operations, {})
           : [{ key: undefined, operations }];
       const meter = meterOf(budget);
-      const finalReads = () => marksIn(history).find(({ f }) => f === 'final-reads')?.index;
-      let isRun: boolean | undefined;
-      const hasPhases = () =>
-        (isRun ??= marksIn(history).some(({ process }) => process === phaseProcess));
+      const ending = endingOf(history);
       const judged: JudgedObject[] = [];
       let isViolated = false;
       try {
         for (const { key, operations } of objects) {
-          const judgement = claim.judge(operations, meter, finalReads, hasPhases);
+          const judgement = claim.judge(operations, meter, ending);
           judged.push({ key, judgement });
           if (isViolated || !judgement.findings.some(({ kind }) => kind === 'safety')) continue;
           isViolated = true;

@@ -21,7 +21,7 @@ export interface JudgedObject {
 
 /** `count` is the number of objects to check; fewer were checked if the budget ended. */
 export function resultOf(
-  { name, held, violated }: Pick<Claim, 'name' | 'held' | 'violated'>,
+  { name, held, caveats, violated }: Pick<Claim, 'name' | 'held' | 'caveats' | 'violated'>,
   judged: readonly JudgedObject[],
   count: number,
 ): CheckResult {
@@ -51,7 +51,8 @@ export function resultOf(
     empty.length > 0
       ? `; ${grouped(empty.length)} of ${grouped(count)} keys could not be judged`
       : '';
-  return { ...result, verdict: valid, summary: `${held(figures)}${left}` };
+  const notes = [...result.findings, ...(caveats?.(figures) ?? [])];
+  return { ...result, findings: notes, verdict: valid, summary: `${held(figures)}${left}` };
 
   /** The counts and one example, or the only finding. */
   function headline([first, ...others]: readonly Finding[]): string {

@@ -30,8 +30,8 @@ export function logFrom(given: GivenOptions): Claim {
     description: `every offset has one record, every record one offset, and no acknowledged record is skipped${consumersAlone ? '; each consumer continues where it stopped' : ''}`,
     reads: ['send', 'poll', 'txn', ...controlFunctions],
     objects: 'together',
-    judge: (operations, meter, finalReads) =>
-      judge(operations, consumersAlone, meter, consumersAlone ? finalReads() : undefined),
+    judge: (operations, meter, { finalReadsFrom }) =>
+      judge(operations, consumersAlone, meter, consumersAlone ? finalReadsFrom : undefined),
     held: ({ recordsAcknowledged = 0, recordsPolled = 0 }) =>
       `${counted(recordsAcknowledged, 'acknowledged record')}, ${grouped(recordsPolled)} of them polled, each at its own offset`,
     violated: {

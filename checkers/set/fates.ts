@@ -10,11 +10,12 @@ export interface Fate {
   readonly element: Atom;
   /**
    * `never-read`: nothing proves that it was ever in the set, or there was no read after the proof.
+   * `partial`: some final reads have it, and others do not.
    */
-  readonly kind: 'stable' | 'lost' | 'never-read';
+  readonly kind: 'stable' | 'lost' | 'partial' | 'never-read';
   /** The operation whose answer first proved that it is in the set. */
   readonly known?: Operation;
-  /** The last read without it that was invoked after that. */
+  /** The last read without it that was invoked after that; if `partial`, a final one. */
   readonly late?: Operation;
   /** Of a lost element: the last read with it, and the first of the reads that all lack it. */
   readonly lastSeen?: Operation | undefined;
@@ -23,14 +24,50 @@ export interface Fate {
   readonly staleMs: number;
 }
 
+/** `toleratedMs`: a final read may lack the elements that have been known for less than this. */
+export interface FinalReads {
+  readonly reads: readonly SetRead[];
+  readonly toleratedMs: number;
+}
+
 /** For every element that may have been added, in order. */
-export function fatesOf(elements: Elements, reads: readonly SetRead[], meter: Meter): Fate[] {
+export function fatesOf(
+  elements: Elements,
+  reads: readonly SetRead[],
+  final: FinalReads,
+  meter: Meter,
+): Fate[] {
   const lastSeen = lastSightings(reads);
   const firstSeen = firstSightings(reads);
   return [...elements.values()]
     .filter(({ added }) => added !== undefined)
-    .map((element) => fateOf(element, reads, firstSeen, lastSeen, meter));
+    .map((element) => fateOf(element, reads, firstSeen, lastSeen, meter))
+    .map((fate) => partialFate(fate, final, meter) ?? fate);
 }
+
+/**
+ * Only for elements that were known before the first final read: an add of unknown outcome may take
+ * effect between two of them.
+ */
+function partialFate(
+  { element, kind, known, late }: Fate,
+  { reads, toleratedMs }: FinalReads,
+  meter: Meter,
+): Fate | undefined {
+  if (kind !== 'stable' || known === undefined || late === undefined) return undefined;
+  if (known.completeIndex! > (reads[0]?.operation.invokeIndex ?? -1)) return undefined;
+  const lacking = reads.findLast(({ elements }) => {
+    meter.step();
+    return !elements.has(element);
+  })?.operation;
+  if (lacking === undefined) return undefined;
+  const staleMs = msBetween(known, lacking);
+  if (staleMs < toleratedMs) return undefined;
+  return { element, kind: 'partial', known, late: lacking, staleMs };
+}
+
+const msBetween = (known: Operation, late: Operation): number =>
+  Math.round((late.callNs - known.returnNs) / nsPerMs);
 
 function fateOf(
   { element, acknowledged }: Element,
@@ -46,7 +83,7 @@ function fateOf(
   if (late === undefined)
     return { element, kind: seen === undefined ? 'never-read' : 'stable', known, staleMs: 0 };
   const isBack = seen !== undefined && seen.completeIndex! > late.invokeIndex;
-  const staleMs = Math.round((late.callNs - known.returnNs) / nsPerMs);
+  const staleMs = msBetween(known, late);
   if (isBack) return { element, kind: 'stable', known, late, staleMs };
   const since = Math.max(known.completeIndex!, seen?.completeIndex ?? 0);
   const first = reads[firstWhere(0, reads.length, (i) => reads[i]!.operation.invokeIndex > since)];

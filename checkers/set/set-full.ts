@@ -5,19 +5,22 @@
  * An element is *known* from the first answer that proves it: its add's, or that of a read that
  * contains it. A read without it that was invoked after that is *late*. If a later read contains
  * the element it is *stable*, and was stale in between; otherwise it is *lost*. In doubt, a read
- * that overlaps one without the element counts as later.
+ * that overlaps one without the element counts as later. But an element that is missing from any
+ * node's final read is not stable, whatever other reads have (`final-round.ts`).
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Ending } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { elementsOf, readsOf, strangersIn } from './elements.ts';
+import { type Elements, elementsOf, readsOf, strangersIn } from './elements.ts';
 import { type Fate, fatesOf } from './fates.ts';
+import { finalRoundOf } from './final-round.ts';
 
 /**
  * `staleIsViolation`: a single late read violates the claim, as for a linearizable set; with
@@ -34,7 +37,6 @@ export function setFullFrom(given: GivenOptions): Claim {
     staleMsMax: aNumber,
     eventual: yesOrNo,
   });
-  const violatesFromMs = staleIsViolation ? staleMsMax : Infinity;
   return {
     name: 'set-full',
     description: staleIsViolation
@@ -42,16 +44,8 @@ export function setFullFrom(given: GivenOptions): Claim {
       : 'no element that is known to be in the set is lost, and none is read that was never added',
     reads: ['add', 'read'],
     objects: 'by-key',
-    judge(operations, meter, finalReads) {
-      const judgement = judge(operations, meter, violatesFromMs);
-      if (!eventual || judgement.figures['elementsLost'] === 0 || finalReads() !== undefined)
-        return judgement;
-      return {
-        ...judgement,
-        findings: judgement.findings.filter(({ type }) => type !== 'lost-element'),
-        undecided: 'elements were missing when the run ended, before its final reads',
-      };
-    },
+    judge: (operations, meter, ending) =>
+      judge(operations, meter, ending, { staleIsViolation, staleMsMax, eventual }),
     held: ({ elementsStable = 0, elementsNeverRead = 0, elementsStale = 0, staleMsMax = 0 }) =>
       [
         `${counted(elementsStable, 'element')} stable, ${elementsNeverRead} never read`,
@@ -66,37 +60,69 @@ export function setFullFrom(given: GivenOptions): Claim {
   };
 }
 
-function judge(operations: readonly Operation[], meter: Meter, violatesFromMs: number): Judgement {
+interface Options {
+  readonly staleIsViolation: boolean;
+  readonly staleMsMax: number;
+  readonly eventual: boolean;
+}
+
+function judge(
+  operations: readonly Operation[],
+  meter: Meter,
+  ending: Ending,
+  { staleIsViolation, staleMsMax, eventual }: Options,
+): Judgement {
   const elements = elementsOf(operations);
   const reads = readsOf(operations);
-  const fates = fatesOf(elements, reads, meter);
+  const round = finalRoundOf(operations, reads, ending);
+  // A run starts its final reads once the cluster has settled, which may be within `staleMsMax`.
+  const toleratedMs = staleIsViolation && ending.hasPhases ? staleMsMax : 0;
+  const fates = fatesOf(elements, reads, { reads: round.reads, toleratedMs }, meter);
   const of = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
-  const stale = of('stable').filter(({ late }) => late !== undefined);
+  const missing = [...of('lost'), ...of('partial')];
+  const mayBeLate = eventual && !(round.isRecorded && round.reads.length > 0);
+  const isLost = ({ kind }: Fate) =>
+    !mayBeLate && (kind === 'lost' || (kind === 'partial' && round.provesLoss));
+  const lost = missing.filter(isLost);
+  const stale = fates.filter(
+    (fate) => fate.late !== undefined && fate.kind !== 'lost' && !isLost(fate),
+  );
+  const tooStale = stale.filter(({ staleMs }) => staleIsViolation && staleMs >= staleMsMax);
   const rivals = survivingRivals(fates);
-  const staleFindings = stale.filter(({ staleMs }) => staleMs >= violatesFromMs).map(staleFinding);
   return {
     findings: [
-      ...of('lost').map((fate) => lostFinding(fate, rivals.get(fate))),
-      ...staleFindings,
+      ...lost.map((fate) =>
+        fate.kind === 'lost' ? lostFinding(fate, rivals.get(fate)) : partialFinding(fate),
+      ),
+      ...tooStale.map(staleFinding),
       ...strangersIn(reads, elements),
     ],
     figures: {
       elementsAttempted: elements.size,
       elementsStable: of('stable').length,
-      elementsLost: of('lost').length,
+      elementsLost: lost.length,
       elementsNeverRead: of('never-read').length,
       elementsStale: stale.length,
-      staleMsMax: Math.max(0, ...stale.map(({ staleMs }) => staleMs)),
+      staleMsMax: stale.reduce((max, { staleMs }) => Math.max(max, staleMs), 0),
     },
-    ...vacuityOf(fates, reads.length),
+    ...vacuityOf(elements, fates, reads.length),
+    ...(lost.length < missing.length ? { undecided: mayBeLate ? endedEarly : stillSpreading } : {}),
   };
 }
 
-function vacuityOf(fates: readonly Fate[], reads: number): Pick<Judgement, 'vacuous'> {
-  if (fates.length === 0) return { vacuous: 'nothing was added' };
+const endedEarly = 'elements were missing when the run ended, before its final reads';
+const stillSpreading = 'some of the last reads lack elements that may still have been replicating';
+
+function vacuityOf(
+  elements: Elements,
+  fates: readonly Fate[],
+  reads: number,
+): Pick<Judgement, 'vacuous'> {
+  const acknowledged = fates.filter(({ element }) => elements.get(element)!.acknowledged);
+  if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
   if (reads === 0) return { vacuous: 'no read was answered' };
-  return fates.every(({ kind }) => kind === 'never-read')
-    ? { vacuous: 'no read came after an addition that was acknowledged' }
+  return acknowledged.every(({ kind }) => kind === 'never-read')
+    ? { vacuous: 'no read came after an acknowledged add' }
     : {};
 }
 
@@ -134,6 +160,13 @@ const lostFinding = (
     lastSeen === undefined
       ? `No read ever had it${rival ? `; the concurrent add of ${describeAtom(rival.element)} by client ${rival.known!.process} survived` : ''}.`
       : `It was last in a read of ${whoAndWhen(lastSeen)}, and gone for ${whoAndWhen(firstMissed!)}.`,
+  );
+
+const partialFinding = ({ element, known, late }: Fate): Finding =>
+  violation(
+    'lost-element',
+    `element ${describeAtom(element)}, ${provedBy(known!)}, is missing from the final read of client ${late!.process}`,
+    [late!, known!],
   );
 
 const staleFinding = ({ element, known, late, staleMs }: Fate): Finding =>

@@ -55,8 +55,9 @@ describe('set', () => {
   });
 
   test('an add that overlaps the last read, or whose outcome is unknown, may be in it or not', async () => {
-    const lines = ['0 invoke add 1', '0 info add 1', '1 invoke add 2', '2 invoke read'];
-    for (const read of ['[]', '[1]', '[2]', '[1,2]'])
+    const first = ['0 invoke add 0', '0 ok add 0'];
+    const lines = [...first, '0 invoke add 1', '0 info add 1', '1 invoke add 2', '2 invoke read'];
+    for (const read of ['[0]', '[0,1]', '[0,2]', '[0,1,2]'])
       expect(await verdictOf('set', [...lines, '1 ok add 2', `2 ok read ${read}`])).toBe('valid');
   });
 
@@ -121,6 +122,16 @@ describe('set-full', () => {
     });
   });
 });
+
+test.each(['set', 'set-full'])(
+  '%s keeps a rare finding among many of another type',
+  async (checker) => {
+    const adds = Array.from({ length: 50 }, (_, n) => [`0 invoke add ${n}`, `0 ok add ${n}`]);
+    expect(await verdictOf(checker, [...adds.flat(), '1 invoke read', '1 ok read [0,0,99]'])).toBe(
+      'invalid (safety): lost-element: unexpected-element: duplicated-element',
+    );
+  },
+);
 
 test.each([
   ['set', {}],

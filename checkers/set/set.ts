@@ -39,6 +39,8 @@ function judge(operations: readonly Operation[]): Judgement {
     ({ element, added, acknowledged }) =>
       added !== undefined && acknowledged === undefined && last.elements.has(element),
   );
+  const isTested =
+    due.length > 0 || last.elements.values().some((each) => elements.get(each)?.acknowledged);
   return {
     findings: [...lost.map((each) => lostFinding(each, last)), ...strangersIn([last], elements)],
     figures: {
@@ -47,7 +49,7 @@ function judge(operations: readonly Operation[]): Judgement {
       elementsLost: lost.length,
       elementsRecovered: recovered.length,
     },
-    ...(elements.size === 0 ? { vacuous: 'nothing was added' } : {}),
+    ...(isTested ? {} : { vacuous: 'no add was acknowledged before the last read' }),
   };
 }
 

@@ -12,7 +12,11 @@ export interface RawOperation {
   readonly value?: unknown;
   readonly error?: unknown;
   readonly index?: unknown;
+  readonly [finalFlag]?: unknown;
 }
+
+/** Jepsen's tests set this field on the reads that they make once the system has recovered. */
+export const finalFlag = 'final?';
 
 /** A validated operation, without its place in the history. */
 export interface Fields {

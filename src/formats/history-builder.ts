@@ -15,7 +15,7 @@ import { type EntryColumns, giveTimes, historyInColumns } from '../core/history/
 import { type Entry, type History, type HistoryHeader, isClient } from '../core/history/entry.ts';
 import { leftOut, none } from './admission.ts';
 import { bareTransactions } from './bare-transactions.ts';
-import { at, type Fields, type RawOperation, toFields } from './foreign.ts';
+import { at, type Fields, finalFlag, type RawOperation, toFields } from './foreign.ts';
 import { type InProgress, inProgress, type Room } from './in-progress.ts';
 import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
 import { needsValue } from './needed-values.ts';
@@ -64,6 +64,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   const { columns, admission, lines, place } = entries;
   let header: HistoryHeader = foreignHeader;
   let torn = false;
+  const flaggedFinal = new Set<number>();
   const bare = bareTransactions(entries);
   return {
     source,
@@ -84,6 +85,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
         : isOfClient && independent === 'yes'
           ? splitPair(said, invocation, columns)
           : undefined;
+      if (problem === undefined && raw[finalFlag] === true) flaggedFinal.add(columns.length);
       if (problem === undefined) return place(said, line);
       log.note(at(source, line, problem), isLost && invocation !== none ? 'weakens' : 'misleads');
       if (invocation !== none) entries.abandon(invocation, line);
@@ -108,7 +110,8 @@ export function historyBuilder(source: string, options: BuilderOptions): History
       renameFunctions(columns, rename, log);
       if (independent === 'auto' && header === foreignHeader) splitIfKeyed(columns);
       const read = { problems: log.problems, lineOf: lines.lineOf };
-      return Object.assign(historyInColumns(header, columns, torn), read);
+      const flagged = flaggedFinal.size === 0 ? {} : { flaggedFinal };
+      return Object.assign(historyInColumns(header, columns, torn), read, flagged);
     },
   };
 }

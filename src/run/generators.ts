@@ -113,4 +113,5 @@ export const workloadContext = (
   concurrency: plan.concurrency,
   options: { ...system.promises?.(plan.options), ...plan.options },
   lacks: Object.keys(workload.calls).filter((call) => !system.offers.includes(call)),
+  rules: plan.rules,
 });

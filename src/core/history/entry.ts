@@ -65,6 +65,8 @@ export interface History extends RecordedHistory {
   readonly entries: readonly Entry[];
   /** The same entries, if read from a file; `entries` are then built on first access. */
   readonly columns?: EntryColumns;
+  /** The indexes of the entries with Jepsen's flag `final?`; absent if there are none. */
+  readonly flaggedFinal?: ReadonlySet<number>;
 }
 
 export const isClient = (process: ProcessId): process is number => typeof process === 'number';

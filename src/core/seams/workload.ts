@@ -13,6 +13,8 @@ export interface WorkloadContext {
   readonly options: Readonly<Record<string, string>>;
   /** Calls of the workload that the system does not offer; absent if it offers all. */
   readonly lacks?: readonly string[];
+  /** The rules of the run's plan (`src/core/rules.ts`); 1 if absent. */
+  readonly rules?: number | undefined;
 }
 
 /**

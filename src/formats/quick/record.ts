@@ -2,7 +2,7 @@
 import { absent, entryTypes, type GrowingColumns } from '../../core/history/entry-columns.ts';
 import { isSmall, numbering, numberOf, numberOfSmall } from '../../core/numbering.ts';
 import { isFieldInOtherCase } from '../field-names.ts';
-import { errorCharactersMax } from '../foreign.ts';
+import { errorCharactersMax, finalFlag } from '../foreign.ts';
 import { type Lead, leadOf, matches, noField } from './leads.ts';
 import { type TextNumbers, textNumbers } from './text-numbers.ts';
 import {
@@ -146,13 +146,16 @@ function findField(cursor: Cursor, tables: Tables, record: QuickRecord, isBegin:
     if (!skipToValue(cursor)) return unknownField;
     record.has |= 1 << field;
     const name = fieldNames[field];
-    if (name === undefined && isFieldInOtherCase(tables.fields.numbering.values[field] as string))
+    if (name === undefined && needsCompleteReader(tables.fields.numbering.values[field] as string))
       return unknownField;
     if (name !== 'type' && name !== 'f') return field;
     if (!readField(cursor, tables, record, field)) return unknownField;
   }
   return noField;
 }
+
+const needsCompleteReader = (name: string): boolean =>
+  name === finalFlag || isFieldInOtherCase(name);
 
 /** Jepsen's histories may have `#jepsen.history.Op` before each map. */
 function skipTag(cursor: Cursor): void {

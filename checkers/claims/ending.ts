@@ -1,0 +1,55 @@
+/** What a history records about its end: whether it has final reads, and which they are. */
+import { type History, phaseProcess } from '../../src/core/history/entry.ts';
+import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
+import type { Operation } from '../../src/core/history/operation.ts';
+import type { NodeId } from '../../src/core/ids.ts';
+import { numberIn } from '../availability/marks.ts';
+
+export interface Ending {
+  /** False for the histories of other tools. */
+  readonly hasPhases: boolean;
+  /** The index of the mark `final-reads`, if the run got that far. */
+  readonly finalReadsFrom: number | undefined;
+  /** The run repeated its final reads until the nodes agreed, which `converged` judges. */
+  readonly awaitsAgreement: boolean;
+  /**
+   * The last successful final read of each node among these operations, or of each client where
+   * nodes are not recorded. Undefined for a history with neither phases nor `final?` flags.
+   */
+  finalReadsIn(operations: readonly Operation[]): Operation[] | undefined;
+}
+
+export function endingOf(history: History): Ending {
+  const phases = marksIn(history).filter(({ process }) => process === phaseProcess);
+  const mark = phases.find(({ f }) => f === 'final-reads');
+  const { flaggedFinal } = history;
+  const isFinal = ({ invokeIndex }: Operation): boolean =>
+    mark === undefined ? flaggedFinal?.has(invokeIndex) === true : invokeIndex > mark.index;
+  let nodes: ReadonlyMap<number, NodeId> | undefined;
+  const readerOf = ({ completeIndex, process }: Operation) =>
+    (nodes ??= nodesAfter(history, mark?.index ?? Infinity)).get(completeIndex!) ?? process;
+  return {
+    hasPhases: phases.length > 0,
+    finalReadsFrom: mark?.index,
+    awaitsAgreement: mark !== undefined && numberIn(mark, 'agreeWithinSeconds') !== undefined,
+    finalReadsIn(operations) {
+      if (phases.length === 0 && flaggedFinal === undefined) return undefined;
+      const reads = operations.filter(
+        (each) => each.f === 'read' && each.outcome === 'ok' && isFinal(each),
+      );
+      const lastByReader = new Map(reads.map((read) => [readerOf(read), read]));
+      return reads.filter((read) => lastByReader.get(readerOf(read)) === read);
+    },
+  };
+}
+
+/** The node of each entry after the given index. Scans backwards, so earlier ones are not built. */
+function nodesAfter(history: History, index: number): Map<number, NodeId> {
+  const nodes = new Map<number, NodeId>();
+  for (let position = entryCount(history) - 1; position >= 0; position--) {
+    const [entry] = eachEntry(history, position, position + 1);
+    if (entry!.index <= index) break;
+    if (entry!.node !== undefined) nodes.set(entry!.index, entry!.node);
+  }
+  return nodes;
+}

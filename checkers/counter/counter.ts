@@ -1,0 +1,95 @@
+/**
+ * counter: every read is between the increments that were certainly counted before it and those
+ * that may have been counted by its end.
+ *
+ * An increment of unknown outcome may count at any time after its invocation, or never. If reads
+ * may be stale, only increments that are old enough count as certain. Where the amounts allow it,
+ * each read is also checked exactly (`digits.ts`). Reads that go back and forth between possible
+ * values are left to the linearizability checker.
+ */
+import type { Operation } from '../../src/core/history/operation.ts';
+import { grouped } from '../../src/core/numbers.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { nsPerMs } from '../../src/core/time.ts';
+import type { Claim, Judgement } from '../claims/claim.ts';
+import { note, violation } from '../claims/findings.ts';
+import { aNumber, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
+import { counted, share } from '../claims/shown.ts';
+import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
+import { digitsOf, wrongDigit } from './digits.ts';
+import { finalReadsOf } from './final-reads.ts';
+import { hiddenDuplicates } from './hidden-duplicates.ts';
+
+/**
+ * `staleMsMax`: for how long reads may miss earlier increments [0]. `eventual`: they may miss them
+ * for any time, and only the final reads need all.
+ */
+export function counterFrom(given: GivenOptions): Claim {
+  const { staleMsMax = 0, eventual = false } = readOptions('counter', given, {
+    staleMsMax: aNumber,
+    eventual: yesOrNo,
+  });
+  const staleNsMax = eventual ? Infinity : staleMsMax * nsPerMs;
+  return {
+    name: 'counter',
+    description: 'every read is between the lowest and the highest count that the increments allow',
+    reads: ['add', 'inc', 'dec', 'read'],
+    objects: 'by-key',
+    judge(operations, _, ending) {
+      const finalReads = new Set(eventual ? finalReadsOf(operations, ending) : []);
+      return judge(operations, boundsOf(operations, staleNsMax, finalReads));
+    },
+    held: ({ reads = 0, readsExact = 0, boundsWidthMax = 0 }) =>
+      readsExact === 0
+        ? `${counted(reads, 'read')} within bounds that are at most ${boundsWidthMax} apart`
+        : `${counted(reads, 'read')} within their bounds, ${grouped(readsExact)} of them checked add by add`,
+    caveats: ({ adds = 0, addsUnverified = 0 }) =>
+      addsUnverified === 0
+        ? []
+        : [
+            note(
+              'wide-bounds',
+              `the bounds were too wide to show a duplicate of ${share(addsUnverified, adds, 'add')}`,
+              [],
+            ),
+          ],
+    violated: {
+      'counter-too-low': (count, { reads = 0 }) => `${share(count, reads, 'read')} are too low`,
+      'counter-too-high': (count, { reads = 0 }) => `${share(count, reads, 'read')} are too high`,
+    },
+  };
+}
+
+function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
+  const { reads, acknowledged } = bounds;
+  const adds = operations.filter(({ f }) => f !== 'read');
+  const digits = digitsOf(adds, acknowledged);
+  return {
+    findings: reads.flatMap((read) => outside(read) ?? (digits && wrongDigit(read, digits)) ?? []),
+    figures: {
+      operations: operations.length,
+      reads: reads.length,
+      readsExact: digits === undefined ? 0 : reads.length,
+      boundsWidthMax: reads.reduce((max, { lower, upper }) => Math.max(max, upper - lower), 0),
+      adds: adds.filter(({ outcome }) => outcome !== 'fail').length,
+      addsUnverified: digits === undefined ? hiddenDuplicates(adds, bounds) : 0,
+    },
+    ...vacuityOf(bounds),
+  };
+}
+
+function outside({ operation: read, value, lower, upper }: BoundedRead): Finding | undefined {
+  if (value >= lower && value <= upper) return undefined;
+  const between = lower === upper ? `${lower}` : `${lower} to ${upper}`;
+  const type = value < lower ? 'counter-too-low' : 'counter-too-high';
+  return violation(type, `client ${read.process} read ${value}, expected ${between}`, [read]);
+}
+
+/** A last read that is up to date counts even if it was allowed to be stale. */
+function vacuityOf({ reads, acknowledged }: Bounds): Pick<Judgement, 'vacuous'> {
+  if (reads.length === 0) return { vacuous: 'no read was answered' };
+  if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
+  return reads.at(-1)!.isCurrent || reads.some(({ required }) => required > 0)
+    ? {}
+    : { vacuous: 'no read had to include an acknowledged add' };
+}

@@ -1,0 +1,70 @@
+/**
+ * Exact checks for a counter whose amounts are distinct powers of three. Each add then has one
+ * digit of the count in base 3, which says whether it was applied never, once or twice:
+ *
+ *   add 1 ok, add 3 ok, add 9 times out, read 7
+ *
+ * 7 is within the bounds 4 to 13, but it is 021 in base 3: the add of 3 was applied twice.
+ */
+import type { Operation } from '../../src/core/history/operation.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { violation } from '../claims/findings.ts';
+import type { BoundedRead } from './bounds.ts';
+
+const amountBase = 3;
+
+export interface Digit {
+  readonly amount: number;
+  readonly add: Operation;
+  /** Its position among the acknowledged adds; infinite if it is not one of them. */
+  readonly rank: number;
+}
+
+/** Undefined unless all amounts are distinct powers of three, which limits them to 34. */
+export function digitsOf(
+  adds: readonly Operation[],
+  acknowledged: readonly Operation[],
+): Digit[] | undefined {
+  const byAmount = new Map<number, Operation>();
+  for (const add of adds) {
+    const amount = add.input ?? 1;
+    if (add.f === 'dec' || !isPowerOfBase(amount) || byAmount.has(amount)) return undefined;
+    byAmount.set(amount, add);
+  }
+  return Array.from(byAmount, ([amount, add]) => ({
+    amount,
+    add,
+    rank: add.outcome === 'ok' ? acknowledged.indexOf(add) : Infinity,
+  }));
+}
+
+function isPowerOfBase(amount: unknown): amount is number {
+  if (!Number.isSafeInteger(amount)) return false;
+  let power = 1;
+  while (power < (amount as number)) power *= amountBase;
+  return power === amount;
+}
+
+/** The violation of a read within its bounds, if no allowed choice of adds gives its value. */
+export function wrongDigit(
+  { operation: read, value, required }: BoundedRead,
+  digits: readonly Digit[],
+): Finding | undefined {
+  const timesOf = (amount: number): number => Math.floor(value / amount) % amountBase;
+  const finding = (type: string, which: string, ...adds: readonly Operation[]): Finding =>
+    violation(type, `client ${read.process} read ${value}, which ${which}`, [read, ...adds]);
+  for (const { amount, add } of digits) {
+    const times = timesOf(amount);
+    if (times === 0) continue;
+    if (times > 1) return finding('counter-too-high', `counts the add of ${amount} twice`, add);
+    if (add.outcome === 'fail')
+      return finding('counter-too-high', `counts the failed add of ${amount}`, add);
+    if (add.invokeIndex > read.completeIndex!)
+      return finding('counter-too-high', `counts the add of ${amount} before it was invoked`, add);
+  }
+  const lost = digits.find(({ amount, rank }) => rank < required && timesOf(amount) === 0);
+  if (lost !== undefined)
+    return finding('counter-too-low', `lacks the acknowledged add of ${lost.amount}`, lost.add);
+  const explained = digits.reduce((sum, { amount }) => sum + timesOf(amount) * amount, 0);
+  return explained === value ? undefined : finding('counter-too-high', 'is not a sum of the adds');
+}

@@ -1,0 +1,33 @@
+/** The reads of an eventual counter that must have every increment. */
+import type { Operation } from '../../src/core/history/operation.ts';
+import { nsPerMs } from '../../src/core/time.ts';
+import type { Ending } from '../claims/ending.ts';
+
+const settlingNsMin = 1000 * nsPerMs;
+
+/** Where `converged` compares the nodes, a lagging one is left to it and the last read decides. */
+export function finalReadsOf(operations: readonly Operation[], ending: Ending): Operation[] {
+  const reads = ending.finalReadsIn(operations) ?? inferFinalReads(operations);
+  return ending.awaitsAgreement ? reads.slice(-1) : reads;
+}
+
+/**
+ * The last operation of each client, if it is a read that began after all increments. Tests pause
+ * to let the system converge, so reads before the longest such pause may still be stale.
+ */
+function inferFinalReads(operations: readonly Operation[]): Operation[] {
+  const quietFrom = operations
+    .filter(({ f }) => f !== 'read')
+    .reduce((last, each) => Math.max(last, each.completeIndex ?? each.invokeIndex), -1);
+  let settledFrom = quietFrom + 1;
+  let longestNs = settlingNsMin;
+  for (const [at, { invokeIndex, callNs }] of operations.entries()) {
+    const pauseNs = callNs - (operations[at - 1]?.callNs ?? callNs);
+    if (invokeIndex > quietFrom && pauseNs >= longestNs)
+      [settledFrom, longestNs] = [invokeIndex, pauseNs];
+  }
+  const lastByClient = new Map(operations.map((each) => [each.process, each]));
+  return [...lastByClient.values()].filter(
+    ({ invokeIndex, outcome }) => invokeIndex >= settledFrom && outcome === 'ok',
+  );
+}

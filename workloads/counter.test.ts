@@ -1,0 +1,86 @@
+import { describe, expect, test } from 'vitest';
+import { judged } from '../checkers/claims/reference.fixture.ts';
+import type { History } from '../src/core/history/entry.ts';
+import { seededRandom } from '../src/core/random.ts';
+import { info, ok } from '../src/core/seams/client.ts';
+import type { WorkloadContext } from '../src/core/seams/workload.ts';
+import { nsPerMs } from '../src/core/time.ts';
+import { simulate } from '../src/generator/simulate.ts';
+import { counter } from './counter.ts';
+
+const contextOf = (seed: number, rules: number, options = {}): WorkloadContext => ({
+  random: seededRandom(seed),
+  concurrency: 10,
+  options,
+  rules,
+});
+
+/**
+ * A job queue that books adds. During an outage most adds time out and are dropped. If it is
+ * broken, the first add after the outage is delivered and booked twice.
+ */
+function jobQueue(context: WorkloadContext, isBroken: boolean): History {
+  const counts = new Map<unknown, number>();
+  let redelivers = isBroken;
+  return simulate({
+    generator: counter.generator(context),
+    clientThreads: context.concurrency,
+    random: context.random.fork('queue'),
+    operationsMax: 240,
+    answer({ f, key, value }, random, n) {
+      const count = counts.get(key) ?? 0;
+      if (f === 'read') return { latencyNs: nsPerMs, completion: ok(count) };
+      if (n >= 130 && n < 170 && random.chance(0.8))
+        return { latencyNs: nsPerMs, completion: info('timeout') };
+      const times = n >= 170 && redelivers ? 2 : 1;
+      if (times === 2) redelivers = false;
+      counts.set(key, count + times * Number(value));
+      return { latencyNs: nsPerMs, completion: ok(value) };
+    },
+  }).history;
+}
+
+async function outcomes(rules: number, isBroken: boolean): Promise<string[]> {
+  const seeds = Array.from({ length: 10 }, (_, seed) => seed);
+  const results = await Promise.all(
+    seeds.map((seed) => judged('counter', jobQueue(contextOf(seed, rules), isBroken))),
+  );
+  return results.map(({ verdict, findings }) =>
+    `${verdict.verdict} ${findings[0]?.type ?? ''}`.trim(),
+  );
+}
+
+describe('a queue whose adds time out', () => {
+  test('is caught in every run if it books one job twice', async () => {
+    expect(new Set(await outcomes(2, true))).toEqual(new Set(['invalid counter-too-high']));
+  });
+
+  test('passes without a note if it books none twice', async () => {
+    expect(new Set(await outcomes(2, false))).toEqual(new Set(['valid']));
+  });
+
+  test('hides the duplicate among the small amounts of rules 1, and the result says so', async () => {
+    expect(await outcomes(1, true)).toContain('valid wide-bounds');
+  });
+});
+
+const amountsOfFirstCounter = (context: WorkloadContext): unknown[] =>
+  simulate({ generator: counter.generator(context), clientThreads: 10, operationsMax: 130 })
+    .history.entries.filter(({ type, f, key }) => type === 'invoke' && f === 'add' && key === 0)
+    .map(({ value }) => value);
+
+test('each counter gets every power of three up to amount-max once', () => {
+  expect(amountsOfFirstCounter(contextOf(1, 2, { 'amount-max': '30' }))).toEqual([1, 3, 9, 27]);
+  expect(amountsOfFirstCounter(contextOf(1, 2, { 'amount-max': '1' }))).toEqual([1]);
+  expect(amountsOfFirstCounter(contextOf(1, 2)).at(-1)).toBe(177_147);
+});
+
+test.each(['0', '1.5', 'large', '', '1e20'])('amount-max=%s is refused', (given) => {
+  expect(() => counter.checks({ 'amount-max': given })).toThrow(
+    `--option amount-max is "${given}"`,
+  );
+});
+
+test('a plan with rules 1 draws the amounts that its recorded run has', () => {
+  expect(amountsOfFirstCounter(contextOf(1, 1))).toEqual([3, 3, 2, 1, 3, 2, 2, 2, 1, 2, 2, 5]);
+});
