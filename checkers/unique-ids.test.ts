@@ -58,8 +58,8 @@ describe('unique-ids', () => {
   });
 
   test('each key has separate ids, and null is not an id', async () => {
-    const of = (key: string) => [`0 invoke ${key}:generate`, `0 ok ${key}:generate 7`];
-    expect(await verdictOf('unique-ids', [...of('a'), ...of('b')])).toBe('valid');
+    const of = (key: string, id = 7) => [`0 invoke ${key}:generate`, `0 ok ${key}:generate ${id}`];
+    expect(await verdictOf('unique-ids', [...of('a'), ...of('a', 8), ...of('b')])).toBe('valid');
     expect(await judged('unique-ids', [...of('a'), ...of('b'), ...of('b')])).toMatchObject({
       summary: 'key b: id 7 was generated 2 times',
     });
@@ -78,7 +78,7 @@ describe('unique-ids', () => {
     for (const history of allHistories(kinds, 3)) {
       const { verdict } = await judged('unique-ids', history);
       const given = history.entries.filter(({ type }) => type === 'ok');
-      if (given.length === 0) continue;
+      if (given.length < 2) continue;
       const isTwice = given.some((one) =>
         given.some((other) => one !== other && isDeepStrictEqual(one.value, other.value)),
       );
@@ -101,7 +101,7 @@ describe('unique-ids', () => {
         const { entries } = historyOfReference(generating(), tape, { threads: 4 });
         const ok = entries.filter(({ type }) => type === 'ok');
         const verdict = await verdictOf('unique-ids', historyOf(entries));
-        expect(verdict).toBe(ok.length === 0 ? 'unknown (vacuous)' : 'valid');
+        expect(verdict).toBe(ok.length < 2 ? 'unknown (vacuous)' : 'valid');
         const [one, other] = [ok[a % ok.length], ok[b % ok.length]];
         if (one === undefined || other === undefined || one === other) return;
         const planted = entries.with(other.index, { ...other, value: one.value });

@@ -32,9 +32,9 @@ function judge(operations: readonly Operation[]): Judgement {
   }
   const findings = [...owners].filter(([, given]) => given.length > 1).map(toFinding);
   const figures = { ids: owners.size, idsDuplicated: findings.length };
-  return owners.size === 0
-    ? { findings, figures, vacuous: 'no id was generated' }
-    : { findings, figures };
+  if (owners.size > 1 || findings.length > 0) return { findings, figures };
+  const vacuous = owners.size === 0 ? 'no id was generated' : 'only one id was generated';
+  return { findings, figures, vacuous };
 }
 
 const toFinding = ([id, given]: [Atom, Operation[]]): Finding =>

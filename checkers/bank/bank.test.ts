@@ -57,7 +57,7 @@ describe('bank', () => {
       summary: 'client 1 read account 0 at -5',
       findings: [{ type: 'negative-balance', entries: [2] }],
     });
-    expect(await verdictOf('bank', lines, { negativeBalances: true })).toBe('valid');
+    expect(await verdictOf('bank', lines, { negativeBalances: true, total: 20 })).toBe('valid');
   });
 
   test('an account that comes or goes is a violation, though the total be right', async () => {

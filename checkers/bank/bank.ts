@@ -81,7 +81,7 @@ function judge(
   return {
     findings: findings.map((each, place) => (place === 0 ? withTransfers(each, reads, ok) : each)),
     figures: { reads: reads.length, transfersOk },
-    ...vacuityOf(reads.length, transfersOk),
+    ...vacuityOf(ok, total),
   };
 }
 
@@ -105,9 +105,19 @@ function withTransfers(
   );
 }
 
-function vacuityOf(reads: number, transfersOk: number): Pick<Judgement, 'vacuous'> {
-  if (reads === 0) return { vacuous: 'no read was answered' };
-  return transfersOk === 0 ? { vacuous: 'no transfer succeeded' } : {};
+function vacuityOf(
+  ok: readonly Operation[],
+  total: number | undefined,
+): Pick<Judgement, 'vacuous'> {
+  const reads = ok.filter(({ f }) => f === 'read');
+  const transfer = ok.find(({ f }) => f === 'transfer');
+  if (reads.length === 0) return { vacuous: 'no read was answered' };
+  if (transfer === undefined) return { vacuous: 'no transfer succeeded' };
+  if (reads.every(({ completeIndex }) => completeIndex! < transfer.invokeIndex))
+    return { vacuous: 'every read ended before the first successful transfer' };
+  return total === undefined && reads.length === 1
+    ? { vacuous: 'only one read was answered, and there is no total to compare it with' }
+    : {};
 }
 
 function totalFindings(read: Balances, first: Balances, due: number | undefined): Finding[] {

@@ -19,7 +19,8 @@ import { anAtom, type GivenOptions, readOptions } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
-import { registerFunctions, registersOf } from '../registers/registers.ts';
+import { noWriteToRead } from '../claims/vacuity.ts';
+import { observesWrites, registerFunctions, registersOf } from '../registers/registers.ts';
 import { causalOrderOf } from './causal-order.ts';
 import { circleFinding, staleFindings } from './violations.ts';
 
@@ -52,6 +53,7 @@ export function judgeCausally(
         : 'no read was answered';
     return { findings, figures, vacuous };
   }
+  if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   const all = asFarAsBudget(findings, () => {
     const order = causalOrderOf(steps, meter);
     return order.kind === 'circle'

@@ -65,8 +65,16 @@ function judge(operations: Parameters<Claim['judge']>[0], inRealTime: boolean): 
   return {
     findings: [...(inRealTime ? timed.flatMap(notLater) : []), ...wrongStates(transactions)],
     figures: { transactions: timed.length },
-    ...(timed.length === 0 ? { vacuous: 'no transaction succeeded' } : {}),
+    ...vacuityOf(timed),
   };
+}
+
+function vacuityOf(timed: readonly Transaction[]): Pick<Judgement, 'vacuous'> {
+  if (timed.length === 0) return { vacuous: 'no transaction succeeded' };
+  const hasData = timed.some(
+    ({ reads, writes }) => writes.size > 0 || reads.some(([, value]) => value !== null),
+  );
+  return hasData ? {} : { vacuous: 'no write was acknowledged or read' };
 }
 
 function notLater({ operation, time, after }: Transaction): Finding[] {

@@ -94,6 +94,8 @@ function judge(
   ];
   const figures = { holds: holds.length };
   if (holds.length === 0) return { findings, figures, vacuous: 'no lock was acquired' };
+  if (operations.filter(({ f }) => f === 'acquire').length === 1)
+    return { findings, figures, vacuous: 'the lock was requested only once' };
   const [unsure] = possible;
   if (findings.length > 0 || unsure === undefined) return { findings, figures };
   const undecided = `${unsure.summary}, unless the lock ends with its holder's session: set the option endsWith (of the workload: ends-with) to release or session`;

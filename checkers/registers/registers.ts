@@ -74,6 +74,20 @@ export function registersOf(operations: readonly Operation[], initial: Atom): Re
   return { steps: inSessions(known), findings, ambiguous };
 }
 
+/**
+ * Whether any observation saw a write, or could have seen one. A write of unknown outcome has a
+ * step only if it was read.
+ */
+export function observesWrites(steps: readonly Step[]): boolean {
+  const write = steps.find(({ written }) => written !== undefined);
+  return steps.some(
+    ({ operation, observed }) =>
+      write !== undefined &&
+      observed !== undefined &&
+      (operation.completeIndex ?? Infinity) > write.operation.invokeIndex,
+  );
+}
+
 export const nameOf = (key: ObjectKey, value: Atom): string => JSON.stringify([key ?? null, value]);
 
 function inSessions(effects: readonly Effect[]): Step[] {

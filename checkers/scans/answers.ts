@@ -3,9 +3,10 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/claim.ts';
 import { violation } from '../claims/findings.ts';
 import { counted } from '../claims/shown.ts';
+import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
 import { listAnswered, unreadable } from '../claims/values.ts';
 
 export type Row = readonly [name: string, value: unknown];
@@ -23,11 +24,20 @@ export const answers: Claim = {
     return {
       findings: scans.flatMap(strayRow),
       figures: { scansOk: scans.length },
-      ...(scans.length === 0 ? { vacuous: 'no scan was answered' } : {}),
+      ...vacuityOf(operations, scans),
     };
   },
   held: ({ scansOk = 0 }) => `${counted(scansOk, 'scan')} sorted and within their bounds`,
 };
+
+function vacuityOf(
+  operations: readonly Operation[],
+  scans: readonly Operation[],
+): Pick<Judgement, 'vacuous'> {
+  if (scans.length === 0) return { vacuous: 'no scan was answered' };
+  const hasRows = scans.some((scan) => rowsOf(scan).length > 0);
+  return hasRows || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
+}
 
 function strayRow(scan: Operation): Finding[] {
   const [from, to] = rangeOf(scan);

@@ -14,7 +14,8 @@ import { anAtom, type GivenOptions, readOptions, someOf } from '../claims/option
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
-import { registerFunctions, registersOf } from '../registers/registers.ts';
+import { noWriteToRead } from '../claims/vacuity.ts';
+import { observesWrites, registerFunctions, registersOf } from '../registers/registers.ts';
 import { findingsOf } from './broken-guarantees.ts';
 import { precedencesOf } from './precedences.ts';
 import { type Guarantee, guarantees } from './guarantees.ts';
@@ -56,6 +57,7 @@ function judge(
       vacuous: 'a value was written twice, so reads cannot be matched to writes',
     };
   if (observations === 0) return { findings, figures, vacuous: 'no read was answered' };
+  if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   const all = asFarAsBudget(findings, () =>
     findingsOf(precedencesOf(steps, initial, meter), promised, meter),
   );

@@ -73,6 +73,8 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
     ...(last === undefined ? [] : inTheEnd(history, acknowledged, last, meter)),
   ];
   if (writes.length === 0) return { findings, figures, vacuous: 'nothing was written' };
+  if (acknowledged.length === 0 && figures.siblingsMax === 0)
+    return { findings, figures, vacuous: 'no write was acknowledged or read' };
   const undecided =
     'not all nodes gave the same answer at the end, so values may still be replicating';
   return { findings, figures, ...(last === undefined ? { undecided } : {}) };

@@ -13,6 +13,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
 import { violation, withStory } from '../claims/findings.ts';
+import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
 import { counted, shown } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
@@ -42,8 +43,17 @@ function judge(operations: readonly Operation[]): Judgement {
   return {
     findings: findings.length > 0 ? findings : wentBack(all),
     figures: { snapshotsRead: all.length, readAgain: all.length - byTime.size },
-    ...(all.length === 0 ? { vacuous: 'no snapshot was read' } : {}),
+    ...vacuityOf(operations, all),
   };
+}
+
+function vacuityOf(
+  operations: readonly Operation[],
+  snapshots: readonly Snapshot[],
+): Pick<Judgement, 'vacuous'> {
+  if (snapshots.length === 0) return { vacuous: 'no snapshot was read' };
+  const hasValues = snapshots.some(({ values }) => values.some((value) => value !== null));
+  return hasValues || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
 }
 
 /** The answer of a read has a timestamp, and the values of the registers at that time. */

@@ -60,11 +60,13 @@ describe('total-queue', () => {
     expect(await verdictOf('total-queue', overlapping)).toBe('unknown (vacuous)');
   });
 
+  const passed = ['0 invoke enqueue 9', '0 ok enqueue 9', '0 invoke dequeue', '0 ok dequeue 9'];
+
   test('a dequeue of unknown outcome may have taken one, but not two', async () => {
     const taken = ['1 invoke dequeue', '1 info dequeue'];
-    expect(await judged('total-queue', [...put, ...taken, ...drained])).toMatchObject({
+    expect(await judged('total-queue', [...passed, ...put, ...taken, ...drained])).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: '1 acknowledged element, 0 came out, 1 may have, in answers that were lost',
+      summary: '2 acknowledged elements, 1 came out, 1 may have, in answers that were lost',
     });
     const another = ['0 invoke enqueue 2', '0 ok enqueue 2'];
     expect(await judged('total-queue', [...put, ...another, ...taken, ...drained])).toMatchObject({
@@ -79,9 +81,9 @@ describe('total-queue', () => {
     const taken = ['1 invoke dequeue', '1 info dequeue'];
     const again = [...put, ...drained, ...taken, ...drained];
     expect(await verdictOf('total-queue', again)).toBe('invalid (safety): lost-element');
-    expect(await verdictOf('total-queue', [...put, ...taken, ...drained, ...drained])).toBe(
-      'valid',
-    );
+    expect(
+      await verdictOf('total-queue', [...passed, ...put, ...taken, ...drained, ...drained]),
+    ).toBe('valid');
   });
 
   test('nothing is no element', async () => {

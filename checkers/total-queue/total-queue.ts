@@ -76,12 +76,14 @@ function vacuityOf(
   const isSure = inside.every(({ acknowledged }) =>
     acknowledged.every((each) => empty !== undefined && each.completeIndex! < empty.invokeIndex),
   );
-  return isSure
+  if (!isSure)
+    return {
+      vacuous:
+        'the queue was not seen empty after the last enqueues, so what is missing may be inside',
+    };
+  return elements.some(({ taken }) => taken.length > 0)
     ? {}
-    : {
-        vacuous:
-          'the queue was not seen empty after the last enqueues, so what is missing may be inside',
-      };
+    : { vacuous: 'no dequeue returned an element' };
 }
 
 const wasPut = (taken: readonly Operation[], put: readonly Operation[]): boolean =>

@@ -1,0 +1,11 @@
+/** Reads of the initial state alone say nothing about a system: any system passes them. */
+import type { Operation } from '../../src/core/history/operation.ts';
+
+export const noWriteToRead = 'no read came after an acknowledged write';
+
+/** Whether a successful read ended after a successful write began; any other function reads. */
+export function readsFollowWrite(operations: readonly Operation[]): boolean {
+  const ok = operations.filter(({ outcome }) => outcome === 'ok');
+  const writtenFrom = ok.find(({ f }) => f === 'write')?.invokeIndex ?? Infinity;
+  return ok.some(({ f, completeIndex }) => f !== 'write' && completeIndex! > writtenFrom);
+}
