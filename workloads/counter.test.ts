@@ -84,3 +84,21 @@ test.each(['0', '1.5', 'large', '', '1e20'])('amount-max=%s is refused', (given)
 test('a plan with rules 1 draws the amounts that its recorded run has', () => {
   expect(amountsOfFirstCounter(contextOf(1, 1))).toEqual([3, 3, 2, 1, 3, 2, 2, 2, 1, 2, 2, 5]);
 });
+
+test('each recovery attempt has a new counter, except under rules 1', () => {
+  const keysOf = (rules: number) =>
+    simulate({
+      generator: counter.recovery(contextOf(1, rules), 3),
+      clientThreads: 1,
+      operationsMax: 4,
+    })
+      .history.entries.filter(({ type }) => type === 'invoke')
+      .map(({ f, key }) => `${f} ${key}`);
+  expect(keysOf(2)).toEqual([
+    'add recovery-3-0',
+    'read recovery-3-0',
+    'add recovery-3-1',
+    'read recovery-3-1',
+  ]);
+  expect(keysOf(1)).toEqual(['add recovery', 'read recovery', 'add recovery', 'read recovery']);
+});

@@ -16,7 +16,13 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { fromFunction } from '../src/generator/operations.ts';
 import { route } from '../src/generator/route.ts';
-import { keysInTurn, recoveryAttempts, readEveryKey, operationsOnKeys } from './objects.ts';
+import {
+  keysInTurn,
+  recoveryAttempts,
+  recoveryKey,
+  readEveryKey,
+  operationsOnKeys,
+} from './objects.ts';
 import { readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
@@ -78,8 +84,10 @@ export const counter = {
         : smallAmounts(context.random),
     ),
 
-  recovery: ({ random, concurrency }, thread) =>
-    recoveryAttempts(random, { concurrency }, thread, () => ({ f: 'add', value: 1 })),
+  recovery: (context, thread) =>
+    rulesOf(context) >= 2
+      ? onFreshCounters(context.random, thread)
+      : recoveryAttempts(context.random, context, thread, () => ({ f: 'add', value: 1 })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 
@@ -111,6 +119,13 @@ const distinctAmounts = (random: Random, amounts: readonly number[]): Generator 
       .map((f): OperationSpec => ({ f, value: f === 'add' ? remaining.pop() : null }));
     return fromFunction(ofKey, (_, n) => operations[n]);
   });
+
+/** Adds 1 to a new counter and reads it, so that attempts that time out cannot hide a duplicate. */
+const onFreshCounters = (random: Random, thread: number): Generator =>
+  fromFunction(random, (_, n) => ({
+    ...(n % 2 === 0 ? { f: 'add', value: 1 } : { f: 'read', value: null }),
+    key: `${recoveryKey}-${thread}-${Math.floor(n / 2)}`,
+  }));
 
 /** The load of plans with rules 1. */
 const smallAmounts = (random: Random): Generator =>
