@@ -20,6 +20,8 @@ export interface ObservedClock {
   readonly aheadMsMax: number;
   /** The rate of the monotonic clock, or of the wall clock if only that can be changed. */
   readonly rate: number;
+  /** No reading came from a process of the node; see `ClockReading`. */
+  readonly isPlanned?: true;
 }
 
 /** The intervals between readings: a second in total, twice the longest strobe. */
@@ -42,6 +44,7 @@ export async function observeClock(
     aheadMsMin: rounded(Math.min(...ahead)),
     aheadMsMax: rounded(Math.max(...ahead)),
     rate: rounded((durationClock(last) - durationClock(first)) / (last.trueMs - first.trueMs)),
+    ...(readings.every(({ isPlanned }) => isPlanned) && { isPlanned: true }),
   };
 }
 

@@ -50,7 +50,7 @@ describe('wrong clocks', () => {
     expect(await clock.heal(cluster)).toMatchObject({ outcome: 'installed' });
   });
 
-  test.each(faults)('%j that does not take hold is not called installed', async (fault) => {
+  test.each(faults)('%j that does not take effect is not called installed', async (fault) => {
     const deaf = withClocks({ offset: ignored, drift: ignored, strobe: ignored });
     expect(await clock.apply(start(fault), deaf)).toMatchObject({ outcome: 'indeterminate' });
   });

@@ -6,7 +6,9 @@
  * to be the same on all nodes breaks under `drift`. A fault is proved by comparing the clocks with
  * true time for a second.
  */
-import { hostFaultNemesis } from './host-fault.ts';
+import type { FaultEffect } from '../src/core/seams/nemesis.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
+import { hostFaultNemesis, type Injected } from './host-fault.ts';
 import {
   clockBounds,
   type ClockFault,
@@ -18,6 +20,7 @@ import {
 } from './clock-modes.ts';
 import { observeClock, type ObservedClock } from './clock-readings.ts';
 import { clocksOf } from './clocks-and-disks.ts';
+import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
 
 export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
@@ -34,4 +37,24 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   read: (cluster, node) => observeClock(clocksOf(cluster), cluster.clock, node),
   isInstalled: (seen, fault) => showsFault(fault, seen),
   isHealthy: isCorrect,
+  effect: clockEffect,
 });
+
+/** The clock of a node that is dead or paused throughout the fault is never read. */
+async function clockEffect(
+  cluster: Cluster,
+  { fault, targets, after }: Injected<ClockFault, ObservedClock>,
+): Promise<FaultEffect> {
+  const running = (await runningNodes(cluster.nodes)).filter((node) => targets.includes(node));
+  if (running.length === 0)
+    return { hit: false, why: 'the nodes with skewed clocks were down or paused' };
+  const isSkewed = (seen: ObservedClock) => seen.isPlanned !== true && showsFault(fault, seen);
+  if (running.some((node) => isSkewed(after[node]!))) return { hit: true };
+  const restarted = running.filter((node) => after[node]!.isPlanned);
+  const readings = await Promise.all(
+    restarted.map((node) => observeClock(clocksOf(cluster), cluster.clock, node)),
+  );
+  return readings.some(isSkewed)
+    ? { hit: true }
+    : { hit: false, why: `the clock of ${running.join(', ')} did not change; run dsp doctor` };
+}

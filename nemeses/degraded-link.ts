@@ -19,6 +19,7 @@ import type {
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
+import { linkEffect } from './link-effect.ts';
 import { healLinks, linksOfLiveNodes, summarize } from './link-fault.ts';
 import {
   bothDirections,
@@ -115,6 +116,7 @@ async function degrade<Fault extends LinkFault>(
       unaffected,
       failures,
     },
+    measure: () => linkEffect(cluster, links, fault.kind),
   };
 }
 

@@ -9,6 +9,7 @@
  */
 import { harnessError } from '../src/core/errors.ts';
 import { disksOf } from './clocks-and-disks.ts';
+import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 
@@ -30,4 +31,9 @@ export const diskDamage = hostFaultNemesis<object, FaultyDisk>({
   // If the log is truncated at the damage, none is left afterwards, so `struck` is the evidence.
   isInstalled: () => true,
   isHealthy: isSound,
+  effect: (cluster, { targets, struck = {} }) =>
+    diskEffect(cluster, targets, {
+      isMet: (_, node) => node in struck,
+      otherwise: 'no data had been synced long enough ago to be damaged',
+    }),
 });

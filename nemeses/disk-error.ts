@@ -8,6 +8,7 @@
  */
 import type { DiskErrors } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
+import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
@@ -31,4 +32,9 @@ export const diskError = hostFaultNemesis<DiskErrors, FaultyDisk>({
   read: readFaultyDisk,
   isInstalled: ({ errors }, { of, lasting }) => errors?.of === of && errors.lasting === lasting,
   isHealthy: isSound,
+  effect: (cluster, { targets, fault }) =>
+    diskEffect(cluster, targets, {
+      isMet: ({ hits }) => hits.error > 0,
+      otherwise: `no ${fault.of} was attempted during the fault`,
+    }),
 });

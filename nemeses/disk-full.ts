@@ -6,6 +6,7 @@
  */
 import type { DiskReading, NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
+import { diskEffect } from './disk-effect.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 
 interface Space extends Pick<DiskReading, 'isFull'> {
@@ -31,4 +32,9 @@ export const diskFull = hostFaultNemesis<object, Space>({
   }),
   isInstalled: ({ isFull }) => isFull,
   isHealthy: ({ isFull }) => !isFull,
+  effect: (cluster, { targets }) =>
+    diskEffect(cluster, targets, {
+      isMet: ({ hits }) => hits.full > 0,
+      otherwise: 'no file had to grow during the fault; the server may preallocate its files',
+    }),
 });

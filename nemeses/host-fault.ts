@@ -5,7 +5,12 @@
  */
 import type { NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type {
+  FaultEffect,
+  FaultReport,
+  Nemesis,
+  NemesisContext,
+} from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
@@ -33,6 +38,20 @@ export interface HostFault<Fault extends object, Reading> {
   read(cluster: Cluster, node: NodeId): Promise<Reading>;
   isInstalled(reading: Reading, fault: Fault): boolean;
   isHealthy(reading: Reading): boolean;
+  /** Whether the fault has hit anything so far. */
+  effect(cluster: Cluster, injected: Injected<Fault, Reading>): Promise<FaultEffect>;
+}
+
+/** A fault with the evidence of its installation, by node. */
+export interface Injected<Fault, Reading> extends Evidence<Reading> {
+  readonly fault: Fault;
+  readonly targets: readonly NodeId[];
+}
+
+interface Evidence<Reading> {
+  readonly struck?: Readonly<Record<string, string>>;
+  readonly after: Readonly<Record<string, Reading>>;
+  readonly failures: readonly string[];
 }
 
 /** The nemesis of a host fault, with targets drawn by role and quorum. */
@@ -62,7 +81,11 @@ export function hostFaultNemesis<Fault extends object, Reading>(
         change: (node) => host.install(cluster, node, fault),
         isChanged: (reading) => host.isInstalled(reading, fault),
       });
-      return { ...report, evidence: { ...evidence, ...report.evidence } };
+      return {
+        ...report,
+        evidence: { ...evidence, ...report.evidence },
+        measure: () => host.effect(cluster, { fault, targets, ...report.evidence }),
+      };
     },
     heal: (cluster) =>
       changeAll(host, cluster, cluster.nodes.ids, {
@@ -82,7 +105,7 @@ async function changeAll<Fault extends object, Reading>(
   cluster: Cluster,
   nodes: readonly NodeId[],
   { change, isChanged }: Change<Reading>,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<Evidence<Reading>>> {
   const struck: Record<string, string> = {};
   const failures = await attemptAll(nodes, async (node) => {
     const result = await change(node);

@@ -7,6 +7,7 @@
  * lacks acknowledged data. That is not a bug, so this fault is never drawn by default.
  */
 import { usageError } from '../src/core/errors.ts';
+import { unusedDisks } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
 
@@ -45,9 +46,11 @@ export const kill = nodeFaultNemesis({
         ? 'the cluster has not settled, so another node may lack data'
         : undefined,
   },
-  async apply({ nodes }, node, start) {
-    if (!isEmptying(start)) return nodes.kill(node);
-    await nodes.empty(node);
+  async apply(cluster, node, start, report) {
+    if (!isEmptying(start)) return cluster.nodes.kill(node);
+    const hadData = await cluster.nodes.empty(node);
+    const unused = `nothing was written to the data folder of ${node}`;
+    report(hadData ? { hit: true } : unusedDisks(cluster, unused));
     return { disk: 'emptied' };
   },
   undo: (nodes, node) => nodes.restart(node),

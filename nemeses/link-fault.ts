@@ -11,6 +11,7 @@ import type { FaultReport } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { runningNodes } from './leader.ts';
+import { linkEffect } from './link-effect.ts';
 
 /** Long enough for a live node on a busy machine to answer, but short compared with the fault. */
 const silenceMs = 400;
@@ -31,6 +32,7 @@ export async function cutLinks(
   return {
     outcome: leaking.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence,
+    measure: () => linkEffect(cluster, links, fault.kind),
   };
 }
 

@@ -5,7 +5,12 @@
  */
 import type { NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type {
+  FaultEffect,
+  FaultReport,
+  Nemesis,
+  NemesisContext,
+} from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
@@ -28,10 +33,17 @@ export interface NodeFault {
   readonly leaves: NodeState;
   /** What can be chosen besides the targets. */
   readonly kinds?: FaultKinds;
-  /** The result is evidence in addition to the node's state. */
-  apply(cluster: Cluster, node: NodeId, start: object): Promise<object | void>;
+  /**
+   * The result is evidence in addition to the node's state. A fault that is meant to do more than
+   * to change that state passes its effect on the node to `report`.
+   */
+  apply(cluster: Cluster, node: NodeId, start: object, report: Report): Promise<object | void>;
+  /** Whether the fault hit something, if that depends on more than `apply` can tell. */
+  effect?(cluster: Cluster, targets: readonly NodeId[]): Promise<FaultEffect>;
   undo(nodes: Nodes, node: NodeId): Promise<void>;
 }
+
+type Report = (effect: FaultEffect) => void;
 
 /** Faults of one family that differ by an option. */
 export interface FaultKinds {
@@ -93,8 +105,9 @@ async function applyToAll(
   const before = await statesOf(cluster.nodes, targets);
   const running = targets.filter((node) => before[node] === 'running');
   const struck: Record<string, object> = {};
+  const effects: FaultEffect[] = [];
   const failures = await attemptAll(running, async (node) => {
-    const result = await fault.apply(cluster, node, start);
+    const result = await fault.apply(cluster, node, start, (effect) => effects.push(effect));
     if (result !== undefined) struck[node] = result;
   });
   const after = await statesOf(cluster.nodes, targets);
@@ -102,7 +115,11 @@ async function applyToAll(
   const evidence = { before, after, ...more, failures };
   if (running.length === 0) return { outcome: 'skipped', evidence };
   const isInstalled = running.every((node) => after[node] === fault.leaves);
-  return { outcome: isInstalled ? 'installed' : 'indeterminate', evidence };
+  const report = { outcome: isInstalled ? 'installed' : 'indeterminate', evidence } as const;
+  const effect = effects.find(({ hit }) => hit) ?? effects[0];
+  if (effect !== undefined) return { ...report, measure: async () => effect };
+  if (fault.effect === undefined) return report;
+  return { ...report, measure: () => fault.effect!(cluster, running) };
 }
 
 async function undoAll(fault: NodeFault, { nodes }: Cluster): Promise<FaultReport> {

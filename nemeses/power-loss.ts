@@ -5,6 +5,7 @@
  * does not show which fault ended it.
  */
 import { disksOf } from './clocks-and-disks.ts';
+import { diskEffect } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 
 export const powerLoss = nodeFaultNemesis({
@@ -14,5 +15,7 @@ export const powerLoss = nodeFaultNemesis({
   needs: ['nodes.kill', 'disks.lose-power'],
   leaves: 'dead',
   apply: (cluster, node) => disksOf(cluster).losePower(node),
+  // Not `bytesLost`: a server that syncs every write loses nothing, and has passed the test.
+  effect: (cluster, targets) => diskEffect(cluster, targets),
   undo: (nodes, node) => nodes.restart(node),
 });

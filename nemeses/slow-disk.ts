@@ -1,11 +1,9 @@
-/**
- * slow-disk: syncs take as long as on a worn or shared disk; proved by measuring how long they
- * take.
- */
+/** slow-disk: syncs take as long as on a worn or shared disk. */
 import { logUniform } from '../src/core/random.ts';
 import type { DiskReading } from '../src/core/seams/runtime.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { disksOf } from './clocks-and-disks.ts';
+import { diskEffect } from './disk-effect.ts';
 
 /** The fields of a `start`, besides its target. */
 interface SlowDiskFault {
@@ -28,4 +26,9 @@ export const slowDisk = hostFaultNemesis<SlowDiskFault, DiskReading>({
   read: (cluster, node) => disksOf(cluster).read(node),
   isInstalled: (reading, { syncMs }) => reading.syncMs === syncMs,
   isHealthy: ({ syncMs, usualSyncMs }) => syncMs === usualSyncMs,
+  effect: (cluster, { targets }) =>
+    diskEffect(cluster, targets, {
+      isMet: ({ hits }) => hits.slow > 0,
+      otherwise: 'no sync was attempted during the fault',
+    }),
 });

@@ -15,6 +15,7 @@ import { nsPerMs, sleep } from '../src/core/time.ts';
 import { cutLinks, healCuts } from './link-fault.ts';
 import { cycle } from './cycle.ts';
 import { runningStatuses } from './leader.ts';
+import { linkEffect } from './link-effect.ts';
 import { bothWays } from './partition-shapes.ts';
 
 /** The fields of a `start`. */
@@ -65,7 +66,8 @@ export const succession = {
       await sleep(cluster.clock, termMs * nsPerMs);
       terms.push(await endTerm(cluster, next, withFollower[n]! ? order : [], terms.at(-1)));
     }
-    return reportOf(terms);
+    const cut = terms.flatMap(({ links }) => links);
+    return { ...reportOf(terms), measure: () => linkEffect(cluster, cut, 'blackhole') };
   },
 
   heal: healCuts,

@@ -42,6 +42,16 @@ describe('a rolling upgrade', () => {
     expect(restarted).toEqual(['n1 current', 'n2 current', 'n3 current']);
   });
 
+  test('takes effect only once a node runs the next version', async () => {
+    const { cluster } = withVersions();
+    for (const node of nodes) await cluster.nodes.kill(node);
+    const report = await upgrade.apply(start(true), cluster);
+    expect(await report.measure!()).toMatchObject({ hit: false });
+    await cluster.nodes.restart(n1);
+    expect(await report.measure!()).toEqual({ hit: true });
+    await upgrade.heal(cluster);
+  });
+
   test('stays where it cannot go back', async () => {
     const { cluster, restarted } = withVersions();
     await upgrade.apply(start(false), cluster);

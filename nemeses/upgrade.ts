@@ -7,12 +7,13 @@
  */
 import { harnessError, messageOf, usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/ids.ts';
-import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
+import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster, Nodes, Version, Versions } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { limit } from '../src/generator/limit.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
+import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
 
 /** The value of a `start`. */
@@ -46,7 +47,7 @@ export const upgrade = {
   async apply({ value }, cluster) {
     const { order, back } = value as Upgrade;
     if (!back) upgraded.add(cluster.nodes);
-    return roll(cluster, order, 'next');
+    return { ...(await roll(cluster, order, 'next')), measure: () => upgradeEffect(cluster) };
   },
   async heal(cluster) {
     const { nodes } = cluster;
@@ -66,6 +67,14 @@ function goesBack(options: Readonly<Record<string, string>>): boolean {
   const [answer, ...others] = choice(options, 'upgrade.back', ['yes', 'no']);
   if (others.length > 0) throw usageError('option upgrade.back is either yes or no');
   return answer === 'yes';
+}
+
+/** A node that was dead at its turn runs the next version only once another nemesis restarts it. */
+async function upgradeEffect(cluster: Cluster): Promise<FaultEffect> {
+  const running = await runningNodes(cluster.nodes);
+  return running.some((node) => versionsOf(cluster).of(node) === 'next')
+    ? { hit: true }
+    : { hit: false, why: 'no node was running the next version' };
 }
 
 /** Nodes that run this version already are left alone. */

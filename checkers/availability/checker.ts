@@ -16,6 +16,7 @@ import type { NamedChecker } from '../spec.ts';
 import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
 import { faultsInForce, type FaultsInForce } from './faults-in-force.ts';
+import { idleNotes } from './idle-nemeses.ts';
 import { livenessOf } from './liveness.ts';
 import { recoveryOf } from './recovery.ts';
 import { settlementOf } from './settlement.ts';
@@ -49,7 +50,7 @@ export const availability: NamedChecker = {
       isVacuous: emptiness !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
-    const notes = failoverNotes(marks, nodes);
+    const notes = [...failoverNotes(marks, nodes), ...idleNotes(faults.idle)];
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,

@@ -5,6 +5,7 @@
  * fault counts from its start until it is proved to be undone, for every node and link that its
  * evidence names.
  */
+import { missedFaults } from '../../src/core/fault-effect.ts';
 import {
   type Entry,
   isNemesis,
@@ -32,6 +33,8 @@ export interface Disturbance {
   readonly touched: ReadonlySet<string> | undefined;
   /** The leader when it started, according to the nodes. */
   readonly leader?: string;
+  /** It was found to have hit nothing. */
+  readonly missed?: true;
 }
 
 /** In the order of their starts. `marks` are the entries of nemeses and phases. */
@@ -54,6 +57,7 @@ export function disturbancesIn(
 /** From last to first: each fault lasts until the next healing by its nemesis. */
 function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly Disturbance[] {
   const faults: Disturbance[] = [];
+  const missed = missedFaults(marks);
   const undoneNs = new Map<ProcessId, number>();
   const actions = [...pairsOf(marks, ({ process }) => isNemesis(process))];
   for (const [invoke, completion] of actions.toReversed()) {
@@ -70,6 +74,7 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
       toNs: undoneNs.get(process) ?? Number.POSITIVE_INFINITY,
       touched: evidence === undefined ? undefined : namedIn(evidence, nodes),
       ...(typeof leader === 'string' && nodes.includes(leader) ? { leader } : {}),
+      ...(completion !== undefined && missed.has(completion.index) ? { missed: true } : {}),
     });
   }
   return faults;

@@ -47,10 +47,11 @@ function unreplacedLeader(marks: readonly Entry[], nodes: readonly string[]): Fi
 const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / nsPerSecond;
 
 /** Whether the leader was down, or was cut off from a majority in either direction. */
-function isLoss({ what, touched }: Disturbance, leader: string, nodes: readonly string[]): boolean {
+function isLoss(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
+  const { what, touched, missed } = fault;
   if (touched === undefined) return false;
   if (/^(?:kill|pause)\b/.test(what)) return touched.has(leader);
-  if (!what.startsWith('partition')) return false;
+  if (!what.startsWith('partition') || missed) return false;
   const reached = nodes.filter(
     (node) => !(touched.has(`${leader}→${node}`) && touched.has(`${node}→${leader}`)),
   );

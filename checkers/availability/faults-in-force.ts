@@ -2,7 +2,9 @@
  * Whether a fault was in force while a client waited for an answer. Only a fault whose start is
  * `ok` is known to have been in force, from there to the beginning of its healing. A fault that
  * strikes one node after the other says in its evidence that it was in force during its start, too.
+ * A fault that hit nothing does not count.
  */
+import { missedFaults } from '../../src/core/fault-effect.ts';
 import {
   type Entry,
   isNemesis,
@@ -12,6 +14,7 @@ import {
 } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { present } from '../../src/core/present.ts';
+import { type IdleNemesis, idleNemeses, whySkipped } from './idle-nemeses.ts';
 
 export interface FaultsInForce {
   /** The families that the run was made with. */
@@ -21,8 +24,11 @@ export interface FaultsInForce {
   readonly installed: number;
   /** Why the first one that could not be installed was not. */
   readonly skippedWhy?: string;
-  /** Of the installed ones, those during which a client's operation was open. */
+  /** Of the installed ones, those that hit something. */
+  readonly effective: number;
+  /** Of those, the ones during which a client's operation was open. */
   readonly met: number;
+  readonly idle: readonly IdleNemesis[];
   /** Nemeses whose options target the leader, and whose faults are not known to have hit it. */
   readonly leaderMissed: readonly LeaderMissed[];
 }
@@ -39,15 +45,20 @@ export function faultsInForce(
   operations: Iterable<Operation>,
 ): FaultsInForce {
   const starts = marks.filter(({ process, f }) => isNemesis(process) && f === 'start');
-  const spans = spansOf(marks);
+  const missed = missedFaults(marks);
+  const spans = spansOf(marks.filter(({ index }) => !missed.has(index)));
   const asked = askedFor(marks);
-  const skippedWhy = starts.map(({ type, value }) => (type === 'fail' ? whyOf(value) : undefined));
+  const skippedWhy = starts.map(({ type, value }) =>
+    type === 'fail' ? whySkipped(value) : undefined,
+  );
   return {
     ...present({ skippedWhy: skippedWhy.find((why) => why !== undefined) }),
     nemeses: asked.nemeses,
     planned: starts.filter(({ type }) => type === 'invoke').length,
-    installed: spans.length,
+    installed: spansOf(marks).length,
+    effective: spans.length,
     met: spans.length - unmet(spans, operations).length,
+    idle: idleNemeses(starts, missed),
     leaderMissed: asked.leaderAskedBy.flatMap((nemesis) => leaderMissedBy(nemesis, starts)),
   };
 }
@@ -81,11 +92,6 @@ function leaderMissedBy(nemesis: string, starts: readonly Entry[]): LeaderMissed
   const leaderUnknown = meant.filter(({ hitsLeader }) => hitsLeader === false).length;
   return [{ nemesis, leaderUnknown }];
 }
-
-const whyOf = (value: unknown): string | undefined => {
-  const why = (value as { evidence?: { why?: unknown } } | null)?.evidence?.why;
-  return typeof why === 'string' ? why : undefined;
-};
 
 /** Part of the evidence of a fault that targets the leader. */
 const hitsLeader = (value: unknown): unknown =>

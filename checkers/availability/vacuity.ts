@@ -6,6 +6,7 @@ import { counted } from '../claims/shown.ts';
 import { isRefusal } from './answers.ts';
 import type { Counts } from './counts.ts';
 import type { FaultsInForce, LeaderMissed } from './faults-in-force.ts';
+import { describeIdle } from './idle-nemeses.ts';
 
 /** Undefined if enough succeeded, and faults had an effect. */
 export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undefined {
@@ -13,6 +14,10 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undef
   if (vain !== undefined) return `no ${vain.join(' or ')} succeeded`;
   if (faults.planned === 0 && faults.nemeses.length > 0)
     return `the run ended before ${faults.nemeses.join(' or ')} planned a fault`;
+  const unproven = faults.idle.filter(({ miss }) =>
+    faults.effective === 0 ? miss !== undefined : miss?.dataFolderUnused,
+  );
+  if (unproven.length > 0) return unproven.slice(0, causesMax).map(describeIdle).join('; ');
   if (faults.planned > 0 && faults.met === 0)
     return faults.installed === 0
       ? `none of ${faults.planned} planned faults is known to have been in force` +
@@ -20,6 +25,8 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undef
       : 'no fault was in force while an operation was open';
   return faults.leaderMissed.map(leaderMissedWords)[0];
 }
+
+const causesMax = 2;
 
 /**
  * A system that turns read-only with the first fault, and stays so after healing, has not been

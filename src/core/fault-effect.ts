@@ -1,5 +1,38 @@
-/** What a fault did to each node, in words, from the evidence in the history. */
+/** What faults did, from the evidence in the history. */
 import { fields } from './fields.ts';
+import { type Entry, isNemesis, type ProcessId } from './history/entry.ts';
+
+/** Why a fault hit nothing; see `FaultEffect`. */
+export interface Miss {
+  readonly why: string;
+  readonly dataFolderUnused: boolean;
+}
+
+/**
+ * The faults that hit nothing, by the index of the entry that completes their `start`. The effect
+ * of a `pending` fault is in the next `stop` of its nemesis. Faults without a recorded effect are
+ * not listed: kills need none, and older runs have none.
+ */
+export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> {
+  const missed = new Map<number, Miss>();
+  const pending = new Map<ProcessId, number>();
+  for (const { index, process, type, f, value } of marks) {
+    if (!isNemesis(process) || type === 'invoke') continue;
+    const { effect } = fields(value);
+    const start = pending.get(process);
+    pending.delete(process);
+    if (f === 'start' && effect === 'pending') {
+      pending.set(process, index);
+      missed.set(index, { why: 'its effect could not be measured', dataFolderUnused: false });
+    } else if (f === 'stop' && start !== undefined) {
+      const { hit, why, dataFolderUnused } = fields(effect);
+      if (hit === true) missed.delete(start);
+      else if (typeof why === 'string')
+        missed.set(start, { why, dataFolderUnused: dataFolderUnused === true });
+    }
+  }
+  return missed;
+}
 
 /** By node, from the value of the entry that confirms the fault. */
 export function effectsIn(value: unknown): Record<string, unknown> {

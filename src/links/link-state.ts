@@ -45,6 +45,29 @@ export async function installFault(
   }
 }
 
+/**
+ * Replaces the disabled proxies of a link with ones that close every connection at once, as a proxy
+ * does in front of a dead node. The server logs those connections; refused ones leave no trace.
+ */
+export async function logRefusals(toxiproxy: Toxiproxy, lanes: readonly Lane[]): Promise<void> {
+  const shown = await toxiproxy.proxies();
+  const missing = ownProxies(lanes).filter((proxy) => !shown.has(refusingProxy(proxy)));
+  if (missing.length === 0) return;
+  await toxiproxy.populate(
+    missing.map((proxy) => ({
+      name: refusingProxy(proxy),
+      listen: shown.get(proxy)!.listen,
+      upstream: invalidAddress,
+      enabled: true,
+    })),
+  );
+}
+
+export const refusingProxy = (proxy: string): string => `${proxy}:refusing`;
+
+/** It has no port, so dialling fails before any packet is sent. */
+const invalidAddress = 'nowhere';
+
 /** Removes every fault of these kinds that the server lists; there may be none. */
 export async function undoFaults(
   toxiproxy: Toxiproxy,
@@ -62,6 +85,7 @@ export async function undoFaults(
   }
   if (!kinds.includes('disconnect')) return;
   for (const proxy of ownProxies(lanes)) {
+    if (shown.has(refusingProxy(proxy))) await toxiproxy.removeProxy(refusingProxy(proxy));
     if (shown.get(proxy)?.enabled !== true) await enable(toxiproxy, proxy);
   }
 }

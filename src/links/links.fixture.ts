@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect } from 'vitest';
 import { allLinks, type Link, linkName, nodeIds } from '../core/ids.ts';
 import type { Address } from '../core/seams/system.ts';
-import { type OpenLinks, openLinks } from './links.ts';
+import { type LinksOptions, type OpenLinks, openLinks } from './links.ts';
 import { type NodeLike, probe, startNode } from './node.fixture.ts';
 import { proberFor } from './probe.ts';
 import type { useServer } from './servers.fixture.ts';
@@ -28,6 +28,7 @@ export interface LinkedNodes {
 export function useLinks(
   api: ReturnType<typeof useServer>,
   use: (opened: LinkedNodes) => void,
+  options: Pick<LinksOptions, 'countsRefusals'> = {},
 ): void {
   let opened: LinkedNodes;
   beforeEach(async () => {
@@ -39,6 +40,7 @@ export function useLinks(
       links: allLinks(nodeIds(3)),
       proxyAddresses: ({ to }) => [wayTo(nodes.get(to)!.address)],
       prober: proberFor({ probe }),
+      ...options,
     });
     const toxiproxy = toxiproxyAt(api.running.apiUrl);
     opened = {

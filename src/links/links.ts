@@ -13,20 +13,30 @@ import type { LinkFaultKind, Links } from '../core/seams/runtime.ts';
 import type { Address } from '../core/seams/system.ts';
 import { formatAddress, parseAddress } from './addresses.ts';
 import { type Lane, lanesOf, ownProxies } from './faults.ts';
-import { allFaultKinds, installFault, isWhole, undoFaults } from './link-state.ts';
+import {
+  allFaultKinds,
+  installFault,
+  isWhole,
+  logRefusals,
+  refusingProxy,
+  undoFaults,
+} from './link-state.ts';
 import { createMutex, type Mutex } from './mutex.ts';
 import type { Prober } from './probe.ts';
 import type { RunningToxiproxy } from './serve.ts';
 import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
 import type { ProxySpec } from './toxics.ts';
+import { trafficIn } from './traffic.ts';
 import { ToxiproxyRefusal } from './transport.ts';
 
 export interface LinksOptions {
-  readonly server: Pick<RunningToxiproxy, 'apiUrl'>;
+  readonly server: Pick<RunningToxiproxy, 'apiUrl' | 'logFile'>;
   readonly links: readonly Link[];
   /** The proxies of each link; at least one, and the first is probed. */
   readonly proxyAddresses: (link: Link) => readonly ProxyAddresses[];
   readonly prober: Prober;
+  /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
+  readonly countsRefusals?: boolean;
 }
 
 /** One proxy of a link, for one port of its receiver. */
@@ -47,7 +57,8 @@ export interface OpenLinks extends Links, AsyncDisposable {
  * answers.
  */
 export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
-  const { server, links, prober, proxyAddresses } = options;
+  const { server, links, prober, proxyAddresses, countsRefusals = false } = options;
+  const traffic = trafficIn(server.logFile);
   const toxiproxy = toxiproxyAt(server.apiUrl);
   const known = await openProxies(toxiproxy, options).catch((error: unknown) => {
     toxiproxy[Symbol.dispose]();
@@ -75,7 +86,11 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     address: (link) => linkOf(link).address,
     async install(link, fault) {
       const { lanes, inTurn } = linkOf(link);
-      await inTurn(() => installFault(toxiproxy, link, lanes, fault));
+      await inTurn(async () => {
+        await installFault(toxiproxy, link, lanes, fault);
+        if (fault.kind !== 'disconnect' || !countsRefusals) return;
+        if (!(await traffic.wasUsed(link))) await logRefusals(toxiproxy, lanes);
+      });
     },
     heal,
     async healAll(kinds = allFaultKinds) {
@@ -91,7 +106,8 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       throw harnessError(`${failures.length} of ${links.length} links were not healed: ${why}`);
     },
     probe: async (link, timeoutMs, bytesMin) =>
-      prober.probe(link, linkOf(link).address, timeoutMs, bytesMin),
+      traffic.discount(link, () => prober.probe(link, linkOf(link).address, timeoutMs, bytesMin)),
+    wasUsed: (link) => traffic.wasUsed(link),
     async closedPorts(link, timeoutMs) {
       const upstreams = proxyAddresses(link).map(({ upstream }) => upstream);
       const open = await Promise.all(upstreams.map((each) => prober.accepts(each, timeoutMs)));
@@ -99,10 +115,8 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     },
     async [Symbol.asyncDispose]() {
       toxiproxy[Symbol.dispose]();
-      await removeProxies(
-        server.apiUrl,
-        links.flatMap((link) => ownProxies(linkOf(link).lanes)),
-      );
+      const proxies = links.flatMap((link) => ownProxies(linkOf(link).lanes));
+      await removeProxies(server.apiUrl, proxies);
     },
   };
 }
@@ -149,5 +163,9 @@ const closeMsMax = 2000;
 
 async function removeProxies(apiUrl: string, names: readonly string[]): Promise<void> {
   using toxiproxy = toxiproxyAt(apiUrl, closeMsMax);
-  await Promise.allSettled(names.map((name) => toxiproxy.removeProxy(name)));
+  const shown = await toxiproxy.proxies().catch(() => new Map());
+  const all = names
+    .flatMap((name) => [name, refusingProxy(name)])
+    .filter((name) => shown.has(name));
+  await Promise.allSettled(all.map((name) => toxiproxy.removeProxy(name)));
 }

@@ -75,6 +75,7 @@ export function probeLink(
         forward: answered ? 'open' : unseen,
         backward: answered || greeted ? 'open' : unseen,
         ...roundTrip,
+        ...(!connected && { unconnected: true }),
       });
     }
 

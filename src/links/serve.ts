@@ -45,6 +45,7 @@ export interface RunningToxiproxy extends AsyncDisposable {
   /** `2.12.0`, `git` if it was built by `go install`, `2.13.0+embedded`. */
   readonly version: string;
   readonly pid: number;
+  readonly logFile: string;
   /** Resolves when the process has ended for any reason. */
   readonly ended: Promise<void>;
 }
@@ -102,6 +103,7 @@ async function start(
     apiUrl,
     version: version.said,
     pid: child.pid,
+    logFile: options.logFile,
     ended,
     [Symbol.asyncDispose]: end,
   };

@@ -126,3 +126,19 @@ describe('fault bands', () => {
     ).toEqual([]);
   });
 });
+
+test.each([
+  [{ hit: true }, { outcome: 'installed' }],
+  [
+    { hit: false, why: 'no traffic' },
+    { outcome: 'ineffective', why: 'no traffic' },
+  ],
+])('a fault with the effect %j is shown as %j', (effect, shown) => {
+  const entries = history(
+    [1, partition, 'invoke', 'start', {}],
+    [2, partition, 'ok', 'start', { effect: 'pending' }],
+    [5, partition, 'invoke', 'stop'],
+    [6, partition, 'ok', 'stop', { effect }],
+  );
+  expect(faultsOf(entries, [])).toMatchObject([shown]);
+});

@@ -5,6 +5,7 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
+import { type Miss, missedFaults } from '../core/fault-effect.ts';
 import { fields } from '../core/fields.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { pairsOf, toOperation } from '../core/history/operation.ts';
@@ -51,9 +52,11 @@ interface Action {
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly asked: unknown;
   readonly answered: unknown;
+  readonly miss: Miss | undefined;
 }
 
 function actionsOf(marks: readonly Entry[]): Action[] {
+  const missed = missedFaults(marks);
   const pairs = pairsOf(marks, (entry) => isNemesis(entry.process)).map(
     ([invoke, completion]): Action => ({
       family: String(invoke.process).slice('nemesis:'.length),
@@ -64,6 +67,7 @@ function actionsOf(marks: readonly Entry[]): Action[] {
       outcome: toOperation(invoke, completion).outcome,
       asked: invoke.value,
       answered: completion?.value,
+      miss: completion && missed.get(completion.index),
     }),
   );
   return pairs.toArray().toSorted((a, b) => a.entry - b.entry);
@@ -72,7 +76,8 @@ function actionsOf(marks: readonly Entry[]): Action[] {
 const outcomes = { ok: 'installed', fail: 'skipped', info: 'indeterminate' } as const;
 
 function toFault(start: Action, stop: Action | undefined, endUs: number): ReportFault {
-  const outcome = outcomes[start.outcome];
+  const { miss } = start;
+  const outcome = start.outcome === 'ok' && miss ? 'ineffective' : outcomes[start.outcome];
   const startUs = toUs(start.callNs);
   const over = stop === undefined ? endUs : toUs(stop.endNs ?? stop.callNs);
   const [cut, effects] = [cutOf(start.answered), effectsOf(start.answered)];
@@ -82,6 +87,7 @@ function toFault(start: Action, stop: Action | undefined, endUs: number): Report
     ...(cut === '' ? {} : { cut }),
     ...(effects.length === 0 ? {} : { effects }),
     outcome,
+    ...(miss && { why: textOfLine(miss.why, evidenceLengthMax) }),
     startUs,
     endUs: outcome === 'skipped' ? startUs : over,
     entry: start.entry,

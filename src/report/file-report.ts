@@ -135,7 +135,8 @@ function countsOf(
     ok,
     fail,
     info,
-    faultsInstalled: tried('installed'),
+    faultsInstalled: tried('installed') + tried('ineffective'),
+    ...(tried('ineffective') > 0 && { faultsWithoutEffect: tried('ineffective') }),
     faultsSkipped: tried('skipped'),
     faultsIndeterminate: tried('indeterminate'),
   };

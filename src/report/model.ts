@@ -96,7 +96,10 @@ export interface ReportFault extends TimeRange {
   /** The links that it cut: `n1 n2 | n3`. */
   readonly cut?: string;
   readonly effects?: readonly FaultEffect[];
-  readonly outcome: 'installed' | 'skipped' | 'indeterminate';
+  /** `ineffective`: it was installed, and hit nothing. */
+  readonly outcome: 'installed' | 'ineffective' | 'skipped' | 'indeterminate';
+  /** Why it hit nothing. */
+  readonly why?: string;
   /** Index of the nemesis's invocation in the history. */
   readonly entry: number;
   /** The history's details about it, and the evidence of its installation and healing, as JSON. */

@@ -14,6 +14,7 @@ const check = (more: Partial<CheckResult>): CheckResult => ({
 const faults = (faultsInstalled: number, faultsSkipped = 0) => ({
   ...file.counts,
   operations: 3189,
+  ok: 3100,
   faultsInstalled,
   faultsSkipped,
 });
@@ -29,14 +30,30 @@ const headline = (more: Partial<Judged>): string =>
   });
 
 describe('the headline of a valid run', () => {
-  test('says how much was tried, and whether faults took hold', () => {
-    expect(headline({})).toBe('3,189 operations on 31 keys, 6 partitions, all took hold');
+  test('says how much was tried, and whether faults took effect', () => {
+    expect(headline({})).toBe(
+      '3,100 of 3,189 operations succeeded on 31 keys, 6 partitions, all took effect',
+    );
     expect(headline({ keys: 0, counts: faults(5, 1), plan: { nemeses: ['kill', 'clock'] } })).toBe(
-      '3,189 operations, 6 faults, 5 of them took hold',
+      '3,100 of 3,189 operations succeeded, 6 faults, 5 of them took effect',
     );
     expect(headline({ keys: 1, counts: faults(0), plan: { nemeses: [] } })).toBe(
-      '3,189 operations on 1 key, no faults',
+      '3,100 of 3,189 operations succeeded on 1 key, no faults',
     );
+  });
+
+  test('counts only faults that hit something, and names nemeses without any', () => {
+    const details = { nemesis: 'partition' };
+    const note: Finding = { type: 'no-effect', kind: 'note', summary: '', entries: [], details };
+    const counts = { ...faults(6), faultsWithoutEffect: 4 };
+    expect(
+      headline({ plan: { nemeses: ['kill', 'partition'] }, counts, findings: [note] }),
+    ).toMatch(/, 6 faults, 2 of them took effect, none from partition$/);
+  });
+
+  test("says that a counter's bounds were too wide", () => {
+    const note: Finding = { type: 'wide-bounds', kind: 'note', summary: '', entries: [] };
+    expect(headline({ findings: [note] })).toMatch(/, the counter's bounds were too wide to show/);
   });
 
   test('says that no leader was replaced', () => {

@@ -1,8 +1,9 @@
 /** The first sentence of a verdict: what is wrong, or how much was tested without a violation. */
+import { fields } from '../core/fields.ts';
 import { grouped } from '../core/numbers.ts';
 import type { Plan } from '../core/plan.ts';
 import { type CheckResult, describeVerdict, type Finding, type Verdict } from '../core/verdict.ts';
-import type { RunCounts } from '../store/verdict-file.ts';
+import { effectiveFaults, type RunCounts } from '../store/verdict-file.ts';
 
 export interface Judged {
   readonly plan: Pick<Plan, 'nemeses'>;
@@ -33,25 +34,40 @@ export function headlineOf(judged: Judged): string {
 const reasonsMax = 2;
 
 function whatWasTried({ plan, findings, counts, keys }: Judged): string {
-  const operations = `${quantity(counts.operations, 'operation')}${keys === 0 ? '' : ` on ${quantity(keys, 'key')}`}`;
-  const hasNoFailover = findings.some(({ type }) => type === 'no-failover');
+  const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   return [
-    operations,
+    keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),
-    ...(hasNoFailover ? ['no leader was replaced'] : []),
+    ...idleNemeses(findings),
+    ...Object.entries(caveats)
+      .filter(([type]) => findings.some((finding) => finding.type === type))
+      .map(([, caveat]) => caveat),
   ].join(', ');
 }
 
-/** `6 partitions`, `all took hold`. */
+/** Notes that limit what a valid run has shown, by the type of their finding. */
+const caveats = {
+  'no-failover': 'no leader was replaced',
+  'wide-bounds': "the counter's bounds were too wide to show a duplicate",
+};
+
+/** `6 partitions`, `all took effect`. */
 function faultsOf(nemeses: readonly string[], counts: RunCounts): readonly string[] {
-  const { faultsInstalled, faultsSkipped, faultsIndeterminate } = counts;
-  const all = faultsInstalled + faultsSkipped + faultsIndeterminate;
+  const all = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
   if (all === 0) return ['no faults'];
   const [family = ''] = nemeses;
   const noun = nemeses.length === 1 && nouns.has(family) ? family : 'fault';
-  if (faultsInstalled < all)
-    return [quantity(all, noun), `${grouped(faultsInstalled)} of them took hold`];
-  return [quantity(all, noun), all === 1 ? 'which took hold' : 'all took hold'];
+  const effective = effectiveFaults(counts);
+  if (effective < all) return [quantity(all, noun), `${grouped(effective)} of them took effect`];
+  return [quantity(all, noun), all === 1 ? 'which took effect' : 'all took effect'];
+}
+
+/** `none from partition or disk-full`. */
+function idleNemeses(findings: readonly Finding[]): readonly string[] {
+  const idle = findings
+    .filter(({ type }) => type === 'no-effect')
+    .map(({ details }) => String(fields(details)['nemesis']));
+  return idle.length === 0 ? [] : [`none from ${idle.join(' or ')}`];
 }
 
 /** Nemeses whose name is also the noun for one of their faults. */

@@ -10,6 +10,7 @@ import { undeclaredPort } from '../../checkers/availability/failover.ts';
 import { notSettled } from '../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../checkers/leaks.ts';
 import { nodeExited } from '../../checkers/unexpected-exits.ts';
+import { measured } from '../../nemeses/measured.ts';
 import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
@@ -225,7 +226,8 @@ function interpreterOptions(
   clients: Clients,
   seen: Observations,
 ) {
-  const families = new Map(cast.nemeses.map((nemesis) => [nemesis.family, nemesis]));
+  const nemeses = rulesOf(plan) >= 2 ? cast.nemeses.map(measured) : cast.nemeses;
+  const families = new Map(nemeses.map((nemesis) => [nemesis.family, nemesis]));
   return {
     clientThreads: plan.concurrency,
     nemeses: [...families.keys()],

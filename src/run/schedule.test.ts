@@ -69,7 +69,7 @@ describe('a run of a schedule', () => {
     expect(phasesOf(calm.history.entries)).toContain('recover');
   });
 
-  test('is valid though it says little, and unknown where nothing of it took hold', async () => {
+  test('is valid though it says little, and unknown where nothing of it took effect', async () => {
     const plan = { ...simPlan(), schedule: { operations: [write], calm: false } };
     const verdictOf = async (asked: typeof plan) =>
       judgeSimulated(asked, await simulate(asked, builtIn));

@@ -1,5 +1,6 @@
 /** Makes a run's verdict from its checkers' results and from its history. */
 import { wholeNumberIn } from '../../checkers/availability/marks.ts';
+import { missedFaults } from '../core/fault-effect.ts';
 import {
   type Entry,
   isNemesis,
@@ -89,6 +90,8 @@ function countsOf({ clients, marks }: Outline): RunCounts {
   const faults = { invoke: 0, ok: 0, fail: 0, info: 0 };
   for (const { process, type, f } of marks)
     if (isNemesis(process) && f === 'start') faults[type] += 1;
+  const missed = missedFaults(marks);
+  const idle = marks.filter(({ type, index }) => type === 'ok' && missed.has(index)).length;
   return {
     operations: clients.invoke,
     ok: clients.ok,
@@ -97,6 +100,7 @@ function countsOf({ clients, marks }: Outline): RunCounts {
     faultsInstalled: faults.ok,
     faultsSkipped: faults.fail,
     faultsIndeterminate: faults.invoke - faults.ok - faults.fail,
+    ...(idle > 0 && { faultsWithoutEffect: idle }),
   };
 }
 

@@ -36,3 +36,13 @@ test('a check that found nothing to judge decides beside those that did', () => 
   const vacuous = check('availability', { verdict: unknown('vacuous') });
   expect(deciding(check('linearizable'), vacuous)).toContain('availability');
 });
+
+test('a schedule excuses a vacuous check only if one of its faults hit something', () => {
+  const vacuous = check('availability', { verdict: unknown('vacuous') });
+  const scheduled = { ...plan, schedule: { operations: [], calm: true } };
+  const counts = { ...verdict.counts, faultsInstalled: 2 };
+  expect(decidingChecks(scheduled, [vacuous], { ...counts, faultsWithoutEffect: 1 })).toEqual([]);
+  expect(decidingChecks(scheduled, [vacuous], { ...counts, faultsWithoutEffect: 2 })).toEqual([
+    vacuous,
+  ]);
+});

@@ -4,7 +4,7 @@
  */
 import type { Plan } from '../core/plan.ts';
 import type { CheckResult } from '../core/verdict.ts';
-import type { RunCounts } from '../store/verdict-file.ts';
+import { effectiveFaults, type RunCounts } from '../store/verdict-file.ts';
 import { generalChecks } from './judgements.ts';
 
 export function decidingChecks(
@@ -12,7 +12,7 @@ export function decidingChecks(
   checks: readonly CheckResult[],
   counts: RunCounts,
 ): readonly CheckResult[] {
-  if (plan.schedule !== undefined && tookHold(counts))
+  if (plan.schedule !== undefined && tookEffect(counts))
     return checks.filter((check) => !isVacuous(check));
   const notTheWorkloads = new Set([...generalChecks(plan), ...judgeNoPromise]);
   const isWorkloadJudged = checks.some(
@@ -27,8 +27,10 @@ const judgeNoPromise = ['completeness', 'stats', 'unhandled-errors'];
  * A schedule may have been reduced on purpose, so a load that would be too small for a run drawn
  * from a seed is enough here. It is vacuous only if none of it took effect.
  */
-const tookHold = ({ ok, ...faults }: RunCounts): boolean =>
-  ok > 0 && (faults.faultsInstalled > 0 || faults.faultsSkipped + faults.faultsIndeterminate === 0);
+function tookEffect(counts: RunCounts): boolean {
+  const faults = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
+  return counts.ok > 0 && (faults === 0 || effectiveFaults(counts) > 0);
+}
 
 const isVacuous = ({ verdict }: CheckResult): boolean =>
   verdict.verdict === 'unknown' && verdict.reason === 'vacuous';

@@ -181,3 +181,20 @@ describe('a faulty disk of a node on this host', () => {
     expect(await disks.read(n1)).toMatchObject({ syncMs: 60, usualSyncMs: 0 });
   });
 });
+
+test('a node reports the operations that each fault of its disk affects', async () => {
+  const none = { error: 0, full: 0, slow: 0 };
+  expect(await disks.activity(n1)).toEqual({ isUsed: false, hits: none });
+  await write('log', 'a');
+  await disks.slow(n1, 1);
+  await disks.fill(n1);
+  await disks.fail(n1, { of: 'sync', lasting: true });
+  await restart();
+  expect(await disks.activity(n1)).toEqual({ isUsed: true, hits: none });
+  await expect(write('log', 'b')).rejects.toThrow('ENOSPC');
+  await expect(node.files.syncFile('log')).rejects.toThrow('EIO');
+  expect((await disks.activity(n1)).hits).toEqual({ error: 1, full: 1, slow: 1 });
+  await disks.fill(n1);
+  expect((await disks.activity(n1)).hits).toEqual({ error: 1, full: 0, slow: 1 });
+  expect([await injector.emptyDisk(n1), await injector.emptyDisk(n1)]).toEqual([true, false]);
+});

@@ -3,21 +3,28 @@
  * seam's `Clocks` and `Disks` through the files that each node's Env reads. The host's own clock
  * and disk are not affected.
  */
-import { hostFolders, writeFaults } from '../../nodes/sdk/host/host-faults.ts';
+import { writeFileSync } from 'node:fs';
+import {
+  type HostFaults,
+  hostFolders,
+  readFaults,
+  readHits,
+  writeFaults,
+} from '../../nodes/sdk/host/host-faults.ts';
 import { trueNowMs } from '../../nodes/sdk/host/node-host.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Clocks, ClusterSpec, DiskErrors, Disks } from '../core/seams/runtime.ts';
+import type { Clocks, ClusterSpec, DiskErrors, DiskHits, Disks } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
 import { HostDisk } from './disk/host-disk.ts';
-import type { Asking, LaunchedNodes } from './nodes.ts';
+import type { LaunchedNodes } from './nodes.ts';
 
 export interface HostFaultInjector {
   readonly clocks: Clocks;
   disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
   hasFaultyDisk(node: NodeId): boolean;
-  readonly emptyDisk: Asking['emptyDisk'];
+  emptyDisk(node: NodeId): Promise<boolean>;
 }
 
 /**
@@ -40,7 +47,7 @@ export function injectHostFaults(
         host(node).change(({ clock }) => clock.strobe(offsetMs, periodMs)),
       heal: async (node) => host(node).change(({ clock }) => clock.heal()),
       async read(node) {
-        const { clock } = host(node);
+        const clock = new NodeClock(host(node).read().clock, trueNowMs);
         const [trueMs, wallMs, monotonicMs] = [
           clock.trueDate(),
           clock.wallNow(),
@@ -53,25 +60,33 @@ export function injectHostFaults(
       losePower: (node) =>
         whileDead(node, async () => ({ bytesLost: host(node).disk.losePower(random) })),
       damage: (node) => whileDead(node, async () => host(node).disk.flipAnyBit(random)),
-      fail: async (node, errors) => host(node).change((changed) => (changed.errors = errors)),
+      fail: async (node, errors) =>
+        host(node).inject('error', (changed) => (changed.errors = errors)),
       repair: (node) =>
         whileDead(node, async () => {
           host(node).disk.repair();
           host(node).change((changed) => (changed.errors = null));
         }),
-      fill: async (node) => host(node).change((changed) => (changed.isFull = true)),
+      fill: async (node) => host(node).inject('full', (changed) => (changed.isFull = true)),
       async free(node) {
         mayExit(node);
         host(node).change((changed) => (changed.isFull = false));
       },
-      slow: async (node, syncMs) => host(node).change((changed) => (changed.syncMs = syncMs)),
+      slow: async (node, syncMs) =>
+        host(node).inject('slow', (changed) => (changed.syncMs = syncMs)),
       heal: async (node) => host(node).change((changed) => (changed.syncMs = 0)),
       async read(node) {
-        const { syncMs, errors, isFull, disk } = host(node);
-        return { syncMs, usualSyncMs: 0, errors, isFull, damage: disk.damage };
+        const { syncMs, errors: numbered, isFull } = host(node).read();
+        const errors = numbered && { of: numbered.of, lasting: numbered.lasting };
+        return { syncMs, usualSyncMs: 0, errors, isFull, damage: host(node).disk.damage };
       },
+      activity: async (node) => ({ isUsed: host(node).disk.hasFiles, hits: host(node).hits() }),
     }),
-    emptyDisk: async (node) => host(node).disk.empty(),
+    async emptyDisk(node) {
+      const { hasFiles } = host(node).disk;
+      host(node).disk.empty();
+      return hasFiles;
+    },
     hasFaultyDisk(node) {
       const { errors, isFull, disk } = host(node);
       return isFull || errors !== null || disk.damage.length > 0;
@@ -87,13 +102,34 @@ class NodeHost {
   errors: DiskErrors | null = null;
   isFull = false;
   #changes = 0;
-  readonly #file: string;
+  readonly #paths: ReturnType<typeof hostFolders>;
+  /** The hits of earlier faults. */
+  readonly #earlier = { error: 0, full: 0, slow: 0 };
 
   constructor(folder: string, epochMs: number) {
     this.clock = new NodeClock(correctClock(epochMs), trueNowMs);
     this.disk = new HostDisk(folder);
-    this.#file = hostFolders(folder).faults;
+    this.#paths = hostFolders(folder);
+    writeFileSync(this.#paths.hits, '');
     this.change(() => {});
+  }
+
+  /** The faults as the node reads them. */
+  read(): HostFaults {
+    return readFaults(this.#paths.faults);
+  }
+
+  /** The hits that the node has reported since each fault was last injected. */
+  hits(): DiskHits {
+    const { error, full, slow } = readHits(this.#paths.hits);
+    const earlier = this.#earlier;
+    return { error: error - earlier.error, full: full - earlier.full, slow: slow - earlier.slow };
+  }
+
+  /** Like `change`, for a new fault of the disk. */
+  inject(fault: keyof DiskHits, apply: (host: NodeHost) => unknown): void {
+    this.#earlier[fault] = readHits(this.#paths.hits)[fault];
+    this.change(apply);
   }
 
   /** Applies a change and writes it to the file that the node reads. */
@@ -101,7 +137,7 @@ class NodeHost {
     const { errors } = this;
     apply(this);
     if (this.errors !== errors) this.#changes += 1;
-    writeFaults(this.#file, {
+    writeFaults(this.#paths.faults, {
       clock: this.clock.state,
       syncMs: this.syncMs,
       isFull: this.isFull,

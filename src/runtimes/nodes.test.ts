@@ -22,7 +22,7 @@ const nodesOn = (
 ) => {
   const spec = clusterSpec({ system, runFolder: folder, ...changes });
   return launchedNodes(spec, launch, {
-    emptyDisk: async () => {},
+    emptyDisk: async () => true,
     ...atTheirAddresses(spec),
     ...asking,
   });

@@ -11,7 +11,7 @@ import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
-import { type Clock, hostClock, nsPerMs, sleep } from '../core/time.ts';
+import { type Clock, hostClock, hostDate, nsPerMs, sleep } from '../core/time.ts';
 import { createMutex } from '../links/mutex.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
@@ -49,8 +49,13 @@ export interface Asking {
    * happen.
    */
   readonly hasFaultyDisk?: (node: NodeId) => boolean;
-  /** Removes everything from the disk of a dead node. */
-  readonly emptyDisk: (node: NodeId) => Promise<void>;
+  /**
+   * Removes everything from the disk of a dead node. False if it had written nothing there.
+   * `readyAt` is the host's date at the end of the node's last startup.
+   */
+  readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
+  /** Called when a restarted node has finished its startup. */
+  readonly onRestarted?: (node: NodeId) => void;
 }
 
 /** Starts a stopped node on its existing disk. */
@@ -61,8 +66,17 @@ export interface LaunchedNodes extends Nodes, AsyncDisposable {
   /** The node's process may exit by itself from now on, also one that is being started. */
   mayExit(node: NodeId): void;
   /** Kills the node and runs `act` before the node can be started again. */
-  whileDead<T>(node: NodeId, act: () => Promise<T>): Promise<T>;
+  readonly whileDead: WhileDead;
 }
+
+type WhileDead = <T>(node: NodeId, act: () => Promise<T>) => Promise<T>;
+
+/**
+ * From when on files in a data folder count as the node's data. What a server writes during startup
+ * may be a pid file, or come from its configuration, while its data is elsewhere.
+ */
+export const dataSince = ({ system }: ClusterSpec, readyAt: Date): Date =>
+  system.node.kind === 'server' ? readyAt : new Date(0);
 
 export const nodeFolder = (runFolder: string, node: NodeId): string =>
   join(runFolder, 'nodes', node);
@@ -73,13 +87,14 @@ export const nodeFolder = (runFolder: string, node: NodeId): string =>
 export function launchedNodes(
   spec: ClusterSpec,
   launch: Launch,
-  { clock, status: ask, canBeSetUp, hasFaultyDisk = () => false, emptyDisk }: Asking,
+  { clock, status: ask, canBeSetUp, hasFaultyDisk = () => false, emptyDisk, onRestarted }: Asking,
 ): LaunchedNodes {
   const running = new Map<NodeId, RunningNode>();
   /** The size of each node's output at its last start. */
   const outputBefore = new Map<NodeId, OutputSizes>();
   /** The error of each node's last status request, if it failed. */
   const unanswered = new Map<NodeId, unknown>();
+  const readyAt = new Map<NodeId, Date>();
   const turns = new Map(spec.nodes.map((node) => [node, createMutex()]));
   let closed = false;
   let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
@@ -88,7 +103,6 @@ export function launchedNodes(
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
-
   const inTurn = <T>(node: NodeId, work: () => Promise<T>): Promise<T> => turns.get(node)!(work);
 
   const killNow = async (node: NodeId): Promise<void> => {
@@ -98,6 +112,8 @@ export function launchedNodes(
     restarting.delete(victim);
     await victim.kill();
   };
+  const kill = (node: NodeId) => inTurn(node, () => killNow(node));
+  const whileDead: WhileDead = (node, act) => inTurn(node, () => killNow(node).then(act));
 
   /** Launches the node. An earlier process of it that still runs is replaced. */
   const start = async (node: NodeId): Promise<RunningNode> => {
@@ -129,9 +145,8 @@ export function launchedNodes(
       return fresh;
     });
     await ready(node, started).finally(() => restarting.delete(started));
+    onRestarted?.(node);
   };
-
-  const kill = (node: NodeId) => inTurn(node, () => killNow(node));
 
   const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
     const asked = running.get(node);
@@ -175,19 +190,20 @@ export function launchedNodes(
         throw didNotAnswer(start, spec.readyTimeoutMs, unanswered.get(node));
       await sleep(clock, readyPollMs * nsPerMs);
     }
+    readyAt.set(node, hostDate());
   };
 
   return {
     ids: spec.nodes,
     kill,
-    empty: (node) => inTurn(node, () => killNow(node).then(() => emptyDisk(node))),
+    empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node)!)),
     status,
     lastKnownLeader: () => lastLeader?.leader,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
     restart,
-    whileDead: (node, act) => inTurn(node, () => killNow(node).then(act)),
+    whileDead,
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
     areSettled: async () => haveSettled(spec, await Promise.all(spec.nodes.map(status))),
     onUnexpectedExit(listener) {

@@ -49,4 +49,10 @@ export interface RunCounts {
   readonly faultsInstalled: number;
   readonly faultsSkipped: number;
   readonly faultsIndeterminate: number;
+  /** Of the installed faults, those that hit nothing; absent if there are none. */
+  readonly faultsWithoutEffect?: number;
 }
+
+/** The number of faults that hit something. */
+export const effectiveFaults = ({ faultsInstalled, faultsWithoutEffect = 0 }: RunCounts): number =>
+  faultsInstalled - faultsWithoutEffect;

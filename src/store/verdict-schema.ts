@@ -59,6 +59,7 @@ export const countsSchema = object({
   faultsInstalled: count,
   faultsSkipped: count,
   faultsIndeterminate: count,
+  faultsWithoutEffect: count.exactOptional(),
 });
 
 /** Fields that the verdict of a run and a row of a campaign have in common. */

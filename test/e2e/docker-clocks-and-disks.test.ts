@@ -1,6 +1,6 @@
 /**
  * Faults of the clocks and disks of nodes in containers: bugs that need them are found, and a
- * correct system stands them. That each fault takes hold is tested in `nemeses.test.ts`.
+ * correct system stands them. That each fault takes effect is tested in `nemeses.test.ts`.
  */
 import { rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';

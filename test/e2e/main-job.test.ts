@@ -36,7 +36,7 @@ describe('dsp test --nemesis partition', () => {
     expect([...files, ...nodeFiles].filter((name) => !existsSync(latest(name)))).toEqual([]);
   });
 
-  test('has faults that took hold, with their evidence in the history', () => {
+  test('has faults that took effect, with their evidence in the history', () => {
     const entries = [...readHistory(latest('.')).entries];
     const installed = entries.filter(
       ({ process, type, f }) => isNemesis(process) && type === 'ok' && f === 'start',

@@ -70,7 +70,7 @@ describe.each(Object.entries(runtimes))('under the runtime %s', (_, runtime) => 
     const cases = partitionShapeNames.map((shape, i) => [shape, modes[i % 2]!] as const);
 
     test.each(cases)(
-      '%s by %s takes hold on every link of the shape, and heals',
+      '%s by %s takes effect on every link of the shape, and heals',
       async (shape, mode) => {
         const { leader } = await findLeader(cluster.nodes);
         const report: FaultReport = await partition.apply(
@@ -201,7 +201,7 @@ describe.each(Object.entries(runtimes))('under the runtime %s', (_, runtime) => 
       [diskDamage, {}],
       [diskError, { of: 'sync', lasting: true }],
       [diskFull, {}],
-    ] as const)('$family takes hold, and heals', async (nemesis, fault) => {
+    ] as const)('$family takes effect, and heals', async (nemesis, fault) => {
       const value = { ...fault, target: 'minority', order: nodes };
       for (const report of [
         await nemesis.apply(start(value), cluster),

@@ -5,12 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../../src/core/random.ts';
 import type { DiskErrors } from '../../../src/core/seams/runtime.ts';
 import type { Files } from '../files.ts';
-import type { HostFaults } from './host-faults.ts';
+import { type HostFaults, type hostFolders, writeHit } from './host-faults.ts';
 
-/** `files` must be those of `folder`, and must be used one operation at a time. */
+/** `files` must be those of `folders.files`, and must be used one operation at a time. */
 export function faultyFiles(
   files: Files,
-  folder: string,
+  folders: ReturnType<typeof hostFolders>,
   faults: () => HostFaults,
   random: Random,
 ): Files {
@@ -23,9 +23,11 @@ export function faultyFiles(
     const { errors } = faults();
     if (errors?.of !== of || (errors.number === met && !errors.lasting)) return false;
     met = errors.number;
+    writeHit(folders.hits, 'error');
     return true;
   };
   const slowly = async (sync: () => Promise<void>): Promise<void> => {
+    if (faults().syncMs > 0) writeHit(folders.hits, 'slow');
     const beganMs = performance.now();
     await sync();
     const leftMs = faults().syncMs - (performance.now() - beganMs);
@@ -35,7 +37,10 @@ export function faultyFiles(
   return {
     ...files,
     async append(name, bytes) {
-      if (faults().isFull) throw new Error('ENOSPC: no space left on device, write');
+      if (faults().isFull) {
+        writeHit(folders.hits, 'full');
+        throw new Error('ENOSPC: no space left on device, write');
+      }
       const isTorn = fails('write');
       const written = isTorn ? bytes.subarray(0, random.integer(0, bytes.length)) : bytes;
       await files.append(name, written);
@@ -55,7 +60,7 @@ export function faultyFiles(
     async syncFile(name) {
       const isLost = fails('sync');
       const fresh = unsynced.get(name) ?? 0;
-      if (isLost && fresh > 0) zeroEnd(join(folder, name), random.integer(1, fresh));
+      if (isLost && fresh > 0) zeroEnd(join(folders.files, name), random.integer(1, fresh));
       await slowly(() => files.syncFile(name));
       unsynced.delete(name);
       if (isLost) throw ioError('sync');

@@ -8,7 +8,7 @@
  */
 import { appendFileSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DiskErrors } from '../../../src/core/seams/runtime.ts';
+import type { DiskErrors, DiskHits } from '../../../src/core/seams/runtime.ts';
 import type { ClockState } from '../node-clock.ts';
 
 export interface HostFaults {
@@ -27,6 +27,8 @@ export const hostFolders = (folder: string) => ({
   files: join(folder, 'files'),
   /** What became durable, and when; see `disk-journal.ts`. */
   journal: join(folder, 'journal.jsonl'),
+  /** A line for each operation that a fault of the disk affected: `error`, `full` or `slow`. */
+  hits: join(folder, 'hits.txt'),
   /** Files that were removed or replaced, until the folder is synced. */
   removed: join(folder, 'removed'),
 });
@@ -34,6 +36,20 @@ export const hostFolders = (folder: string) => ({
 /** Takes effect at the node's next use of its clocks or disk. */
 export const writeFaults = (path: string, faults: HostFaults): void =>
   appendFileSync(path, `${JSON.stringify(faults)}\n`);
+
+/** The current faults. A line without an end is still being written. */
+export const readFaults = (path: string): HostFaults =>
+  JSON.parse(readFileSync(path, 'utf8').split('\n').at(-2)!) as HostFaults;
+
+export const writeHit = (path: string, fault: keyof DiskHits): void =>
+  appendFileSync(path, `${fault}\n`);
+
+/** All hits of the run. */
+export function readHits(path: string): DiskHits {
+  const lines = readFileSync(path, 'utf8').split('\n');
+  const count = (fault: keyof DiskHits) => lines.filter((line) => line === fault).length;
+  return { error: count('error'), full: count('full'), slow: count('slow') };
+}
 
 /** How long the faults are cached before the file is checked again. */
 const freshMs = 1;
@@ -51,8 +67,6 @@ export function faultsIn(path: string): () => HostFaults {
     const sizeNow = fstatSync(file).size;
     if (faults !== undefined && sizeNow === size) return faults;
     size = sizeNow;
-    // A line without an end is still being written.
-    const last = readFileSync(path, 'utf8').split('\n').at(-2)!;
-    return (faults = JSON.parse(last) as HostFaults);
+    return (faults = readFaults(path));
   };
 }

@@ -37,7 +37,7 @@ export function faultyHost(folder: string, random: Random): NodeHost & AsyncDisp
     wallNow: () => clock().wallNow(),
     monotonicNow: () => clock().monotonicNow(),
     after: (delayMs, callback) => afterTrueMs(clock().trueDurationMs(delayMs), callback),
-    files: oneAtATime(faultyFiles(files, folders.files, faults, random)),
+    files: oneAtATime(faultyFiles(files, folders, faults, random)),
     [Symbol.asyncDispose]: () => opened[Symbol.asyncDispose](),
   };
 }

@@ -11,12 +11,32 @@ import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
 
 /** The outcome of injecting or healing a fault. The history records `ok`, `fail` or `info`. */
-export type FaultReport<Evidence = unknown> =
-  | { readonly outcome: 'installed'; readonly evidence: Evidence }
-  /** It could not be applied, and nothing has changed. */
-  | { readonly outcome: 'skipped'; readonly evidence: Evidence }
-  /** It may or may not be in effect. */
-  | { readonly outcome: 'indeterminate'; readonly evidence: Evidence };
+export interface FaultReport<Evidence = unknown> {
+  /**
+   * `skipped`: it could not be applied, and nothing has changed. `indeterminate`: it may or may not
+   * be active.
+   */
+  readonly outcome: 'installed' | 'skipped' | 'indeterminate';
+  readonly evidence: Evidence;
+  /**
+   * Reads back whether the fault has hit anything so far. Absent where installing it is the effect,
+   * as for a killed node.
+   */
+  readonly measure?: () => Promise<FaultEffect>;
+  /** The result of `measure`, for the history; `pending` until the fault is healed. */
+  readonly effect?: FaultEffect | 'pending';
+}
+
+/** Whether a fault hit something: traffic, a disk operation, the clock of a running node. */
+export type FaultEffect =
+  | { readonly hit: true }
+  | {
+      readonly hit: false;
+      /** The likely cause. */
+      readonly why: string;
+      /** No node has written to its data folder, and faults cannot reach files elsewhere. */
+      readonly dataFolderUnused?: true;
+    };
 
 /** How long faults last, and how long the cluster is left alone between them; drawn uniformly. */
 export interface Stability {

@@ -86,6 +86,8 @@ export interface Cluster extends AsyncDisposable {
   /** Clocks and disks are absent where the runtime cannot inject faults into them. */
   readonly clocks?: Clocks;
   readonly disks?: Disks;
+  /** Whether nodes can write files outside their data folders, where no fault reaches them. */
+  readonly hasOtherStorage?: boolean;
   /**
    * Called once the system is set up, before any fault. What the nodes have written until then
    * counts as durable, because an installation is usually old when the power fails.
@@ -142,8 +144,8 @@ export interface Nodes {
   readonly ids: readonly NodeId[];
   /** Sends SIGKILL to all processes of the node; resolves when they have ended. */
   kill(node: NodeId): Promise<void>;
-  /** Kills the node and removes everything from its disk. */
-  empty(node: NodeId): Promise<void>;
+  /** Kills the node and removes everything from its disk. False if it had written nothing there. */
+  empty(node: NodeId): Promise<boolean>;
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;
   /**
@@ -203,6 +205,8 @@ export interface LinkProbe {
   readonly forward: ProbeResult;
   readonly backward: ProbeResult;
   readonly roundTripMs?: number;
+  /** No connection was established, not even to the link's proxy. */
+  readonly unconnected?: true;
 }
 /** `silent`: connected, but nothing arrived in time. `refused`: could not connect. */
 export type ProbeResult = 'open' | 'silent' | 'refused' | 'reset';
@@ -226,6 +230,11 @@ export interface Links {
    * The ports of the link at which its receiver accepts no connection, checked without the link.
    */
   closedPorts(link: Link, timeoutMs: number): Promise<readonly number[]>;
+  /**
+   * Whether the link's sender has used it in this run, in a way that faults of this kind affect: it
+   * has opened a connection, tried to, or sent a datagram. Probes and status requests do not count.
+   */
+  wasUsed(link: Link, kind: LinkFaultKind): Promise<boolean>;
 }
 
 /** A node's clocks, read at one moment of true time. */
@@ -235,6 +244,8 @@ export interface ClockReading {
   readonly monotonicMs?: MonotonicTimeMs;
   /** What the wall clock should read. */
   readonly trueMs: WallTimeMs;
+  /** The node has no process to read from, so this is the clock that its next process will get. */
+  readonly isPlanned?: true;
 }
 
 /**
@@ -278,6 +289,19 @@ export interface DiskReading {
   readonly damage: readonly string[];
 }
 
+/** What a node has done with its disk. */
+export interface DiskActivity {
+  /**
+   * Whether it has written to the disk, or tried to. Where nodes have other storage, what they
+   * write during set-up and startup does not count: a pid file is not their data.
+   */
+  readonly isUsed: boolean;
+  /** How many operations each fault has affected since it was last injected. */
+  readonly hits: DiskHits;
+}
+
+export type DiskHits = Readonly<Record<'error' | 'full' | 'slow', number>>;
+
 /** Faults of the nodes' disks. */
 export interface Disks {
   /**
@@ -308,4 +332,5 @@ export interface Disks {
   heal(node: NodeId): Promise<void>;
   /** Works for dead nodes, too. */
   read(node: NodeId): Promise<DiskReading>;
+  activity(node: NodeId): Promise<DiskActivity>;
 }

@@ -81,8 +81,8 @@ export function figures(report: Report): HTMLElement {
       slowest?.latencyUs === undefined ? '' : `of ${slowest.name}, the slowest`,
     ],
     report.source === 'run' && [
-      'faults in force',
-      count(counts.faultsInstalled),
+      'faults that took effect',
+      count(counts.faultsInstalled - (counts.faultsWithoutEffect ?? 0)),
       otherFaults(report),
     ],
   ];
@@ -105,6 +105,7 @@ function rate({ counts, title }: Report): string {
 
 const otherFaults = ({ counts }: Report): string =>
   [
+    counts.faultsWithoutEffect === undefined ? '' : `${counts.faultsWithoutEffect} ineffective`,
     counts.faultsSkipped > 0 ? `${counts.faultsSkipped} skipped` : '',
     counts.faultsIndeterminate > 0 ? `${counts.faultsIndeterminate} indeterminate` : '',
   ]

@@ -14,7 +14,7 @@ export function drawFaults(plot: uPlot, { faults }: Report, theme: Theme): void 
     for (const fault of faults) {
       if (fault.outcome === 'skipped') continue;
       const [from, to] = ends(plot, fault);
-      pen.globalAlpha = fault.outcome === 'indeterminate' ? 0.5 : 1;
+      pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
       pen.fillStyle = theme.fault;
       pen.fillRect(from, top, Math.max(1, to - from), height);
     }

@@ -62,7 +62,7 @@ function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
     ),
     el('td', {}, fault.outcome === 'skipped' ? '–' : duration(fault.endUs - fault.startUs)),
     el('td', {}, `${fault.family}: ${fault.label}`),
-    el('td', {}, fault.outcome),
+    el('td', {}, fault.why === undefined ? fault.outcome : `${fault.outcome}: ${fault.why}`),
     el('td', {}, el('details', {}, el('summary', {}, 'show'), factList(evidence))),
   );
 }

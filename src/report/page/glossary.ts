@@ -34,6 +34,7 @@ const faultWords = new Map([
   ['disconnect', 'connections are closed, and new ones refused'],
   ['succession', 'one leader after another is cut off, soon after its election'],
   ['strobe', 'the clock jumps back and forth'],
+  ['ineffective', 'the fault was installed, but hit no traffic, disk operation or running node'],
   ['indeterminate', 'the fault could not be confirmed'],
 ]);
 

@@ -64,12 +64,17 @@ const endings = { ok: '', fail: ' (failed)', info: ' (outcome unknown)', wrong: 
 export const clueRows = ({ moments }: ReportFinding): SceneRow[] =>
   moments.map((moment) => ({ ...moment, kind: 'clue' }));
 
+const doubts: Partial<Record<ReportFault['outcome'], string>> = {
+  ineffective: ' (hit nothing)',
+  indeterminate: ' (not confirmed)',
+};
+
 export const faultRows = ({ faults }: Report): SceneRow[] =>
   faults
     .filter(({ outcome }) => outcome !== 'skipped')
     .map((fault) => ({
       name: fault.family,
-      text: `${faultText(fault)}${fault.outcome === 'installed' ? '' : ' (not confirmed)'}`,
+      text: `${faultText(fault)}${doubts[fault.outcome] ?? ''}`,
       kind: 'fault',
       startUs: fault.startUs,
       endUs: fault.endUs,

@@ -100,7 +100,7 @@ function drawFaultBands({ pen, theme, geometry: at }: Ground, report: Report): v
     const [from, to] = [at.x(fault.startUs), at.x(fault.endUs)];
     if (fault.outcome === 'skipped' || to < gutter || from > at.width) continue;
     const top = at.faultsTop + at.families.indexOf(fault.family) * at.rowHeight;
-    pen.globalAlpha = fault.outcome === 'indeterminate' ? 0.5 : 1;
+    pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
     pen.fillStyle = theme.fault;
     pen.fillRect(from, top, Math.max(1, to - from), at.height - top);
     pen.globalAlpha = 1;

@@ -51,8 +51,8 @@ export class NemesisThread implements Performer {
  * Installed is `ok`, skipped is `fail`, indeterminate is `info`; the evidence is added to the
  * operation's value.
  */
-function outcomeOf({ value }: OperationSpec, { outcome, evidence }: FaultReport): Outcome {
-  const reported = withEvidence(value, evidence);
+function outcomeOf({ value }: OperationSpec, { outcome, evidence, effect }: FaultReport): Outcome {
+  const reported = { ...withEvidence(value, evidence), ...(effect !== undefined && { effect }) };
   switch (outcome) {
     case 'installed':
       return { type: 'ok', value: reported, error: undefined, node: undefined };
@@ -64,7 +64,7 @@ function outcomeOf({ value }: OperationSpec, { outcome, evidence }: FaultReport)
 }
 
 /** `{ shape: 'halves', evidence: … }`. A value that is not an object becomes the field `value`. */
-function withEvidence(value: unknown, evidence: unknown): unknown {
+function withEvidence(value: unknown, evidence: unknown): object {
   if (value === null || value === undefined) return { evidence };
   if (typeof value !== 'object' || Array.isArray(value)) return { value, evidence };
   return { ...value, evidence };

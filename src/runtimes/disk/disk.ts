@@ -3,7 +3,7 @@
  * power failure loses some or all unsynced data.
  */
 import type { Random } from '../../core/random.ts';
-import type { DiskErrors } from '../../core/seams/runtime.ts';
+import type { DiskErrors, DiskHits } from '../../core/seams/runtime.ts';
 import { SimulatedFile } from './file.ts';
 import { FileTree } from './file-tree.ts';
 import type { FolderInode } from './inodes.ts';
@@ -29,6 +29,8 @@ export class SimulatedDisk {
   syncMs: number;
   /** Whether files cannot become longer. */
   isFull = false;
+  #writes = 0;
+  readonly #hits = { full: 0, slow: 0 };
   /** What programs that use `node:fs` have. dsp's own only have the names of `files`. */
   readonly tree: FileTree;
   readonly #isHarsh: boolean;
@@ -48,6 +50,38 @@ export class SimulatedDisk {
     this.syncMs = syncMs;
   }
 
+  /** The number of attempts to change a file or a name. */
+  get writes(): number {
+    return this.#writes + this.tree.changes;
+  }
+
+  get hits(): DiskHits {
+    return { ...this.#hits, error: this.#errors?.met ?? 0 };
+  }
+
+  fill(): void {
+    this.isFull = true;
+    this.#hits.full = 0;
+  }
+
+  slow(syncMs: number): void {
+    this.syncMs = syncMs;
+    this.#hits.slow = 0;
+  }
+
+  /** Throws if the disk is full. */
+  allocate(): void {
+    if (!this.isFull) return;
+    this.#hits.full += 1;
+    throw new DiskError('ENOSPC', 'no space left on device, write');
+  }
+
+  /** Returns the duration of a sync that begins now. */
+  beginSync(): number {
+    if (this.syncMs !== this.usualSyncMs) this.#hits.slow += 1;
+    return this.syncMs;
+  }
+
   read(name: string): Uint8Array | undefined {
     return this.#files.get(name)?.content();
   }
@@ -59,8 +93,8 @@ export class SimulatedDisk {
   }
 
   write(file: SimulatedFile, position: number, bytes: Uint8Array): void {
-    if (this.isFull && position + bytes.length > file.size)
-      throw new DiskError('ENOSPC', 'no space left on device, write');
+    this.#writes += 1;
+    if (position + bytes.length > file.size) this.allocate();
     this.#attempt('write', (random) =>
       file.write(position, bytes.subarray(0, tornLength(file, position, bytes.length, random))),
     );
@@ -68,6 +102,7 @@ export class SimulatedDisk {
   }
 
   resize(file: SimulatedFile, length: number): void {
+    this.#writes += 1;
     this.#attempt('write');
     file.resize(length);
   }
@@ -207,6 +242,7 @@ export class SimulatedDisk {
   }
 
   #changeNames(...changes: readonly NameOfFile[]): void {
+    this.#writes += 1;
     applyNames(this.#files, changes);
     this.#names.change(changes);
   }

@@ -17,6 +17,7 @@ import { realInode, realNames } from './real-files.ts';
 
 export class FileTree {
   #inodes = 1;
+  #changes = 0;
   readonly root: FolderInode;
   readonly #journal = new NameJournal();
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
@@ -75,7 +76,13 @@ export class FileTree {
 
   /** Changes names, all or none of which survive a power failure. Each was looked up before. */
   change(...changes: readonly NameChange[]): void {
+    this.#changes += 1;
     this.#journal.change(changes);
+  }
+
+  /** How often names were changed. */
+  get changes(): number {
+    return this.#changes;
   }
 
   syncFolder(folder: FolderInode): void {

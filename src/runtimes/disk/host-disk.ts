@@ -34,6 +34,10 @@ export class HostDisk {
     this.#journal = this.#beginJournal();
   }
 
+  get hasFiles(): boolean {
+    return readdirSync(this.#folders.files).length > 0;
+  }
+
   /** Loses some or all of the unsynced data. Returns the number of lost bytes. */
   losePower(random: Random): number {
     const { files, removed } = this.#folders;

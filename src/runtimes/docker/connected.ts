@@ -36,6 +36,7 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
       links: allLinks(spec.nodes),
       proxyAddresses: (link) => gate.proxyAddresses(link),
       prober: gate.prober,
+      countsRefusals: true,
     }),
   );
   const started = starting.move();

@@ -30,19 +30,29 @@ export async function createDisks(run: DockerRun): Promise<void> {
 
 /**
  * Removes everything from the disk of a dead node, in a container: on this host, the files may
- * belong to another user or be out of reach.
+ * belong to another user or be out of reach. Returns whether any file was modified after
+ * `since`.
  */
-export async function emptyDiskOf(run: DockerRun, node: NodeId): Promise<void> {
+export async function emptyDiskOf(run: DockerRun, node: NodeId, since: Date): Promise<boolean> {
   const folder = '/disk';
   const { container, ended } = await startContainer(run.docker, {
     ...servantSpec(run, `empty-${node}`),
     image: run.images.node,
     network: 'none',
-    command: ['find', folder, '-mindepth', '1', '-delete'],
+    command: ['sh', '-c', emptyScript, folder, `@${since.getTime() / 1000}`],
     mounts: { [folder]: diskName(run, node) },
     user: '0:0',
   });
   const { status, how } = await ended;
   await container.remove();
-  if (status !== 0) throw environmentError(`the disk of ${node} cannot be emptied: ${how}`);
+  if (status !== 0 && status !== noFilesStatus)
+    throw environmentError(`the disk of ${node} cannot be emptied: ${how}`);
+  return status === 0;
 }
+
+const noFilesStatus = 3;
+const emptyScript = [
+  'file=$(find "$0" -type f -newermt "$1" -print -quit)',
+  'find "$0" -mindepth 1 -delete || exit 1',
+  `[ -n "$file" ] || exit ${noFilesStatus}`,
+].join('\n');

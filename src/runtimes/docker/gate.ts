@@ -35,6 +35,7 @@ import { proberBy } from './prober.ts';
 export interface Gate extends Disposable {
   /** Toxiproxy's API, at an address that the controller can reach. */
   readonly apiUrl: string;
+  readonly logFile: string;
   readonly version: string;
   readonly prober: Prober;
   readonly agent: Agent;
@@ -85,6 +86,7 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
   ]);
   return {
     apiUrl: urlOf(apiPort),
+    logFile: log,
     version,
     prober: proberBy(agent, spec.system),
     agent,

@@ -30,6 +30,7 @@ const diskCalls: Calls<Disks> = {
   slow: true,
   heal: true,
   read: true,
+  activity: true,
 };
 
 type Answer = (call: HostCall) => Promise<unknown>;

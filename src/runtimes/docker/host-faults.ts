@@ -35,7 +35,7 @@ export function containerFaults(agent: Agent): ContainerFaults {
       repair: (node) => whileDead(node, () => disks.repair(node)),
     }),
     hasFaultyDisk: (node) => faulty.has(node),
-    emptyDisk: async (node) => void (await agent.ask('/empty', { node })),
+    emptyDisk: async (node) => (await agent.ask('/empty', { node })) === true,
     async examine(node) {
       const { errors, isFull, damage } = await disks.read(node);
       if (isFull || errors !== null || damage.length > 0) faulty.add(node);

@@ -16,7 +16,7 @@ import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
-import { atTheirAddresses, type Launch, launchedNodes, nodeFolder } from '../nodes.ts';
+import { atTheirAddresses, dataSince, type Launch, launchedNodes, nodeFolder } from '../nodes.ts';
 import { type Reaper, startReaper } from '../reaper.ts';
 import { clocksOfServers } from '../process/clocks/clocks.ts';
 import { needServedDisks, refuseWithoutDisks } from '../process/disks/disks-of-servers.ts';
@@ -114,7 +114,8 @@ async function startCluster(
     clocks?.started(node, await pidOf(containers.all.get(node)!));
     return started;
   };
-  const emptyDisk = (node: NodeId) => emptyDiskOf(run, node);
+  const emptyDisk = (node: NodeId, readyAt: Date) =>
+    emptyDiskOf(run, node, dataSince(spec, readyAt));
   const asking = { ...atTheirAddresses(spec), emptyDisk, ...(host ?? disks) };
   const nodes = starting.use(launchedNodes(spec, launch, asking));
   const members = connected.members(containers);
@@ -129,6 +130,7 @@ async function startCluster(
     links,
     versions,
     ...present({ clocks: clocks ?? host?.clocks, disks: (host ?? disks)?.disks(nodes) }),
+    hasOtherStorage: spec.system.node.kind === 'server',
     afterSetUp: async () => disks?.settle(),
     ...members,
     toxiproxy: connected.toxiproxy,

@@ -13,10 +13,17 @@ import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
-import { emptyFolder } from '../disk/empty-folder.ts';
+import { emptyFolder, hasFileNewerThan } from '../disk/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
-import { type Asking, atTheirAddresses, launchedNodes, nodeFolder, type Launch } from '../nodes.ts';
+import {
+  type Asking,
+  atTheirAddresses,
+  dataSince,
+  launchedNodes,
+  nodeFolder,
+  type Launch,
+} from '../nodes.ts';
 import { besideLinks } from './beside-links.ts';
 import { clocksOfServers } from './clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
@@ -129,6 +136,7 @@ async function startNodes(
     links,
     versions,
     ...present({ clocks: clocks ?? host?.clocks, disks: (host ?? disks)?.disks(nodes) }),
+    hasOtherStorage: kind.kind === 'server',
     afterSetUp: async () => disks?.settle(),
     ...own,
     // In a network of its own, a node has no way around the links.
@@ -146,7 +154,12 @@ const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined 
     : undefined;
 
 const emptyingFolders = (spec: ClusterSpec): Pick<Asking, 'emptyDisk'> => ({
-  emptyDisk: async (node) => emptyFolder(dataFolderOf(spec, node)),
+  async emptyDisk(node, readyAt) {
+    const folder = dataFolderOf(spec, node);
+    const hasData = hasFileNewerThan(folder, dataSince(spec, readyAt));
+    emptyFolder(folder);
+    return hasData;
+  },
 });
 
 const placesOnHost = ({ system: { node }, nodes }: ClusterSpec): Promise<Places> =>

@@ -48,6 +48,8 @@ export async function startLinks(
     links: allLinks(nodes),
     proxyAddresses: (link) => places.proxyAddresses(link),
     prober: network ? proberIn(network, system, onSpawn) : proberFor(system),
+    // In separate networks the firewall sees them.
+    countsRefusals: network === undefined,
   });
   const links = starting.use(network ? withCuts(opened, network) : opened);
   const started = starting.move();

@@ -149,7 +149,7 @@ function surroundingsAt(
   place: SimulatedPlace,
   from: SimulatedHostId,
 ): Surroundings {
-  const process = { host: from, run: (callback: () => void) => callback() };
+  const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
   const host = simulatedHost(process, place, {
     random: seededRandom('probes'),
     wallNow: () => time.nowMs,

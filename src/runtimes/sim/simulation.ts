@@ -146,12 +146,16 @@ export class Simulation {
     return disk.losePower(powerLosses);
   }
 
-  /** Gives a dead node a new disk, which is empty and as fast as the old one. */
-  replaceDisk(node: NodeId): void {
+  /**
+   * Gives a dead node a new disk, which is empty and as fast as the old one. Returns whether the
+   * node had written to the old one.
+   */
+  replaceDisk(node: NodeId): boolean {
     const host = this.#host(node);
-    const { usualSyncMs, syncMs } = host.disk;
+    const { usualSyncMs, syncMs, writes } = host.disk;
     host.disk = new SimulatedDisk(usualSyncMs);
     host.disk.syncMs = syncMs;
+    return writes > 0;
   }
 
   pause(node: NodeId): void {
@@ -186,8 +190,8 @@ export class Simulation {
   }
 
   /** Lets code outside of the cluster connect to a node, by default as a client. */
-  clientEnv(node: NodeId, host: SimulatedHostId = clientsHost): ClientEnv {
-    const client: NetworkProcess = { host, run: (callback) => callback() };
+  clientEnv(node: NodeId, host: SimulatedHostId = clientsHost, isProbe = false): ClientEnv {
+    const client: NetworkProcess = { host, isProbe, run: (callback) => callback() };
     return {
       dial: (events) => this.network.dial(client, node, events),
       monotonicNow: () => this.time.nowMs as MonotonicTimeMs,

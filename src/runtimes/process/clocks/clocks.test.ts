@@ -1,11 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { createInterface } from 'node:readline';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type NodeId, nodeIds } from '../../../core/ids.ts';
 import { hostDate } from '../../../core/time.ts';
 import { signalNode } from '../group.ts';
 import { type ProcessClocks, processClocks } from './clocks.ts';
+import { noClockSkew } from './try.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];
 
@@ -15,15 +18,6 @@ const program = `require('node:readline').createInterface({ input: process.stdin
 
 let clocks: ProcessClocks;
 let started: ChildProcess[];
-
-beforeEach(() => {
-  clocks = processClocks([n1, n2]);
-  started = [];
-});
-afterEach(() => {
-  clocks[Symbol.dispose]();
-  for (const { pid } of started) signalNode(pid!, 'SIGKILL');
-});
 
 interface Reader {
   readonly pid: number;
@@ -58,7 +52,24 @@ const correct = { wallMs: 0, monotonicMs: 0 };
 const hourMs = 3_600_000;
 const anHour = { wallMs: expect.closeTo(hourMs, -4) as number, monotonicMs: 0 };
 
-describe('the clocks of a program that knows nothing of it', () => {
+const obstacle = await noClockSkew();
+if (obstacle !== undefined) {
+  if (process.env['DSP_TEST_CLOCKS'] === 'required') throw new Error(obstacle.why);
+  process.stderr.write(
+    `\n*** NO CLOCK SKEW for servers: its tests are skipped (${obstacle.why})\n\n`,
+  );
+}
+
+describe.skipIf(obstacle)('the clocks of a program that knows nothing of it', () => {
+  beforeEach(() => {
+    clocks = processClocks([n1, n2]);
+    started = [];
+  });
+  afterEach(() => {
+    clocks[Symbol.dispose]();
+    for (const { pid } of started) signalNode(pid!, 'SIGKILL');
+  });
+
   test('are wrong at its node only, and correct again when they are healed', async () => {
     const [wrong, other] = await Promise.all([start(n1), start(n2)]);
     expect(await wrong.ahead()).toEqual(correct);
@@ -95,11 +106,43 @@ describe('the clocks of a program that knows nothing of it', () => {
     const child = await start(n1, command);
     expect(await child.ahead()).toEqual(anHour);
   });
-});
 
-test('the clocks of a dead node are read as they will be at its next start', async () => {
-  await clocks.offset(n1, hourMs);
-  const { wallMs, trueMs } = await clocks.read(n1);
-  expect(wallMs - trueMs).toBeCloseTo(hourMs, 0);
-  expect(await (await start(n1)).ahead()).toEqual(anHour);
+  test('are marked as planned while the node is dead, and read back once it runs', async () => {
+    await clocks.offset(n1, hourMs);
+    const planned = await clocks.read(n1);
+    expect(planned.wallMs - planned.trueMs).toBeCloseTo(hourMs, 0);
+    expect(planned.isPlanned).toBe(true);
+    expect(await (await start(n1)).ahead()).toEqual(anHour);
+    expect(await clocks.read(n1)).not.toHaveProperty('isPlanned');
+  });
+
+  describe('on a kernel that forbids writes to code through /proc', () => {
+    beforeEach(() => {
+      const { writeSync } = fs;
+      vi.spyOn(fs, 'writeSync').mockImplementation((fd, ...rest) => {
+        if (!fs.readlinkSync(`/proc/self/fd/${fd}`).endsWith('/mem')) return writeSync(fd, ...rest);
+        throw Object.assign(new Error('EIO: i/o error, write'), { code: 'EIO' });
+      });
+      syncBuiltinESMExports();
+    });
+    afterEach(() => {
+      vi.restoreAllMocks();
+      syncBuiltinESMExports();
+    });
+
+    test('are refused, and read as unchanged', async () => {
+      await expect(start(n1)).rejects.toMatchObject({
+        code: 'environment',
+        message: expect.stringContaining('the clock of n1 cannot be changed: the kernel') as string,
+        hint: expect.stringContaining('proc_mem.force_override') as string,
+      });
+      await clocks.offset(n1, hourMs);
+      const { wallMs, trueMs } = await clocks.read(n1);
+      expect(wallMs - trueMs).toBeCloseTo(0, 0);
+    });
+
+    test('are reported as impossible to skew, with the kernel setting', async () => {
+      expect((await noClockSkew())?.remedy).toContain('proc_mem.force_override=always');
+    });
+  });
 });

@@ -7,7 +7,7 @@
  */
 import { correctClock, NodeClock, type ClockState } from '../../../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../../../core/ids.ts';
-import type { Clocks, ClusterSpec } from '../../../core/seams/runtime.ts';
+import type { ClockReading, Clocks, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../../core/time.ts';
 import { clockCapabilities } from '../../capabilities.ts';
 import { NodeProcesses } from './node-processes.ts';
@@ -76,7 +76,12 @@ export function processClocks(nodes: readonly NodeId[]): ProcessClocks {
     heal: (node) => change(node, (clock) => clock.heal()),
     async read(node) {
       const running = update().filter((each) => each.node === node);
-      const settings = found(running, settingsOf(node));
+      const inMemory = settingsInMemory(running);
+      if (inMemory.length === 0)
+        return { ...readingOf(planned.get(node)!.state, trueMsNow()), isPlanned: true };
+      // If the processes disagree, the reading must not confirm the plan.
+      const differing = inMemory.filter((each) => each?.equals(settingsOf(node)) !== true);
+      const [settings] = differing.length > 0 ? differing : inMemory;
       const state = settings === undefined ? correct : decodeSettings(settings, epochMs);
       return readingOf(state, trueMsNow());
     },
@@ -86,18 +91,16 @@ export function processClocks(nodes: readonly NodeId[]): ProcessClocks {
 
 const trueMsNow = (): number => trueTimeNow() / nsPerMs;
 
-/**
- * The settings in the memory of the node's processes: those of one that differs from the planned
- * ones, if there is any. Undefined for a correct clock. A dead node will start with the planned
- * ones.
- */
-function found(running: readonly Updated[], planned: Buffer): Buffer | undefined {
-  if (running.some(({ patched }) => patched !== 'done' && patched !== 'gone')) return undefined;
-  const settings = running.flatMap(({ pid }) => readSettings(pid) ?? []);
-  return settings.find((each) => !each.equals(planned)) ?? planned;
-}
+/** The settings of each live process; undefined for one that has the kernel's own clock. */
+const settingsInMemory = (processes: readonly Updated[]): (Buffer | undefined)[] =>
+  processes.flatMap(({ pid, patched }) => {
+    if (patched === 'gone') return [];
+    const settings = readSettings(pid);
+    // A process that was just patched and has no settings has ended, or is another program by now.
+    return patched === 'done' && settings === undefined ? [] : [settings];
+  });
 
-function readingOf(state: ClockState, atMs: number): Awaited<ReturnType<Clocks['read']>> {
+function readingOf(state: ClockState, atMs: number): ClockReading {
   const clock = new NodeClock(state, () => atMs);
   return { trueMs: clock.trueDate(), wallMs: clock.wallNow() };
 }

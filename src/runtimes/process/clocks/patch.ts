@@ -57,19 +57,26 @@ function jumpBy(distance: number): Buffer {
 
 /**
  * `busy`: it could not be stopped, or was reading a clock. `gone`: it has ended or is just becoming
- * another program. `denied`: this user may not change its memory. `foreign`: it has no vDSO of 64
- * bits.
+ * another program. `denied`: this user may not change its memory. `read-only`: the kernel lets no
+ * user write to code through /proc. `foreign`: it has no vDSO of 64 bits.
  */
-export type Patched = 'done' | 'busy' | 'gone' | 'denied' | 'foreign';
+export type Patched = 'done' | 'busy' | 'gone' | 'denied' | 'read-only' | 'foreign';
 
-/** Gives the process these settings, and the functions that read them if it does not have them. */
+/**
+ * Gives the process these settings, and the functions that read them if it does not have them.
+ * `done` means that they were read back.
+ */
 export function patchClocks(pid: number, settings: Buffer): Patched {
-  return inMemory(pid, (memory, vdso) => {
+  const patch = (memory: number, vdso: number): Patched => {
     const present = settingsIn(memory, vdso);
-    if (present === undefined) return install(pid, memory, vdso, settings);
-    if (!present.equals(settings)) change(memory, vdso, settings);
-    return 'done';
-  });
+    if (present?.equals(settings) === true) return 'done';
+    if (present !== undefined) change(memory, vdso, settings);
+    else if (!install(pid, memory, vdso, settings)) return 'busy';
+    return settingsIn(memory, vdso)?.equals(settings) === true ? 'done' : 'busy';
+  };
+  const patched = inMemory(pid, patch);
+  // A process that is exiting or executing another program also gives EIO, but not twice.
+  return patched === 'read-only' ? inMemory(pid, patch) : patched;
 }
 
 /** The settings of its clocks; undefined if it has the kernel's own functions or has ended. */
@@ -86,7 +93,7 @@ export function readSettings(pid: number): Buffer | undefined {
 const outcomes: Readonly<Record<string, Patched>> = {
   ENOENT: 'gone',
   ESRCH: 'gone',
-  EIO: 'gone',
+  EIO: 'read-only',
   EACCES: 'denied',
   EPERM: 'denied',
 };
@@ -133,19 +140,20 @@ function change(memory: number, vdso: number, settings: Buffer): void {
 
 /**
  * The process is stopped meanwhile, unless a nemesis has done so: code must not change while it
- * runs. All of this is one turn of the event loop, so no nemesis can interfere.
+ * runs. All of this is one turn of the event loop, so no nemesis can interfere. Returns false if
+ * the process was busy.
  */
-function install(pid: number, memory: number, vdso: number, settings: Buffer): Patched {
+function install(pid: number, memory: number, vdso: number, settings: Buffer): boolean {
   const isPaused = groupState(pid) === 'stopped';
   if (!isPaused) process.kill(pid, 'SIGSTOP');
   try {
-    if (!isStoppedOutside(pid, vdso)) return 'busy';
+    if (!isStoppedOutside(pid, vdso)) return false;
     const { clockGettime, jumps } = places();
     const written = Buffer.from(code);
     settings.copy(written, settingsAt);
     writeSync(memory, written, 0, written.length, vdso + clockGettime);
     for (const { offset, bytes } of jumps) writeSync(memory, bytes, 0, bytes.length, vdso + offset);
-    return 'done';
+    return true;
   } finally {
     if (!isPaused) process.kill(pid, 'SIGCONT');
   }

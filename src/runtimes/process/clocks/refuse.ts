@@ -19,6 +19,7 @@ export function refuseUnchangeable(all: readonly Updated[]): void {
         `${cannot} this user may not write to the memory of ${nameOf(pid)}`,
         'run dsp as the user of the server, or as root',
       );
+    if (patched === 'read-only') throw environmentError(`${cannot} ${readOnlyCode}`, readOnlyHint);
     if (patched === 'foreign')
       throw environmentError(`${cannot} ${nameOf(pid)} is not a 64-bit program`, otherFaults);
     if (waitsForDates(pid))
@@ -28,6 +29,10 @@ export function refuseUnchangeable(all: readonly Updated[]): void {
       );
   }
 }
+
+export const readOnlyCode = 'the kernel forbids writing to the code of a process through /proc';
+export const readOnlyHint =
+  'boot Linux with proc_mem.force_override=always, use --runtime sim for a Node.js service, or leave out the nemesis clock';
 
 const otherFaults = 'leave the nemesis clock out for this system';
 

@@ -16,6 +16,7 @@ const calls: Readonly<Record<keyof ServedDisk, true>> = {
   show: true,
   hide: true,
   settle: true,
+  ready: true,
   losePower: true,
   damage: true,
   repair: true,
@@ -24,6 +25,7 @@ const calls: Readonly<Record<keyof ServedDisk, true>> = {
   slow: true,
   heal: true,
   read: true,
+  activity: true,
   keep: true,
 };
 

@@ -19,9 +19,10 @@ import { noServedDisks } from './no-disks.ts';
 export interface ServedDisks extends AsyncDisposable {
   disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
   hasFaultyDisk(node: NodeId): boolean;
-  /** Makes everything on all disks durable. */
+  /** Ends the set-up: makes everything on all disks durable. */
   settle(): Promise<void>;
-  emptyDisk(node: NodeId): Promise<void>;
+  emptyDisk(node: NodeId): Promise<boolean>;
+  onRestarted(node: NodeId): void;
   of(node: NodeId): DiskProcess;
 }
 
@@ -88,10 +89,18 @@ export function serveDisks(
       await execa(program, [...args, '-mindepth', '1', '-delete'], { stdin: 'ignore' });
       // Otherwise a power failure could bring back some of the files.
       await disk.settle();
+      return (await disk.activity()).isUsed;
     },
     async settle() {
-      await Promise.all(Array.from(processes.values(), ({ disk }) => disk.settle()));
+      await Promise.all(
+        [...processes.values()].flatMap(({ disk }) => [disk.settle(), disk.ready()]),
+      );
     },
+    // If the disk's process has failed, its next call reports that.
+    onRestarted: (node) =>
+      void of(node)
+        .disk.ready()
+        .catch(() => {}),
     disks: ({ whileDead, mayExit }) => ({
       losePower: (node) => whileDead(node, () => of(node).disk.losePower()),
       damage: (node) =>
@@ -120,6 +129,7 @@ export function serveDisks(
       slow: (node, syncMs) => of(node).disk.slow(syncMs),
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
+      activity: (node) => of(node).disk.activity(),
     }),
     async [Symbol.asyncDispose]() {
       for (const { pid, disk } of processes.values()) {

@@ -37,6 +37,31 @@ describe.runIf(canServeDisks())('a served disk', () => {
     expect(left.length).toBeLessThan(100_006);
   });
 
+  test('is in use once a server writes to it after its startup', async () => {
+    const isUsed = async () => (await mounted.disk.activity()).isUsed;
+    for (let starts = 0; starts < 2; starts++) {
+      write('pid', '1');
+      await mounted.disk.ready();
+      expect(await isUsed()).toBe(false);
+      await losePower();
+    }
+    await mounted.disk.ready();
+    write('log', 'data');
+    await losePower();
+    expect(await isUsed()).toBe(true);
+  });
+
+  test('counts the operations that its faults affect', async () => {
+    write('log', 'data');
+    await mounted.disk.slow(1);
+    await mounted.disk.fail({ of: 'sync', lasting: false });
+    await mounted.disk.fill(true);
+    expect((await mounted.disk.activity()).hits).toEqual({ error: 0, full: 0, slow: 0 });
+    expect(() => write('log', 'more', { flags: 'a' })).toThrow('ENOSPC');
+    expect(() => write('log', 'over', { flags: 'r+', sync: true })).toThrow('EIO');
+    expect((await mounted.disk.activity()).hits).toEqual({ error: 1, full: 1, slow: 1 });
+  });
+
   test('keeps what a program writes to a file that it opened for synchronous writes', async () => {
     const { O_CREAT, O_DSYNC, O_WRONLY } = fs.constants;
     const file = fs.openSync(at('log'), O_CREAT | O_DSYNC | O_WRONLY);

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import type { DiskErrors, DiskReading } from '../../../core/seams/runtime.ts';
+import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/runtime.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
 import type { Served } from './fuse/operations.ts';
 import { OperationError } from './fuse/protocol.ts';
@@ -19,6 +19,9 @@ export class ServedDisk {
   readonly #volume: Volume;
   readonly #random: Random;
   #mount: Mount | undefined;
+  /** The disk's number of writes when the server finished its startup; undefined until then. */
+  #writesAtReady: number | undefined;
+  #isUsed = false;
 
   /** The working folder of this process has to be `folder`, and stays so. */
   constructor(folder: string, seed: string) {
@@ -27,8 +30,10 @@ export class ServedDisk {
     this.#random = seededRandom(seed);
   }
 
-  /** Mounts the disk, with what has been put into the folder meanwhile. */
+  /** Mounts the disk for a server that is about to start, with the folder's new files. */
   async open(): Promise<void> {
+    this.#isUsed = this.activity().isUsed;
+    this.#writesAtReady = undefined;
     if (this.#mount !== undefined) {
       if (!hasNewFiles(this.#below)) return;
       await this.#unmount();
@@ -56,6 +61,11 @@ export class ServedDisk {
     this.#volume.removeUnneeded();
   }
 
+  /** The server has started: what it writes from now on is its data. */
+  ready(): void {
+    this.#writesAtReady ??= this.#volume.disk.writes;
+  }
+
   async losePower(): Promise<{ readonly bytesLost: number }> {
     await this.#mount?.abandon();
     this.#mount = undefined;
@@ -79,11 +89,12 @@ export class ServedDisk {
   }
 
   fill(isFull: boolean): void {
-    this.#volume.disk.isFull = isFull;
+    if (isFull) this.#volume.disk.fill();
+    else this.#volume.disk.isFull = false;
   }
 
   slow(syncMs: number): void {
-    this.#volume.disk.syncMs = syncMs;
+    this.#volume.disk.slow(syncMs);
   }
 
   heal(): void {
@@ -93,6 +104,11 @@ export class ServedDisk {
   read(): DiskReading {
     const { syncMs, usualSyncMs, errors, isFull, damage } = this.#volume.disk;
     return { syncMs, usualSyncMs, errors, isFull, damage };
+  }
+
+  activity(): DiskActivity {
+    const { writes, hits } = this.#volume.disk;
+    return { isUsed: this.#isUsed || writes > (this.#writesAtReady ?? writes), hits };
   }
 
   /** Leaves the files in the folder that the disk was mounted over. */
@@ -116,7 +132,7 @@ function servedFrom(volume: Volume): Served {
     openFolders: new Map(),
     nowMs: () => hostDate().getTime(),
     afterSync(request, sync) {
-      const { syncMs } = volume.disk;
+      const syncMs = volume.disk.beginSync();
       if (syncMs === 0) return sync();
       return new Promise((resolve, reject) => {
         const cancel = hostClock.after(syncMs * nsPerMs, () => {

@@ -2,11 +2,13 @@
  * Links whose cuts are made by the kernel: nothing confirms or answers what it drops, whatever port
  * or protocol is used. All other faults are the proxies'.
  */
+import { clientsHost, type NodeId } from '../../../core/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { OpenLinks } from '../../../links/links.ts';
 import { createMutex } from '../../../links/mutex.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
+import { elementsOf } from './outside.ts';
 import { addPair, type FirewallSet, removeAll, removePair } from './rules.ts';
 
 /** The set of the firewall that a fault of this kind belongs to. */
@@ -21,8 +23,18 @@ export function withCuts(links: OpenLinks, { namespaces, addresses }: Network): 
     inTurn(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
   const setsOf = (kinds: readonly LinkFaultKind[] = ['blackhole', 'disconnect']): FirewallSet[] =>
     kinds.flatMap((kind) => setFor[kind] ?? []);
+  const contacted = new Map<NodeId, readonly unknown[]>();
   return {
     ...links,
+    // A cut also affects UDP and undeclared ports, which no proxy sees.
+    async wasUsed(link, kind) {
+      const { from, to } = link;
+      if (from === clientsHost || setFor[kind] === undefined) return links.wasUsed(link, kind);
+      const isListed = () => contacted.get(from)?.includes(addresses.of(to)) === true;
+      if (!isListed())
+        contacted.set(from, await elementsOf(namespaces.nodes.get(from)!, 'inet', 'contacted'));
+      return isListed();
+    },
     async install(pair, fault) {
       const set = setFor[fault.kind];
       if (set !== undefined) await change(addPair(set, addresses, pair));

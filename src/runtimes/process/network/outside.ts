@@ -24,7 +24,7 @@ interface Concatenation {
 }
 
 /** The elements of a set of addresses or ports, as `nft --json` prints them. */
-async function elementsOf(
+export async function elementsOf(
   pid: number,
   family: 'ip' | 'inet',
   set: string,

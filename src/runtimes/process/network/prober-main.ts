@@ -5,6 +5,9 @@
 import { createInterface } from 'node:readline';
 import { probeLink } from '../../../links/probe.ts';
 import type { ProbeRequest } from './prober.ts';
+import { proberGid } from './rules.ts';
+
+process.setgid!(proberGid);
 
 for await (const line of createInterface(process.stdin)) {
   const { id, link, address, greets, ask, timeoutMs } = JSON.parse(line) as ProbeRequest;

@@ -75,18 +75,24 @@ export function hubRules(
 `;
 }
 
+/** The group id of the process that probes links from inside a node's network. */
+export const proberGid = 64_997;
+
 /**
- * A node's own rules note the ports at which it was refused on its own loopback address. With
- * `asLocalhost`, it sees all connections as coming from there, as in the host's network: many
- * servers let clients in without a password from there only.
+ * A node's own rules record the hosts that it contacts, except by probes, and the ports at which it
+ * was refused on its own loopback address. With `asLocalhost`, it sees all connections as coming
+ * from there, as in the host's network: many servers let clients in without a password from there
+ * only.
  */
 export const nodeRules = (
   { subnet }: NetworkAddresses,
   asLocalhost: boolean,
 ): string => `table inet ${table} {
   set refused { type inet_service; flags dynamic; size 256; }
+  set contacted { type ipv4_addr; flags dynamic; size 256; }
   chain leaving {
     type filter hook output priority filter;
+    ct state new ip daddr ${subnet} meta skgid != ${proberGid} add @contacted { ip daddr }
     oifname "lo" ct original ip saddr 127.0.0.0/8 ${isRefusal} add @refused { tcp sport }
     oifname "lo" ct original ip6 saddr ::1 ${isRefusal} add @refused { tcp sport }
   }

@@ -19,14 +19,14 @@ export function simulatedDisks(
     },
     repair: (node) => whileDead(node, async () => simulation.disk(node).repair()),
     async fill(node) {
-      simulation.disk(node).isFull = true;
+      simulation.disk(node).fill();
     },
     async free(node) {
       mayExit(node);
       simulation.disk(node).isFull = false;
     },
     async slow(node, syncMs) {
-      simulation.disk(node).syncMs = syncMs;
+      simulation.disk(node).slow(syncMs);
     },
     async heal(node) {
       const disk = simulation.disk(node);
@@ -35,6 +35,10 @@ export function simulatedDisks(
     async read(node) {
       const { syncMs, usualSyncMs, errors, isFull, damage } = simulation.disk(node);
       return { syncMs, usualSyncMs, errors, isFull, damage };
+    },
+    async activity(node) {
+      const { writes, hits } = simulation.disk(node);
+      return { isUsed: writes > 0, hits };
     },
   };
 }

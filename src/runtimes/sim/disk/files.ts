@@ -34,7 +34,7 @@ export function simulatedFiles(
     rename: (from, to) => enqueue(cachedMs, () => disk.rename(from, to)),
     remove: (name) => enqueue(cachedMs, () => disk.remove(name)),
     list: () => enqueue(cachedMs, () => disk.list()),
-    syncFile: (name) => enqueue(disk.syncMs, () => disk.syncFile(name)),
-    syncFolder: () => enqueue(disk.syncMs, () => disk.syncFolder()),
+    syncFile: (name) => enqueue(disk.beginSync(), () => disk.syncFile(name)),
+    syncFolder: () => enqueue(disk.beginSync(), () => disk.syncFolder()),
   };
 }

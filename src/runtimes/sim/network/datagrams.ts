@@ -58,6 +58,7 @@ export class Datagrams {
     const { time } = this.#network;
     const { from, bytes, group } = datagram;
     const link = this.#network.link(from.host, to.host);
+    link.wasUsed = true;
     const size = bytes.length;
     const sentMs = time.nowMs;
     time.after(link.transitMs(sentMs, size) + link.sendingMs(size), () => {

@@ -39,6 +39,8 @@ function byKind(faults: ReadonlyMap<LinkFaultKind, LinkFault>): FaultsByKind {
 export class SimulatedLink {
   readonly from: SimulatedHostId;
   readonly to: SimulatedHostId;
+  /** Whether anything but a probe has dialled over it or sent a datagram. */
+  wasUsed = false;
   readonly #conditions: NetworkConditions;
   readonly #usual: Random;
   readonly #slow: Random;

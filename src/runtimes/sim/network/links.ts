@@ -16,6 +16,7 @@ export function simulatedLinks(simulation: Simulation, nodes: readonly NodeId[])
     },
     probe: (link, timeoutMs, bytesMin) => probe(simulation, link, timeoutMs, bytesMin),
     closedPorts: async () => [],
+    wasUsed: async ({ from, to }) => network.link(from, to).wasUsed,
   };
 }
 
@@ -29,7 +30,7 @@ function probe(
   timeoutMs: number,
   bytesMin = 0,
 ): Promise<LinkProbe> {
-  const prober = simulation.clientEnv(link.to, link.from);
+  const prober = simulation.clientEnv(link.to, link.from, true);
   return new Promise((resolve) => {
     let isWelcomed = false;
     let askedMs = 0;

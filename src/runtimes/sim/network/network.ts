@@ -26,6 +26,8 @@ import { SimulatedLink, type SimulatedHostId } from './link.ts';
 /** A process that owns listeners and connections: a node's, a client's or the controller's. */
 export interface NetworkProcess {
   readonly host: SimulatedHostId;
+  /** Its connections are not traffic of the system. */
+  readonly isProbe?: boolean;
   /**
    * Runs a callback in the process: at once, or when the process is resumed; never after its end.
    */
@@ -117,6 +119,7 @@ export class SimulatedNetwork {
     const connection = new SimulatedConnection(this, process, to, events, diallerPort);
     this.#connections.add(connection);
     const { forward } = connection;
+    if (process.isProbe !== true) forward.wasUsed = true;
     this.time.soon(forward.transitMs(this.time.nowMs, 0), () => {
       const listener = this.#listeners.get(to)?.get(port);
       const isRefused =

@@ -51,7 +51,7 @@ export const fileOperations = {
     const [start, end] = [uint64(body, 8), uint64(body, 8) + uint64(body, 16)];
     const mode = body.readUInt32LE(24);
     if ((mode & ~(keepSize | punchHole | zeroRange)) !== 0) throw new OperationError('EOPNOTSUPP');
-    if (volume.disk.isFull && (mode & punchHole) === 0) throw new OperationError('ENOSPC');
+    if ((mode & punchHole) === 0) volume.disk.allocate();
     if ((mode & (punchHole | zeroRange)) !== 0 && start < content.size)
       volume.disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));
     if ((mode & keepSize) === 0 && end > content.size) volume.disk.resize(content, end);

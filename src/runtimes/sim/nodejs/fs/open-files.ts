@@ -82,7 +82,7 @@ export class OpenFiles {
 
   *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
     const { disk } = this.#storage;
-    yield { ...this.#workOn(fd), ms: disk.syncMs };
+    yield { ...this.#workOn(fd), ms: disk.beginSync() };
     const { inode } = this.#at(fd, syscall);
     attempt({ syscall }, () =>
       inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),

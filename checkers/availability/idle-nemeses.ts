@@ -1,0 +1,62 @@
+/**
+ * Nemeses none of whose faults took effect. If other faults did, that is only a note: a stateless
+ * service has no disk to hit, and a single node has no peers.
+ *
+ * The exception is a data folder that a real server never writes to. It may keep its data
+ * elsewhere, out of reach of the fault, so a durability bug would pass. The links have no such
+ * gap: members have no other way to each other.
+ */
+import type { Miss } from '../../src/core/fault-effect.ts';
+import { fields } from '../../src/core/fields.ts';
+import type { Entry } from '../../src/core/history/entry.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+
+export interface IdleNemesis {
+  readonly nemesis: string;
+  /** The entries that complete the starts of its faults. */
+  readonly entries: readonly number[];
+  /** Why its last fault that was measured hit nothing; absent if none was. */
+  readonly miss: Miss | undefined;
+  readonly skippedWhy: string | undefined;
+}
+
+/** `starts` are the `start` entries of all nemeses. */
+export function idleNemeses(
+  starts: readonly Entry[],
+  missed: ReadonlyMap<number, Miss>,
+): IdleNemesis[] {
+  const completions = starts.filter(({ type }) => type !== 'invoke');
+  return [...Map.groupBy(completions, ({ process }) => String(process).replace('nemesis:', ''))]
+    .filter(([, own]) => own.every(({ type, index }) => type !== 'ok' || missed.has(index)))
+    .map(([nemesis, own]) => ({
+      nemesis,
+      entries: own.map(({ index }) => index),
+      miss: own.map(({ index }) => missed.get(index)).findLast((miss) => miss !== undefined),
+      skippedWhy: own.map(({ value }) => whySkipped(value)).find((why) => why !== undefined),
+    }))
+    .toSorted((a, b) => (a.nemesis < b.nemesis ? -1 : 1));
+}
+
+/** `power-loss had no effect: nothing was written to the data folder; check …` */
+export function describeIdle({ nemesis, miss, skippedWhy }: IdleNemesis): string {
+  const why = miss?.why ?? skippedWhy;
+  return why === undefined
+    ? `no ${nemesis} fault is known to have taken effect`
+    : `${nemesis} had no effect: ${why}`;
+}
+
+export const idleNotes = (idle: readonly IdleNemesis[]): Finding[] =>
+  idle.map((each) => ({
+    type: 'no-effect',
+    kind: 'note',
+    summary: describeIdle(each),
+    entries: each.entries.slice(0, entriesMax),
+    details: { nemesis: each.nemesis },
+  }));
+
+const entriesMax = 50;
+
+export function whySkipped(value: unknown): string | undefined {
+  const { why } = fields(fields(value)['evidence']);
+  return typeof why === 'string' ? why : undefined;
+}

@@ -1,0 +1,30 @@
+/**
+ * Whether a fault of links hit traffic: whether any of them was used before or during the fault.
+ * Members that talk only now and then may be silent during a fault, and still depend on the link.
+ */
+import { clientsHost, type Link } from '../src/core/ids.ts';
+import type { FaultEffect } from '../src/core/seams/nemesis.ts';
+import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
+
+export async function linkEffect(
+  cluster: Cluster,
+  links: readonly Link[],
+  kind: LinkFaultKind,
+): Promise<FaultEffect> {
+  const anyUsed = async (these: readonly Link[]): Promise<boolean> => {
+    for (const link of these) if (await cluster.links.wasUsed(link, kind)) return true;
+    return false;
+  };
+  const peers = cluster.links.all.filter(({ from }) => from !== clientsHost);
+  // A fault of A→B also drops or delays A's responses on connections that B opened.
+  const reverse = peers.filter(({ from, to }) =>
+    links.some((link) => link.from === to && link.to === from),
+  );
+  if (await anyUsed(kind === 'disconnect' ? links : [...links, ...reverse])) return { hit: true };
+  const verb = kind === 'blackhole' || kind === 'disconnect' ? 'cut' : 'affected';
+  const areSilent = links.some(({ from }) => from !== clientsHost) && !(await anyUsed(peers));
+  const cause = areSilent
+    ? 'the members never connected to each other; check that they get their peers by name, at the ports in `ports.peers`'
+    : 'only other links were in use';
+  return { hit: false, why: `no traffic was ${verb}, because ${cause}` };
+}

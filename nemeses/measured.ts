@@ -1,0 +1,37 @@
+/**
+ * Records in the history whether each fault hit something. A fault that has hit nothing when it is
+ * installed is `pending`, and is measured again right before it is healed.
+ */
+import { messageOf } from '../src/core/errors.ts';
+import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
+
+/** The nemesis with `effect` in its reports. It has state, so each run needs its own. */
+export function measured(nemesis: Nemesis): Nemesis {
+  let pending: FaultReport['measure'];
+  return {
+    ...nemesis,
+    async apply(operation, cluster) {
+      pending = undefined;
+      const report = await nemesis.apply(operation, cluster);
+      if (report.measure === undefined || report.outcome === 'skipped') return report;
+      const effect = await attempt(report.measure);
+      if (effect.hit) return { ...report, effect };
+      pending = report.measure;
+      return { ...report, effect: 'pending' };
+    },
+    async heal(cluster) {
+      const measure = pending;
+      pending = undefined;
+      if (measure === undefined) return nemesis.heal(cluster);
+      const effect = await attempt(measure);
+      return { ...(await nemesis.heal(cluster)), effect };
+    },
+  };
+}
+
+/** A failed measurement must not prevent healing. */
+const attempt = (measure: () => Promise<FaultEffect>): Promise<FaultEffect> =>
+  measure().catch((error: unknown) => ({
+    hit: false,
+    why: `its effect could not be measured: ${messageOf(error)}`,
+  }));
