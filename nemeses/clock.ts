@@ -47,7 +47,7 @@ async function clockEffect(
 ): Promise<FaultEffect> {
   const running = (await runningNodes(cluster.nodes)).filter((node) => targets.includes(node));
   if (running.length === 0)
-    return { hit: false, why: 'the nodes with skewed clocks were down or paused' };
+    return { hit: false, why: 'its nodes were down or paused when it began and when it ended' };
   const isSkewed = (seen: ObservedClock) => seen.isPlanned !== true && showsFault(fault, seen);
   if (running.some((node) => isSkewed(after[node]!))) return { hit: true };
   const restarted = running.filter((node) => after[node]!.isPlanned);

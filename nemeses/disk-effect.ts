@@ -21,6 +21,7 @@ export async function diskEffect(
   );
   const used = activities.filter(({ isUsed }) => isUsed);
   if (used.length === 0) return unusedDisks(cluster, 'nothing was written to the data folder');
+  if (targets.length === 0) return { hit: false, why: 'its nodes were already down or paused' };
   const hit = used.filter(({ node }) => targets.includes(node));
   if (hit.length === 0)
     return { hit: false, why: `nothing was written to the data folder of ${targets.join(', ')}` };

@@ -132,6 +132,16 @@ test.each([
   },
 );
 
+test('a power loss of a dead node hits nothing, and still reports an unused data folder', async () => {
+  await using used = await simulatedCluster();
+  await used.nodes.kill(n1);
+  expect(await effectOf(nemeses['power-loss'], {}, used)).toEqual(miss('already down'));
+  await using idle = await idleCluster();
+  await idle.nodes.kill(n1);
+  const effect = await effectOf(nemeses['power-loss'], {}, { ...idle, hasOtherStorage: true });
+  expect(effect).toMatchObject({ hit: false, dataFolderUnused: true });
+});
+
 describe('clock skew', () => {
   const fault = { mode: 'offset', offsetMs: 1000 };
 
@@ -157,13 +167,6 @@ describe('clock skew', () => {
       miss('the clock of n1 did not change'),
     );
   });
-});
-
-test('membership hits nothing unless a node accepts the request to leave', async () => {
-  await using cluster = await simulatedCluster({ system: gossip });
-  expect(await effectOf(nemeses.membership, {}, cluster)).toEqual({ hit: true });
-  await cluster.links.install({ from: 'clients', to: n1 }, { kind: 'blackhole' });
-  expect(await effectOf(nemeses.membership, {}, cluster)).toEqual(miss('leave-cluster failed'));
 });
 
 test('a fault whose effect cannot be read does not count, and is healed', async () => {

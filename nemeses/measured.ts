@@ -13,7 +13,7 @@ export function measured(nemesis: Nemesis): Nemesis {
     async apply(operation, cluster) {
       pending = undefined;
       const report = await nemesis.apply(operation, cluster);
-      if (report.measure === undefined || report.outcome === 'skipped') return report;
+      if (report.measure === undefined) return report;
       const effect = await attempt(report.measure);
       if (effect.hit) return { ...report, effect };
       pending = report.measure;

@@ -12,7 +12,6 @@ import { nsPerMs, sleep } from '../src/core/time.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 
 const leaveMsMax = 2000;
-const answered = 'answered';
 
 export const membership = nodeFaultNemesis({
   family: 'membership',
@@ -20,11 +19,9 @@ export const membership = nodeFaultNemesis({
   needs: ['nodes.kill'],
   needsCalls: ['leave-cluster'],
   leaves: 'dead',
-  async apply(cluster, node, _, report) {
+  async apply(cluster, node) {
     const leave = await leaveCluster(cluster, node).catch(messageOf);
     await cluster.nodes.kill(node);
-    const why = `leave-cluster failed on ${node}: ${leave}`;
-    report(leave === answered ? { hit: true } : { hit: false, why });
     return { leave };
   },
   undo: (nodes, node) => nodes.restart(node),
@@ -36,7 +33,7 @@ async function leaveCluster(cluster: Cluster, node: NodeId): Promise<string> {
   const tooLate = sleep(cluster.clock, leaveMsMax * nsPerMs, ended.signal);
   try {
     return await Promise.race([
-      tellToLeave(cluster, node, ended.signal).then(() => answered),
+      tellToLeave(cluster, node, ended.signal).then(() => 'answered'),
       tooLate.then(() => `no answer in ${leaveMsMax} ms`),
     ]);
   } finally {

@@ -38,7 +38,10 @@ export interface NodeFault {
    * to change that state passes its effect on the node to `report`.
    */
   apply(cluster: Cluster, node: NodeId, start: object, report: Report): Promise<object | void>;
-  /** Whether the fault hit something, if that depends on more than `apply` can tell. */
+  /**
+   * Whether the fault hit something, if `apply` cannot tell. `targets` are the nodes that were
+   * running: none for a skipped fault.
+   */
   effect?(cluster: Cluster, targets: readonly NodeId[]): Promise<FaultEffect>;
   undo(nodes: Nodes, node: NodeId): Promise<void>;
 }
@@ -113,13 +116,12 @@ async function applyToAll(
   const after = await statesOf(cluster.nodes, targets);
   const more = Object.keys(struck).length === 0 ? {} : { struck };
   const evidence = { before, after, ...more, failures };
-  if (running.length === 0) return { outcome: 'skipped', evidence };
-  const isInstalled = running.every((node) => after[node] === fault.leaves);
-  const report = { outcome: isInstalled ? 'installed' : 'indeterminate', evidence } as const;
   const effect = effects.find(({ hit }) => hit) ?? effects[0];
-  if (effect !== undefined) return { ...report, measure: async () => effect };
-  if (fault.effect === undefined) return report;
-  return { ...report, measure: () => fault.effect!(cluster, running) };
+  const measure = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
+  const report = { evidence, ...(measure && { measure }) };
+  if (running.length === 0) return { outcome: 'skipped', ...report };
+  const isInstalled = running.every((node) => after[node] === fault.leaves);
+  return { outcome: isInstalled ? 'installed' : 'indeterminate', ...report };
 }
 
 async function undoAll(fault: NodeFault, { nodes }: Cluster): Promise<FaultReport> {

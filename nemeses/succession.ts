@@ -66,6 +66,7 @@ export const succession = {
       await sleep(cluster.clock, termMs * nsPerMs);
       terms.push(await endTerm(cluster, next, withFollower[n]! ? order : [], terms.at(-1)));
     }
+    if (terms.length === 0) return { outcome: 'skipped', evidence: { why: 'no node leads' } };
     const cut = terms.flatMap(({ links }) => links);
     return { ...reportOf(terms), measure: () => linkEffect(cluster, cut, 'blackhole') };
   },
@@ -132,7 +133,6 @@ function reportOf(terms: readonly LeaderTerm[]): FaultReport {
     outcome: report.outcome,
     cut: report.evidence,
   }));
-  if (terms.length === 0) return { outcome: 'skipped', evidence: { why: 'no node leads' } };
   const installed = terms.some(({ report }) => report.outcome === 'installed');
   return { outcome: installed ? 'installed' : 'indeterminate', evidence };
 }

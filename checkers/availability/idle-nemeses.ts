@@ -37,19 +37,23 @@ export function idleNemeses(
     .toSorted((a, b) => (a.nemesis < b.nemesis ? -1 : 1));
 }
 
-/** `power-loss had no effect: nothing was written to the data folder; check …` */
-export function describeIdle({ nemesis, miss, skippedWhy }: IdleNemesis): string {
-  const why = miss?.why ?? skippedWhy;
-  return why === undefined
-    ? `no ${nemesis} fault is known to have taken effect`
-    : `${nemesis} had no effect: ${why}`;
-}
+/** `disk-full and power-loss had no effect: nothing was written to the data folder; check …` */
+export const describeIdle = (idle: readonly IdleNemesis[]): string =>
+  Array.from(
+    Map.groupBy(idle, ({ miss, skippedWhy }) => miss?.why ?? skippedWhy),
+    ([why, same]) => {
+      const names = same.map(({ nemesis }) => nemesis);
+      return why === undefined
+        ? `no ${names.join(' or ')} fault is known to have taken effect`
+        : `${names.join(' and ')} had no effect: ${why}`;
+    },
+  ).join('; ');
 
 export const idleNotes = (idle: readonly IdleNemesis[]): Finding[] =>
   idle.map((each) => ({
     type: 'no-effect',
     kind: 'note',
-    summary: describeIdle(each),
+    summary: describeIdle([each]),
     entries: each.entries.slice(0, entriesMax),
     details: { nemesis: each.nemesis },
   }));

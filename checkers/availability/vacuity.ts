@@ -17,7 +17,7 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undef
   const unproven = faults.idle.filter(({ miss }) =>
     faults.effective === 0 ? miss !== undefined : miss?.dataFolderUnused,
   );
-  if (unproven.length > 0) return unproven.slice(0, causesMax).map(describeIdle).join('; ');
+  if (unproven.length > 0) return describeIdle(unproven);
   if (faults.planned > 0 && faults.met === 0)
     return faults.installed === 0
       ? `none of ${faults.planned} planned faults is known to have been in force` +
@@ -25,8 +25,6 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undef
       : 'no fault was in force while an operation was open';
   return faults.leaderMissed.map(leaderMissedWords)[0];
 }
-
-const causesMax = 2;
 
 /**
  * A system that turns read-only with the first fault, and stays so after healing, has not been
