@@ -46,7 +46,7 @@ describe.each([
   ['process', 'own', hasNetworks],
   ['docker', 'host', docker !== undefined],
   ['docker', 'own', docker !== undefined && hasNetworks],
-] as const)('under --runtime %s --network %s', (name, network, isAvailable) => {
+] as const)('under --runtime %s --network %s', (name, network, canRun) => {
   const nodes = nodeIds(3);
   const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];
   const never = new AbortController().signal;
@@ -61,7 +61,7 @@ describe.each([
     return (name === 'docker' ? dockerRuntime(plan) : processRuntime(plan)).start(spec, never);
   }
 
-  test.runIf(isAvailable)('links and data folders are unused until a node uses them', async () => {
+  test.runIf(canRun)('links and data folders are unused until a node uses them', async () => {
     await using cluster = await start();
     const { links } = cluster;
     const request = (node: NodeId, path: string) => {

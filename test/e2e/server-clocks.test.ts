@@ -4,9 +4,10 @@
  */
 import { rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { noClockSkew } from '../../src/runtimes/process/clocks/try.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
-import { hasProgram } from '../support/needs.ts';
+import { hasProgram, isAvailable } from '../support/needs.ts';
 
 let out: string;
 beforeEach(() => void (out = freshFolder()));
@@ -23,7 +24,9 @@ async function run(...args: readonly string[]): Promise<VerdictFile> {
   return JSON.parse(stdout) as VerdictFile;
 }
 
-describe('under a wrong clock, a lock with a lease', () => {
+const canSkew = isAvailable('clocks', (await noClockSkew())?.why);
+
+describe.runIf(canSkew)('under a wrong clock, a lock with a lease', () => {
   test('has two holders if the server compares dates', async () => {
     const verdict = await run();
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
@@ -38,7 +41,10 @@ describe('under a wrong clock, a lock with a lease', () => {
 
 const hasRedis = hasProgram('redis', 'redis-server');
 
-test.runIf(hasRedis)('a key of Redis expires too early, and its lock has two holders', async () => {
-  const verdict = await run('--system', 'redis');
-  expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
-});
+test.runIf(hasRedis && canSkew)(
+  'a key of Redis expires too early, and its lock has two holders',
+  async () => {
+    const verdict = await run('--system', 'redis');
+    expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+  },
+);

@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 
 export type Need =
   | 'chromium'
+  | 'clocks'
   | 'disks'
   | 'docker'
   | 'etcd'

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { isAvailable } from '../../../../test/support/needs.ts';
 import { type NodeId, nodeIds } from '../../../core/ids.ts';
 import { hostDate } from '../../../core/time.ts';
 import { signalNode } from '../group.ts';
@@ -52,15 +53,9 @@ const correct = { wallMs: 0, monotonicMs: 0 };
 const hourMs = 3_600_000;
 const anHour = { wallMs: expect.closeTo(hourMs, -4) as number, monotonicMs: 0 };
 
-const obstacle = await noClockSkew();
-if (obstacle !== undefined) {
-  if (process.env['DSP_TEST_CLOCKS'] === 'required') throw new Error(obstacle.why);
-  process.stderr.write(
-    `\n*** NO CLOCK SKEW for servers: its tests are skipped (${obstacle.why})\n\n`,
-  );
-}
+const canSkew = isAvailable('clocks', (await noClockSkew())?.why);
 
-describe.skipIf(obstacle)('the clocks of a program that knows nothing of it', () => {
+describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () => {
   beforeEach(() => {
     clocks = processClocks([n1, n2]);
     started = [];
