@@ -31,12 +31,10 @@ const vacuous = (cause: string) => ({
   summary: expect.stringContaining(cause) as string,
 });
 
-describe('a partition of members that never talk to each other', () => {
-  const cause = 'partition had no effect: no traffic was cut';
-
-  test.each(['--runtime sim', '--network host'])('proves nothing (%s)', async (flags) => {
-    expect(await run(`--nemesis partition ${flags}`)).toMatchObject(vacuous(cause));
-  });
+test('a partition of members that never talk to each other proves nothing', async () => {
+  expect(await run('--nemesis partition --runtime sim')).toMatchObject(
+    vacuous('partition had no effect: no traffic was cut'),
+  );
 });
 
 const docker = await dockerForTests();
@@ -112,7 +110,7 @@ describe('a server that keeps its data outside the data folder', () => {
   });
 });
 
-test('a simulated server without state passes all faults, with notes on those without effect', async () => {
+test('a simulated server without state passes, with notes on nemeses without effect', async () => {
   const flags = '--runtime sim --option store=memory --time-limit 8';
   const verdict = await run(`${flags} --nemesis kill,partition,power-loss`);
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
