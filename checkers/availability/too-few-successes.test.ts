@@ -55,3 +55,14 @@ test('lost comparisons and held locks are results, not failures', async () => {
   expect(await verdict(load(attempts('acquire', 2, 90, 'held by another client')))).toBe('valid');
   expect(await verdict(load(attempts('cas', 2, 90, 'mismatch')))).toBe('valid');
 });
+
+test('failures during a fault weigh less', async () => {
+  const outage = [
+    ...nemesis('start', 'ok'),
+    ...attempts('write', 0, 200, 'not-connected'),
+    ...nemesis('stop', 'ok'),
+  ];
+  expect(await verdict(load(attempts('write', 5, 0), outage))).toBe('valid');
+  expect(await verdict(load(attempts('write', 4, 0), outage))).toBe('unknown (vacuous)');
+  expect(await verdict(load(attempts('write', 9, 40), outage))).toBe('unknown (vacuous)');
+});

@@ -4,7 +4,8 @@
  * not.
  *
  * A small number alone is not enough to object, because a run may be short on purpose. Nor is a
- * small share, because a server may be down for most of a run.
+ * small share, because a server may be down for most of a run. Failures while a fault is active are
+ * expected, and clients retry them at once, so they weigh less.
  */
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -16,6 +17,8 @@ import { isRead, kindOf } from './kinds.ts';
 
 /** This many successes are always enough. */
 const enough = 10;
+/** This many are, if the attempts that failed were made during faults. */
+const enoughDespiteFaults = 5;
 /** Below that, all writes together need this share of their attempts, and each kind the smaller. */
 const writesShareMin = 1 / 4;
 const kindShareMin = 1 / 10;
@@ -25,7 +28,15 @@ const kindAttemptsMin = 20;
 interface Tally {
   ok: number;
   attempts: number;
+  /** Of the attempts, those that failed while a fault was active. */
+  excused: number;
   readonly errors: Record<string, number>;
+}
+
+/** Indexes of the history, from the start of a fault until no fault is left. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
 }
 
 /** What is missing; undefined if nothing is, and for histories of other tools. */
@@ -37,36 +48,41 @@ export function tooFewSuccesses(
     marks.find(({ process, f }) => process === phaseProcess && f === name);
   const [load, heal] = [phase('load'), phase('heal')];
   if (load === undefined || heal === undefined) return undefined;
-  const faultsEnd = endOfFaults(marks);
+  const faults = faultSpans(marks);
   const writes = emptyTally();
   const kinds = new Map<string, Tally>();
+  let next = 0;
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, heal.index))) {
-    if (completion === undefined || invoke.index > (faultsEnd ?? Infinity)) continue;
+    if (completion === undefined || invoke.index > (faults.at(-1)?.to ?? Infinity)) continue;
     if (isOrdinaryResult(completion)) continue;
+    while ((faults[next]?.from ?? Infinity) < completion.index) next += 1;
+    const isDuringFault = invoke.index < (faults[next - 1]?.to ?? -1);
     const kind = kindOf(invoke);
     if (!kinds.has(kind)) kinds.set(kind, emptyTally());
-    count(kinds.get(kind)!, completion);
-    if (!isRead(kind)) count(writes, completion);
+    count(kinds.get(kind)!, completion, isDuringFault);
+    if (!isRead(kind)) count(writes, completion, isDuringFault);
   }
-  const when = faultsEnd === undefined ? 'under load' : 'before or during the faults';
-  if (isBelow(writes, writesShareMin)) return describe(writes, 'writes', when);
-  const rare = [...kinds].find(
-    ([, each]) => each.attempts >= kindAttemptsMin && isBelow(each, kindShareMin),
-  );
+  const when = faults.length === 0 ? 'under load' : 'before or during the faults';
+  if (areTooFewWrites(writes)) return describe(writes, 'writes', when);
+  const rare = [...kinds].find(([, tally]) => isRareKind(tally));
   if (rare !== undefined) return describe(rare[1], `${rare[0]} operations`, when);
   return kinds.values().some(({ ok }) => ok > 0) ? undefined : `no operation succeeded ${when}`;
 }
 
-/** The index at which the healing of the last fault began; undefined without faults. */
-function endOfFaults(marks: readonly Entry[]): number | undefined {
+function faultSpans(marks: readonly Entry[]): readonly Span[] {
+  const spans: Span[] = [];
   const active = new Set<Entry['process']>();
-  let end: number | undefined;
+  let from = 0;
   for (const { process, f, type, index } of marks) {
-    if (!isNemesis(process) || type !== 'invoke') continue;
-    if (f === 'start') active.add(process);
-    else if (active.delete(process)) end = index;
+    if (!isNemesis(process)) continue;
+    if (f === 'start' && type === 'invoke') {
+      if (active.size === 0) from = index;
+      active.add(process);
+    } else if (f === 'stop' && type !== 'invoke' && active.delete(process) && active.size === 0) {
+      spans.push({ from, to: index });
+    }
   }
-  return active.size > 0 ? Infinity : end;
+  return active.size === 0 ? spans : [...spans, { from, to: Infinity }];
 }
 
 /** A comparison that finds another value was served, whatever a user's client calls that. */
@@ -77,17 +93,24 @@ const isOrdinaryResult = (completion: Entry): boolean =>
 const emptyTally = (): Tally => ({
   ok: 0,
   attempts: 0,
+  excused: 0,
   errors: Object.create(null) as Tally['errors'],
 });
 
-function count(tally: Tally, { type, error = type }: Entry): void {
+function count(tally: Tally, { type, error = type }: Entry, isDuringFault: boolean): void {
   tally.attempts += 1;
+  if (type !== 'ok' && isDuringFault) tally.excused += 1;
   if (type === 'ok') tally.ok += 1;
   else if (tally.ok < enough) tally.errors[error] = (tally.errors[error] ?? 0) + 1;
 }
 
-const isBelow = ({ ok, attempts }: Tally, shareMin: number): boolean =>
-  ok < Math.min(enough, attempts * shareMin);
+const areTooFewWrites = ({ ok, attempts, excused }: Tally): boolean =>
+  ok < Math.min(enough, (attempts - excused) * writesShareMin) ||
+  ok < Math.min(enoughDespiteFaults, attempts * writesShareMin);
+
+const isRareKind = ({ ok, attempts, excused }: Tally): boolean =>
+  attempts >= kindAttemptsMin &&
+  (ok === 0 || ok < Math.min(enough, (attempts - excused) * kindShareMin));
 
 const describe = ({ ok, attempts, errors }: Tally, what: string, when: string): string =>
   `${ok === 0 ? 'none' : `only ${ok}`} of ${grouped(attempts)} ${what} succeeded ${when}${mostOften(errors)}`;

@@ -11,7 +11,7 @@ export function explanationOf({ verdict, reason, findings }: VerdictFile): reado
 
 const nextSteps = {
   vacuous:
-    'if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/verdicts.md)',
+    'fix the cause if one is named; if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/verdicts.md)',
   undecided:
     'if the headline names a setting or asks for a claim, change or state it; if nodes or the host were too slow, lower --rate or --concurrency',
   budget: 'raise --check-budget-seconds or --check-memory-megabytes, or lower --concurrency',

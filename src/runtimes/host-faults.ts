@@ -47,13 +47,15 @@ export function injectHostFaults(
         host(node).change(({ clock }) => clock.strobe(offsetMs, periodMs)),
       heal: async (node) => host(node).change(({ clock }) => clock.heal()),
       async read(node) {
-        const clock = new NodeClock(host(node).read().clock, trueNowMs);
-        const [trueMs, wallMs, monotonicMs] = [
-          clock.trueDate(),
-          clock.wallNow(),
-          clock.monotonicNow(),
-        ];
-        return { trueMs, wallMs, monotonicMs };
+        const state = host(node).read().clock;
+        // One instant for all three, or a preemption between them would look like an offset.
+        const nowMs = trueNowMs();
+        const clock = new NodeClock(state, () => nowMs);
+        return {
+          trueMs: clock.trueDate(),
+          wallMs: clock.wallNow(),
+          monotonicMs: clock.monotonicNow(),
+        };
       },
     },
     disks: ({ whileDead, mayExit }) => ({
