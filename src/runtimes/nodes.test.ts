@@ -334,3 +334,20 @@ test('a pause lasts until the node is resumed; the node does not answer meanwhil
   await nodes.resume(n1);
   expect([await nodes.state(n1), (await nodes.status(n1))?.node]).toEqual(['running', n1]);
 });
+
+test('a node that is paused during its restart has started up only when it answers', async () => {
+  let answers = true;
+  const stage = openStage(async () => answers);
+  const restarted: NodeId[] = [];
+  await using nodes = nodesOn(stage, {}, { onRestarted: (node) => void restarted.push(node) });
+  await nodes.startAll(never);
+  answers = false;
+  const restarting = nodes.restart(n1);
+  await nodes.pause(n1);
+  await restarting;
+  expect(restarted).toEqual([]);
+  await nodes.resume(n1);
+  stage.launched.at(-1)!.answers = true;
+  await Promise.all([nodes.status(n1), nodes.status(n1)]);
+  expect(restarted).toEqual([n1]);
+});

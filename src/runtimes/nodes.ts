@@ -100,6 +100,8 @@ export function launchedNodes(
   let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
   /** Restarted nodes that are not ready yet. */
   const restarting = new Set<RunningNode>();
+  /** Restarted nodes that have not answered yet; unlike `restarting`, also across a pause. */
+  const startingUp = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
@@ -141,11 +143,12 @@ export function launchedNodes(
       if (present !== undefined && restarting.has(present)) return present;
       const fresh = await start(node);
       restarting.add(fresh);
+      startingUp.add(fresh);
+      readyAt.delete(node);
       void fresh.ended.then(() => restarting.delete(fresh));
       return fresh;
     });
     await ready(node, started).finally(() => restarting.delete(started));
-    onRestarted?.(node);
   };
 
   const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
@@ -153,6 +156,10 @@ export function launchedNodes(
     if (asked === undefined) return undefined;
     try {
       const answer = await ask(asked, spec.statusTimeoutMs, node);
+      if (startingUp.delete(asked)) {
+        readyAt.set(node, hostDate());
+        onRestarted?.(node);
+      }
       const { leader, generation } = answer;
       if (leader !== undefined && generation >= (lastLeader?.generation ?? generation))
         lastLeader = { leader, generation };
@@ -196,7 +203,7 @@ export function launchedNodes(
   return {
     ids: spec.nodes,
     kill,
-    empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node)!)),
+    empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status,
     lastKnownLeader: () => lastLeader?.leader,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
