@@ -64,15 +64,21 @@ function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
   const { reads, acknowledged } = bounds;
   const adds = operations.filter(({ f }) => f !== 'read');
   const digits = digitsOf(adds, acknowledged);
+  // A later add must not hide what a read has already proved.
+  const firstOther = adds[digits.length];
+  const isExact = ({ operation }: BoundedRead): boolean =>
+    operation.completeIndex! < (firstOther?.invokeIndex ?? Infinity);
   return {
-    findings: reads.flatMap((read) => outside(read) ?? (digits && wrongDigit(read, digits)) ?? []),
+    findings: reads.flatMap(
+      (read) => outside(read) ?? (isExact(read) ? wrongDigit(read, digits) : undefined) ?? [],
+    ),
     figures: {
       operations: operations.length,
       reads: reads.length,
-      readsExact: digits === undefined ? 0 : reads.length,
+      readsExact: firstOther === undefined ? reads.length : 0,
       boundsWidthMax: reads.reduce((max, { lower, upper }) => Math.max(max, upper - lower), 0),
       adds: adds.filter(({ outcome }) => outcome !== 'fail').length,
-      addsUnverified: digits === undefined ? hiddenDuplicates(adds, bounds) : 0,
+      addsUnverified: firstOther === undefined ? 0 : hiddenDuplicates(adds, bounds),
     },
     ...vacuityOf(bounds),
   };

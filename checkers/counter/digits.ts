@@ -20,15 +20,12 @@ export interface Digit {
   readonly rank: number;
 }
 
-/** Undefined unless all amounts are distinct powers of three, which limits them to 34. */
-export function digitsOf(
-  adds: readonly Operation[],
-  acknowledged: readonly Operation[],
-): Digit[] | undefined {
+/** The digits of the adds before the first whose amount is not a new power of three: 34 at most. */
+export function digitsOf(adds: readonly Operation[], acknowledged: readonly Operation[]): Digit[] {
   const byAmount = new Map<number, Operation>();
   for (const add of adds) {
     const amount = add.input ?? 1;
-    if (add.f === 'dec' || !isPowerOfBase(amount) || byAmount.has(amount)) return undefined;
+    if (add.f === 'dec' || !isPowerOfBase(amount) || byAmount.has(amount)) break;
     byAmount.set(amount, add);
   }
   return Array.from(byAmount, ([amount, add]) => ({
