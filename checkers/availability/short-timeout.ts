@@ -59,6 +59,8 @@ export function shortTimeoutIn(
   if (timeouts.length === 0) return undefined;
   const timeoutNs = medianOf(timeouts);
   const usualNs = Math.max(0, ...latencies.values().map(medianOf));
+  // Errors that come sooner than successes are not the end of a wait.
+  if (usualNs > timeoutNs) return undefined;
   const isGeneral = latencies.size === 0 || usualNs > timeoutNs * latencyShareMax;
   const neverServed = timedOut.difference(served);
   if (!isGeneral && neverServed.size === 0) return undefined;

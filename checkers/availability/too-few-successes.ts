@@ -52,11 +52,14 @@ export function tooFewSuccesses(
   const writes = emptyTally();
   const kinds = new Map<string, Tally>();
   let next = 0;
+  let lastServed = -1;
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, heal.index))) {
     if (completion === undefined || invoke.index > (faults.at(-1)?.to ?? Infinity)) continue;
     if (isOrdinaryResult(completion)) continue;
     while ((faults[next]?.from ?? Infinity) < completion.index) next += 1;
-    const isDuringFault = invoke.index < (faults[next - 1]?.to ?? -1);
+    // An outage lasts beyond its fault, until the system has served an operation again.
+    const isDuringFault = Math.min(invoke.index, lastServed) < (faults[next - 1]?.to ?? -1);
+    if (completion.type === 'ok') lastServed = Math.max(lastServed, invoke.index);
     const kind = kindOf(invoke);
     if (!kinds.has(kind)) kinds.set(kind, emptyTally());
     count(kinds.get(kind)!, completion, isDuringFault);
