@@ -31,6 +31,8 @@ export interface SelftestSummary {
 
 export interface SelftestOptions {
   readonly workers: number;
+  /** Skip a bug's other nemeses once one has exposed it. */
+  readonly stopAtFirst?: boolean;
   readonly onProgress: (progress: SelftestProgress) => void;
   readonly signal: AbortSignal;
   readonly stopNow: AbortSignal;
@@ -46,23 +48,27 @@ export interface SelftestProgress {
 }
 
 type Work =
-  | { readonly kind: 'hunt'; readonly hunt: Hunt }
+  | { readonly kind: 'hunt'; readonly hunts: readonly Hunt[] }
   | { readonly kind: 'right'; readonly run: PlannedRun };
 
 /** Searches come first, because each of them is a single piece of work and may take long. */
-function* workOf({ hunts, right }: Selftest): Generator<Work> {
-  for (const each of hunts) yield { kind: 'hunt', hunt: each };
+function* workOf({ hunts, right }: Selftest, stopAtFirst: boolean): Generator<Work> {
+  const groups = Map.groupBy(hunts, (each) => (stopAtFirst ? bugOf(each) : each));
+  for (const group of groups.values()) yield { kind: 'hunt', hunts: group };
   if (right !== undefined) for (const run of plannedRuns(right)) yield { kind: 'right', run };
 }
+
+const bugOf = ({ system, bug }: Hunt): string => `${system} ${bug.id}`;
 
 /** Resolves when all work is done, or with the results so far when the signal has aborted. */
 export async function runSelftest(
   selftest: Selftest,
   options: SelftestOptions,
 ): Promise<SelftestSummary> {
-  const { signal, stopNow, onProgress } = options;
+  const { signal, stopNow, onProgress, stopAtFirst = false } = options;
   const { hunts, right } = selftest;
   const results = new Map<Hunt, HuntResult>();
+  const skipped = new Set<Hunt>();
   const tally = right === undefined ? undefined : openTally(right);
   let runs = 0;
   const tell = (made: number): void => {
@@ -71,7 +77,7 @@ export async function runSelftest(
     onProgress({
       runs,
       hunts: hunts.length,
-      huntsDone: results.size,
+      huntsDone: results.size + skipped.size,
       rightRuns: total?.planned ?? 0,
       rightDone: total?.runs ?? 0,
       rightFailed: total === undefined ? 0 : total.runs - total.valid,
@@ -79,8 +85,14 @@ export async function runSelftest(
   };
   const perform = async (work: Work, worker: Worker): Promise<void> => {
     if (work.kind === 'hunt') {
-      const result = await hunt(work.hunt, worker, signal, () => tell(1));
-      if (result !== undefined && !stopNow.aborted) results.set(work.hunt, result);
+      for (const [at, each] of work.hunts.entries()) {
+        const result = await hunt(each, worker, signal, () => tell(1));
+        if (result === undefined || stopNow.aborted) break;
+        results.set(each, result);
+        if (!result.found) continue;
+        for (const other of work.hunts.slice(at + 1)) skipped.add(other);
+        break;
+      }
       return tell(0);
     }
     const options = { ...right!, folder: '', signal, onNote: () => undefined };
@@ -90,14 +102,14 @@ export async function runSelftest(
     tell(1);
   };
   const memoryMegabytes = Math.max(...plansIn(selftest).map(memoryMegabytesOf));
-  await workThrough(workOf(selftest), perform, {
+  await workThrough(workOf(selftest, stopAtFirst), perform, {
     workers: options.workers,
     open: () => openWorker({ memoryMegabytes }),
     signal,
     stopNow,
   });
   return summaryOf(
-    selftest,
+    { ...selftest, hunts: hunts.filter((each) => !skipped.has(each)) },
     hunts.flatMap((each) => results.get(each) ?? []),
     tally?.summary(),
   );
@@ -113,7 +125,7 @@ function summaryOf(
   hunts: readonly HuntResult[],
   right: CampaignSummary | undefined,
 ): SelftestSummary {
-  const bugs = Map.groupBy(all, ({ system, bug }) => `${system} ${bug.id}`);
+  const bugs = Map.groupBy(all, bugOf);
   const found = Map.groupBy(
     hunts.filter((each) => each.found),
     ({ system, bug }) => `${system} ${bug}`,

@@ -27,6 +27,7 @@ export class Selftest extends DspCommand {
       helpValue: '100',
       summary: 'number of seeds for each correct system and nemesis, 0 for none [5]',
     }),
+    'stop-at-first': Flags.boolean({ summary: 'once a bug is found, skip its other nemeses' }),
     ...settingFlagsWithout('system', 'nemesis', 'out'),
     runtime: Flags.string({
       multiple: true,
@@ -51,6 +52,6 @@ export class Selftest extends DspCommand {
     const { config, seeds, workers, json, quiet } = flags;
     const rightSeeds = flags['right-seeds'];
     const opened = await openSelftest(flags, { config, seeds, rightSeeds, workers });
-    return conductSelftest(opened, { json, quiet });
+    return conductSelftest(opened, { json, quiet, stopAtFirst: flags['stop-at-first'] });
   }
 }

@@ -202,6 +202,13 @@ describe('dsp selftest', () => {
     expect(summary.right).toMatchObject({ complete: true, verdict: 'valid' });
   });
 
+  test('--stop-at-first leaves out the other nemeses of a bug that was found', async () => {
+    const flags = '--bug quorum/half-is-enough --right-seeds 0 --time-limit 10 --stop-at-first';
+    const { stdout, exitCode } = await dsp(`selftest ${flags} --json`);
+    expect(exitCode, stdout).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({ complete: true, hunts: [{ found: true }] });
+  });
+
   test('a bug that is not found fails it', async () => {
     const { stdout, exitCode } = await dsp(
       `selftest --bug ${bug} --seeds 1 --right-seeds 0 --time-limit 0.2`,

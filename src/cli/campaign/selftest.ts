@@ -4,6 +4,7 @@
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
 import {
   runSelftest,
+  type SelftestOptions,
   type SelftestProgress,
   type SelftestSummary,
 } from '../../campaign/run-selftest.ts';
@@ -94,9 +95,14 @@ const numberOf = (flag: string, text: string | undefined, min: number, otherwise
 
 export async function conductSelftest(
   { selftest, workers, title }: OpenedSelftest,
-  { json, quiet }: { readonly json: boolean; readonly quiet: boolean },
+  { json, quiet, stopAtFirst }: Readonly<Record<'json' | 'quiet' | 'stopAtFirst', boolean>>,
 ): Promise<number> {
-  const { summary, interruptedBy } = await followed(selftest, workers, title, quiet);
+  const { summary, interruptedBy } = await followed(
+    selftest,
+    { workers, stopAtFirst },
+    title,
+    quiet,
+  );
   if (json) printJson(summary);
   else print(selftestTable(summary));
   return interruptedBy ?? (summary.passed ? exitStatus.valid : exitStatus.invalid);
@@ -106,7 +112,7 @@ const progressMs = 500;
 
 async function followed(
   selftest: Selftest,
-  workers: number,
+  options: Pick<SelftestOptions, 'workers' | 'stopAtFirst'>,
   title: string,
   quiet: boolean,
 ): Promise<{ summary: SelftestSummary; interruptedBy: number | undefined }> {
@@ -120,7 +126,7 @@ async function followed(
   }, progressMs);
   try {
     const summary = await runSelftest(selftest, {
-      workers,
+      ...options,
       onProgress: (progress) => void (now = progress),
       signal: interruption.graceful,
       stopNow: interruption.now,
