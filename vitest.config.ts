@@ -16,15 +16,22 @@ const setupFiles = ['test/support/seeded.ts'];
 
 const endToEnd = {
   setupFiles,
-  // Shrinking would add seconds to every simulated run that fails; its own tests give `--shrink`.
-  env: { DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1', DSP_SHRINK: 'false' },
+  globalSetup: 'test/support/built.ts',
+  // Shrinking would add seconds to every simulated run that fails, and the quiet period to every
+  // real one; the tests that need them give their flags.
+  env: {
+    DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1',
+    DSP_SHRINK: 'false',
+    DSP_QUIET_SECONDS: '0.2',
+  },
   testTimeout: 240_000,
   hookTimeout: 240_000,
 };
 
 /**
- * `unit` stands beside the code. `e2e-pairs` and `e2e` start dsp, real clusters and browsers. Those
- * mostly wait, so two files run at a time, and afterwards, one by one, those that must run alone.
+ * `unit` stands beside the code. `e2e-parallel` and `e2e` start dsp, real clusters and browsers.
+ * Those often wait, so three files run at a time, and afterwards, one by one, those that must run
+ * alone.
  */
 export default defineConfig({
   test: {
@@ -46,13 +53,13 @@ export default defineConfig({
       {
         test: {
           ...endToEnd,
-          name: 'e2e-pairs',
+          name: 'e2e-parallel',
           include: [
             'test/{e2e,fuzz}/**/*.test.ts',
             '{src,nodes,nemeses,checkers}/**/*.slow.test.ts',
           ],
           exclude: alone,
-          maxWorkers: 2,
+          maxWorkers: 3,
           sequence: { groupOrder: 1 },
         },
       },

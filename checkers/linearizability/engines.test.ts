@@ -114,8 +114,9 @@ test.each([true, false])(
             const { verdict, findings, figures } = await check(checker, history);
             const count = figures?.['objectsNotLinearizable'];
             // The blocked operation is the same; it may contradict several others, and one is
-            // reported.
-            return { verdict, count, where: findings.map(({ entries }) => entries[0]) };
+            // reported. That decides its title, and so which findings follow the first of each key.
+            const first = findings.slice(0, count);
+            return { verdict, count, where: first.map(({ entries }) => entries[0]) };
           }),
         );
         expect(ours).toEqual(theirs);

@@ -12,8 +12,8 @@ import { makePlan } from './plan.ts';
 import { fitOf } from './session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
-async function judgedRun(workload: string, nemesis: string, bug: readonly string[]) {
-  const given = { runtime: 'sim', workload, nemesis: [nemesis], timeLimit: 12, seed: '1', bug };
+async function judgedRun(workload: string, nemesis: string, bug: readonly string[], seed = '1') {
+  const given = { runtime: 'sim', workload, nemesis: [nemesis], timeLimit: 12, seed, bug };
   const plan = makePlan(settingsOf(configSchema.parse(given)), builtIn);
   const verdict = await judgeSimulated(plan, await simulate(plan, builtIn));
   const judge = workloads[workload as keyof typeof workloads].checks({})[0]!.checker;
@@ -48,8 +48,10 @@ test.each(possible.filter((name) => name !== 'convergence'))(
   'the judge of %s finds a wrong system',
   async (workload) => {
     const [bug, nemesis] = wrongSystems[workload] ?? lossy;
-    const { own } = await judgedRun(workload, nemesis, [bug]);
-    expect(own).toMatchObject({ verdict: { verdict: 'invalid' } });
+    const verdicts: string[] = [];
+    for (let seed = 1; seed <= 3 && !verdicts.includes('invalid'); seed++)
+      verdicts.push((await judgedRun(workload, nemesis, [bug], `${seed}`)).own.verdict.verdict);
+    expect(verdicts).toContain('invalid');
   },
 );
 

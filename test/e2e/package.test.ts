@@ -23,9 +23,14 @@ let packed: readonly string[];
 
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), 'dsp-package-'));
-  const { stdout } = await execa('npm', ['pack', '--json', '--pack-destination', project], {
-    cwd: root,
-  });
+  // The set-up of these tests has built `dist/`, and other tests are using it.
+  const { stdout } = await execa(
+    'npm',
+    ['pack', '--ignore-scripts', '--json', '--pack-destination', project],
+    {
+      cwd: root,
+    },
+  );
   const [tarball] = JSON.parse(stdout.slice(stdout.indexOf('\n[') + 1)) as [
     { filename: string; files: { path: string }[] },
   ];

@@ -18,7 +18,8 @@ afterAll(() => fs.rmSync(folder, { recursive: true }));
 const short =
   'campaign --runtime sim --nemesis partition --time-limit 2 --rate 10 ' +
   '--fault-seconds 0.5-1 --calm-seconds 0.2-0.5 --seed 1';
-const mixed = `${short} --nemesis kill --bug leader-and-followers/stale-leader-reads --seeds 30`;
+const buggy = `${short} --bug leader-and-followers/stale-leader-reads --seeds 30`;
+const mixed = `${buggy} --nemesis kill`;
 
 let expected: Record<string, string>;
 beforeAll(async () => {
@@ -99,12 +100,12 @@ describe.runIf(hasRedis)('a campaign over a queue', () => {
     await offerOf(redis, one);
     await server.kill();
     await server.start('lost');
-    const other = start(`${mixed} --stop-at-first --keep none --queue ${server.url} --out other`);
+    const other = start(`${buggy} --stop-at-first --keep none --queue ${server.url} --out other`);
     await until(async () => (await currentOffers(redis)).length === 2, other);
     const worker = await start(`worker --queue ${server.url} --workers 1 --idle-seconds 1`);
     expect(worker).toMatchObject({ exitCode: 0 });
     expect((await one).stdout).toMatch(/^valid: 2 runs/);
-    expect((await other).stdout).toMatch(/^invalid: \d+ of 60 runs/);
+    expect((await other).stdout).toMatch(/^invalid: \d+ of 30 runs/);
     expect(await redis.keys('*')).toEqual([]);
   });
 

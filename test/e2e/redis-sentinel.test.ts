@@ -32,7 +32,7 @@ describe.runIf(onThisHost)('Redis Sentinel', () => {
 
   test('loses those that a primary took while it was cut off, once it is deposed', async () => {
     const longerThanFailover = '--calm-seconds 5 --fault-seconds 8 --time-limit 14';
-    const flags = `${cutOff} ${longerThanFailover} --recovery-bound-seconds 60`;
+    const flags = `${cutOff} ${longerThanFailover} --recovery-bound-seconds 60 --quiet-seconds 2`;
     const verdict = await run(...flags.split(' '));
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.findings[0]?.type).toBe('lost-element');

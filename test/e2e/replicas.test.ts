@@ -42,7 +42,7 @@ describe('replicas that missed a write', () => {
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
     const judged = verdict.checks.map(({ summary }) => summary).join('; ');
     expect(judged).toContain('all 3 nodes gave the same answers');
-    expect(judged).toContain('the cluster had been settled for 2 s');
+    expect(judged).toContain('the cluster had been settled for 0.2 s');
   });
 
   test('and never get it have not', async () => {

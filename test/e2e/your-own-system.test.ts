@@ -112,7 +112,7 @@ async function plannedAgain(verdict: VerdictFile): Promise<void> {
   const folder = join(project.folder, 'results', 'latest');
   const plan = JSON.parse(readFileSync(join(folder, 'plan.json'), 'utf8')) as Plan;
   expect(verdict.replay).toBe(
-    'npx dsp test --nodes 3 --system my-kv --nemesis partition --time-limit 9 --option partition.shape=leader-alone --seed 200',
+    'npx dsp test --nodes 3 --system my-kv --nemesis partition --time-limit 9 --option partition.shape=leader-alone --quiet-seconds 0.2 --seed 200',
   );
   const again = await project.dsp(...verdict.replay.split(' ').slice(2), '--dry-run');
   expect(JSON.parse(again.stdout)).toEqual(plan);

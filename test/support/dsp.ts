@@ -4,14 +4,14 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { vi } from 'vitest';
 import { groupState } from '../../src/runtimes/process/group.ts';
 import { readRecords, type RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
+import { builtPackage } from './built.ts';
 
-/** The launcher of this checkout. */
-export const launcher = fileURLToPath(new URL('../../bin/dsp.js', import.meta.url));
+/** The launcher of the package that these sources build. */
+export const launcher = join(builtPackage, 'bin', 'dsp.js');
 
 /** A fresh folder for results, outside the checkout; the caller removes it. */
 export const freshFolder = (): string => mkdtempSync(join(tmpdir(), 'dsp-e2e-'));

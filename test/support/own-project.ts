@@ -2,22 +2,12 @@
  * A folder of a user's, outside the checkout, in which dsp-harness is installed as these sources
  * build it.
  */
-import {
-  copyFileSync,
-  cpSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { buildPackage } from '../../scripts/build-package.ts';
+import { builtPackage } from './built.ts';
 import { launcher } from './dsp.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -62,37 +52,21 @@ const strictest = [
   '--erasableSyntaxOnly',
 ];
 
-/** Whether `dist/` is as `npm run build` would make it: nothing that it is made of is newer. */
-function isBuilt(): boolean {
-  const changedMs = (path: string): number =>
-    statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const sources = globSync('{src,nodes,checkers,nemeses,workloads}/**', { cwd: root });
-  const builtMs = changedMs('dist/src/index.js');
-  return ['scripts/build-package.ts', ...sources].every((path) => changedMs(path) < builtMs);
-}
-
-/**
- * Builds the package where that has not been done, which takes a few seconds. `packages` are those
- * that the project has installed.
- */
+/** `packages` are those that the project has installed. */
 export async function ownProject(packages: readonly string[] = ['redis']): Promise<OwnProject> {
   const holder = mkdtempSync(join(tmpdir(), 'dsp-own-'));
-  const [packed, folder, elsewhere] = ['package', 'project', 'elsewhere'].map((name) =>
-    join(holder, name),
-  ) as [string, string, string];
-  mkdirSync(packed);
+  const [folder, elsewhere] = ['project', 'elsewhere'].map((name) => join(holder, name)) as [
+    string,
+    string,
+  ];
   mkdirSync(elsewhere);
   mkdirSync(join(folder, 'node_modules'), { recursive: true });
-  copyFileSync(join(root, 'package.json'), join(packed, 'package.json'));
-  symlinkSync(join(root, 'node_modules'), join(packed, 'node_modules'));
-  symlinkSync(packed, join(folder, 'node_modules', 'dsp-harness'));
+  symlinkSync(builtPackage, join(folder, 'node_modules', 'dsp-harness'));
   for (const name of ['@types/node', ...packages]) {
     const link = join(folder, 'node_modules', name);
     mkdirSync(dirname(link), { recursive: true });
     symlinkSync(local(name), link);
   }
-  cpSync(join(root, 'dist'), join(packed, 'dist'), { recursive: true });
-  if (!isBuilt()) await buildPackage(join(packed, 'dist'));
   return {
     folder,
     elsewhere,
