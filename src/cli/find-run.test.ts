@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const names = {
   third: 'log-register-kill/20260103T000000-000Z-742',
 };
 beforeAll(() => {
-  out = mkdtempSync(join(tmpdir(), 'dsp-runs-'));
+  out = realpathSync(mkdtempSync(join(tmpdir(), 'dsp-runs-')));
   for (const name of Object.values(names)) {
     mkdirSync(join(out, name), { recursive: true });
     writeFileSync(join(out, name, 'plan.json'), '{}');

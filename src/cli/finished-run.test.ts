@@ -3,6 +3,7 @@ import {
   closeSync,
   mkdirSync,
   mkdtempSync,
+  realpathSync,
   openSync,
   rmSync,
   symlinkSync,
@@ -17,7 +18,7 @@ let out: string;
 let run: string;
 let history: string;
 beforeEach(() => {
-  out = mkdtempSync(join(tmpdir(), 'dsp-finished-'));
+  out = realpathSync(mkdtempSync(join(tmpdir(), 'dsp-finished-')));
   run = join(out, 'log-register-none/20260101T000000-000Z-7');
   history = join(run, 'history.jsonl');
   mkdirSync(join(run, 'nodes/n1'), { recursive: true });

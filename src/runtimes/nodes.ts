@@ -95,17 +95,15 @@ export function launchedNodes(
   /** The error of each node's last status request, if it failed. */
   const unanswered = new Map<NodeId, unknown>();
   const readyAt = new Map<NodeId, Date>();
-  const turns = new Map(spec.nodes.map((node) => [node, createMutex()]));
   let closed = false;
   let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
-  /** Restarted nodes that are not ready yet. */
+  /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
-  /** Restarted nodes that have not answered yet; unlike `restarting`, also across a pause. */
   const startingUp = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
-  const inTurn = <T>(node: NodeId, work: () => Promise<T>): Promise<T> => turns.get(node)!(work);
+  const inTurn = mutexPerNode(spec.nodes);
 
   const killNow = async (node: NodeId): Promise<void> => {
     const victim = running.get(node);
@@ -230,6 +228,11 @@ export function launchedNodes(
       return allSettled(spec.nodes.map(kill));
     },
   };
+}
+
+function mutexPerNode(nodes: readonly NodeId[]) {
+  const mutexes = new Map(nodes.map((node) => [node, createMutex()]));
+  return <T>(node: NodeId, work: () => Promise<T>): Promise<T> => mutexes.get(node)!(work);
 }
 
 /** Rejects with the first error when all have ended. */

@@ -2,7 +2,7 @@
  * The files of this host as simulated programs find them: their own sources, templates and so on.
  * Programs see them as they were when first looked up, and change only their own disk's copy.
  */
-import { readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { SimulatedFile } from './file.ts';
@@ -25,9 +25,13 @@ export const realNames = (folder: string): string[] =>
  * working folder is in there, so are the program's sources.
  */
 function isVisible(path: string): boolean {
-  const temporary = tmpdir();
-  const [name, isOutside] = firstNameBelow(temporary, path);
-  return isOutside || name === firstNameBelow(temporary, process.cwd())[0];
+  // On macOS the folder is behind a symbolic link, so it has two paths.
+  const real = existsSync(tmpdir()) ? realpathSync.native(tmpdir()) : tmpdir();
+  const [own] = firstNameBelow(real, process.cwd());
+  return [tmpdir(), real].every((temporary) => {
+    const [name, isOutside] = firstNameBelow(temporary, path);
+    return isOutside || name === own;
+  });
 }
 
 function firstNameBelow(folder: string, path: string): [name: string, isOutside: boolean] {

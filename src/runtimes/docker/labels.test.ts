@@ -9,7 +9,7 @@ test('a run of this very process is not abandoned', () => {
 
 test('a run whose controller is gone is abandoned, also when another process has its pid now', () => {
   const controller = own[label.controller]!;
-  const later = controller.replace(/:\d+@/, ':77@');
+  const later = controller.replace(/:[^@]+@/, ':77@');
   const gone = controller.replace(/^\d+/, '4194305');
   expect(isAbandoned({ ...own, [label.controller]: later })).toBe(true);
   expect(isAbandoned({ ...own, [label.controller]: gone })).toBe(true);

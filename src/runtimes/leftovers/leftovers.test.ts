@@ -32,7 +32,7 @@ afterEach(() => {
 });
 
 /** An earlier controller with the same pid as this process. */
-const gone = thisController().replace(/:\d+@/, ':1@');
+const gone = thisController().replace(/:[^@]+@/, ':1@');
 
 test('a controller is gone when its process is, also when another has its pid now', () => {
   expect(isGone(thisController())).toBe(false);

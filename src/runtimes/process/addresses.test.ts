@@ -10,13 +10,19 @@ test('addresses of one run are all different and can be listened on', async () =
   await using _server = await listenAt(addresses[7]!);
 });
 
-test('addresses of two runs of one controller do not meet', async () => {
-  const [first, second] = [await freeAddresses(3), await freeAddresses(3)];
-  const taken = new Set(first.map(({ host, port }) => `${host}:${port}`));
-  expect(second.some(({ host, port }) => taken.has(`${host}:${port}`))).toBe(
-    process.platform !== 'linux',
-  );
+test('addresses of a second run avoid those that the first is using', async () => {
+  const first = await freeAddresses(1);
+  await using _server = await listenAt(first[0]!);
+  expect(await freeAddresses(3)).not.toContainEqual(first[0]);
 });
+
+test.runIf(process.platform === 'linux')(
+  'two runs of one controller get different hosts',
+  async () => {
+    const [first, second] = [await freeAddresses(3), await freeAddresses(3)];
+    expect(second[0]!.host).not.toBe(first[0]!.host);
+  },
+);
 
 describe.runIf(process.platform === 'linux')('hosts of a run', () => {
   test('are all different, loopback, and have all their ports free', async () => {
