@@ -1,13 +1,13 @@
 /** Campaigns over a real Redis, with real workers, and shards that are merged. */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { Queue, Worker } from 'bullmq';
 import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readRows } from '../../src/campaign/row-file.ts';
 import { currentOffers, keyOf, queueOptions } from '../../src/queue/offers.ts';
+import { builtPackage } from '../support/built.ts';
 import { dsp, freshFolder, launcher } from '../support/dsp.ts';
 import { campaignIn, hasRedis, resultsIn, rowsIn, startRedis, until } from '../support/queue.ts';
 
@@ -180,7 +180,7 @@ function project(name: string, limit: number): void {
     fs.readFileSync(new URL(`../fixtures/${path}`, import.meta.url), 'utf8');
   const files = {
     'dsp.config.mts': read('configs/file-store.config.ts')
-      .replace('../../../', fileURLToPath(new URL('../..', import.meta.url)))
+      .replace('dsp-harness', join(builtPackage, 'dist/src/index.js'))
       .replace('../programs/', './'),
     'file-store.mjs': `import './limit.mjs';\n${read('programs/file-store.mjs')}`,
     'limit.mjs': `export const limit = ${limit};`,
