@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const folder = fileURLToPath(new URL('../src/runtimes/process/clocks/', import.meta.url));
+const folder = fileURLToPath(new URL('../src/runtimes/clocks/', import.meta.url));
 const temporary = mkdtempSync(join(tmpdir(), 'vdso-clock-'));
 const [script, linked, code] = ['link.ld', 'linked', 'code'].map((name) => join(temporary, name));
 

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
 import type { Address, NodeConfig, NodeProgram, NodeStatus } from '../../src/core/seams/system.ts';
-import { freeAddresses } from '../../src/runtimes/process/addresses.ts';
+import { freeAddresses } from '../../src/runtimes/network/loopback.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { replicatedLog } from './system.ts';
 

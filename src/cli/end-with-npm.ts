@@ -6,7 +6,7 @@
  * in the background: its parent has already changed when this code runs.
  */
 import { readFileSync } from 'node:fs';
-import { groupState, parentOf } from '../runtimes/process/group.ts';
+import { groupState, parentOf } from '../runtimes/supervisor/group.ts';
 
 const pollMs = 500;
 

@@ -1,5 +1,5 @@
 /** Whether the clocks of servers that run as processes can be skewed. */
-import { noClockSkew } from '../runtimes/process/clocks/try.ts';
+import { noClockSkew } from '../runtimes/clocks/try.ts';
 import type { Probe } from './doctor.ts';
 
 export const probeClocks: Probe = async () => {

@@ -1,5 +1,5 @@
 /** Whether servers can have networks of their own. */
-import { noNetworks } from '../runtimes/process/network/choice.ts';
+import { noNetworks } from '../runtimes/network/namespaces/choice.ts';
 import type { Probe } from './doctor.ts';
 
 export const probeNetworks: Probe = async () => {

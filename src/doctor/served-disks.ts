@@ -1,5 +1,5 @@
 /** Whether servers, as processes and in containers, can have disks with faults. */
-import { noDisksInContainers, noServedDisks } from '../runtimes/process/disks/no-disks.ts';
+import { noDisksInContainers, noServedDisks } from '../runtimes/disks/served/no-disks.ts';
 import type { Probe } from './doctor.ts';
 
 export const probeServedDisks: Probe = async () => {

@@ -13,7 +13,7 @@ import { phaseProcess } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { openJudge } from '../judge/judge.ts';
 import type { Delivery } from '../runtimes/sim/network/network.ts';
-import { NeedsUsualNetwork } from '../runtimes/process/network/choice.ts';
+import { NeedsUsualNetwork } from '../runtimes/network/namespaces/choice.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
 import { openRunLog, type RunLog } from '../store/run-log.ts';

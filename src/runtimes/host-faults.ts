@@ -17,7 +17,7 @@ import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Clocks, ClusterSpec, DiskErrors, DiskHits, Disks } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
-import { HostDisk } from './disk/host-disk.ts';
+import { HostDisk } from './disks/model/host-disk.ts';
 import type { LaunchedNodes } from './nodes.ts';
 
 export interface HostFaultInjector {

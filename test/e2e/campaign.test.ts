@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Row } from '../../src/campaign/row.ts';
 import type { CampaignSummary } from '../../src/campaign/summary.ts';
-import { groupState } from '../../src/runtimes/process/group.ts';
+import { groupState } from '../../src/runtimes/supervisor/group.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 
 let out: string;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { expect, test, vi } from 'vitest';
-import { groupState, membersOf } from '../../src/runtimes/process/group.ts';
+import { groupState, membersOf } from '../../src/runtimes/supervisor/group.ts';
 import { launcher } from '../support/dsp.ts';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));

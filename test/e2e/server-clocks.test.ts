@@ -4,7 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { noClockSkew } from '../../src/runtimes/process/clocks/try.ts';
+import { noClockSkew } from '../../src/runtimes/clocks/try.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 import { hasProgram, isAvailable } from '../support/needs.ts';

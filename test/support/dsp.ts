@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { vi } from 'vitest';
-import { groupState } from '../../src/runtimes/process/group.ts';
+import { groupState } from '../../src/runtimes/supervisor/group.ts';
 import { readRecords, type RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { builtPackage } from './built.ts';
 

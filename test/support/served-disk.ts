@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import {
   startDiskProcess,
   type DiskProcess,
-} from '../../src/runtimes/process/disks/disk-process.ts';
-import { noServedDisks } from '../../src/runtimes/process/disks/no-disks.ts';
+} from '../../src/runtimes/disks/served/disk-process.ts';
+import { noServedDisks } from '../../src/runtimes/disks/served/no-disks.ts';
 import { isAvailable } from './needs.ts';
 
 export const canServeDisks = (): boolean =>

@@ -5,7 +5,7 @@
 import { usageError } from '../../core/errors.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Server } from '../../core/seams/system.ts';
-import { needServedDisks } from '../process/disks/disks-of-servers.ts';
+import { needServedDisks } from '../disks/served/disks-of-servers.ts';
 import { serverNode } from '../server-node.ts';
 import { everyAddress, publishedAt } from './docker-run.ts';
 

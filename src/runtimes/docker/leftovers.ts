@@ -2,7 +2,7 @@
  * Finds and removes a run's objects in Docker by label. Containers come first, because they use the
  * others.
  */
-import { unmountFrom } from '../process/disks/mount.ts';
+import { unmountFrom } from '../disks/served/mount.ts';
 import { type Docker, isGone } from './daemon.ts';
 import { isAbandoned, label, type Labels } from './labels.ts';
 

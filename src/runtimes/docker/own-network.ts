@@ -4,11 +4,11 @@
  * each node.
  */
 import type { NodeId } from '../../core/ids.ts';
-import type { NetworkAddresses } from '../process/network/addresses.ts';
-import { inOwnNetwork } from '../process/network/choice.ts';
-import { openNetwork } from '../process/network/network.ts';
-import { startLinks } from '../process/start-links.ts';
-import type { Supervisor } from '../process/supervisor.ts';
+import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
+import { inOwnNetwork } from '../network/namespaces/choice.ts';
+import { openNetwork } from '../network/namespaces/network.ts';
+import { startLinks } from '../network/start-links.ts';
+import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { Connected } from './connected.ts';
 import { type RunningContainer, startContainer } from './container.ts';
 import { type DockerRun, nameOf, portsOf, servantSpec } from './docker-run.ts';

@@ -4,7 +4,7 @@
  */
 import { statSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { startOf } from '../process/group.ts';
+import { startOf } from '../supervisor/group.ts';
 
 /** `pid:start@host:namespace` of this process. */
 export const thisController = (): string => nameOf(process.pid);

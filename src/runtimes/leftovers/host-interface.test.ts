@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { signalNode, startOf } from '../process/group.ts';
-import { connectHost, openNamespaces } from '../process/network/namespaces.ts';
+import { signalNode, startOf } from '../supervisor/group.ts';
+import { connectHost, openNamespaces } from '../network/namespaces/namespaces.ts';
 import { keepersGroup, removeHostInterface } from './host-interface.ts';
 import type { RunRecord } from './run-record.ts';
 

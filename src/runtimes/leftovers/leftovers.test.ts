@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { groupState, startOf } from '../process/group.ts';
+import { groupState, startOf } from '../supervisor/group.ts';
 import { isGone, thisController } from './controller.ts';
 import { abandonedDisks, diskBytes, markDisks, removeDisks } from './disks.ts';
 import { removeLeftovers } from './leftovers.ts';

@@ -3,7 +3,7 @@
  * recorded; `dsp clean` also removes what has lost its record.
  */
 import { messageOf } from '../../core/errors.ts';
-import { signalNode } from '../process/group.ts';
+import { signalNode } from '../supervisor/group.ts';
 import { abandonedDisks, diskBytes, removeDisks } from './disks.ts';
 import { removeHostInterface } from './host-interface.ts';
 import {

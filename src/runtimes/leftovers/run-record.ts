@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { startOf } from '../process/group.ts';
+import { startOf } from '../supervisor/group.ts';
 import { isGone, thisController } from './controller.ts';
 import { ownFolder, ownFolders } from './own-folder.ts';
 

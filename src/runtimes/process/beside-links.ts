@@ -4,7 +4,7 @@ import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';
-import type { Places } from './places.ts';
+import type { Places } from '../network/places.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
 /** `processes` has those that run at the time of a call. Empty for dsp's own nodes. */

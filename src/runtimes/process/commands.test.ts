@@ -8,7 +8,7 @@ import { nodeIds, type NodeId } from '../../core/ids.ts';
 import type { NodeConfig, Server, ServerNode } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';
 import { commandOf, dataFolderOf, withoutNames } from './commands.ts';
-import type { Places } from './places.ts';
+import type { Places } from '../network/places.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];

@@ -12,7 +12,7 @@ import { serverNode } from '../server-node.ts';
 import { refuseMissingProgram } from './find-program.ts';
 import { underHostsFile } from './hosts-file.ts';
 import type { NodeCommand } from './node-process.ts';
-import type { Places } from './places.ts';
+import type { Places } from '../network/places.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>

@@ -1,7 +1,7 @@
 /** Looks up the TCP sockets of a process group in /proc. Linux only. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { readTcpListeners, readTcpTable } from '../tcp-table.ts';
-import { membersOf } from './group.ts';
+import { membersOf } from '../supervisor/group.ts';
 
 /** The remote hosts of the group's established connections. */
 export const connectedHosts = (leader: number): readonly string[] =>

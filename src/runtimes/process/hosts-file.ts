@@ -4,7 +4,7 @@
  * namespaces.
  */
 import { spawnSync } from 'node:child_process';
-import { namespaceFailure } from './namespace-failure.ts';
+import { namespaceFailure } from '../network/namespace-failure.ts';
 
 /** `$0` is the hosts file, the rest the command. */
 const script = 'mount --bind "$0" /etc/hosts && exec "$@"';

@@ -11,8 +11,8 @@ import type { NodeId } from '../../core/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import type { RunningNode } from '../nodes.ts';
-import { groupState, type GroupState, signalNode } from './group.ts';
-import type { Supervisor } from './supervisor.ts';
+import { groupState, type GroupState, signalNode } from '../supervisor/group.ts';
+import type { Supervisor } from '../supervisor/supervisor.ts';
 
 export interface NodeCommand {
   readonly node: NodeId;

@@ -13,7 +13,7 @@ import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
-import { emptyFolder, hasFileNewerThan } from '../disk/empty-folder.ts';
+import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
 import {
@@ -25,18 +25,18 @@ import {
   type Launch,
 } from '../nodes.ts';
 import { besideLinks } from './beside-links.ts';
-import { clocksOfServers } from './clocks/clocks.ts';
+import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
 import { commandOf, dataFolderOf } from './commands.ts';
-import { disksOfServers } from './disks/disks-of-servers.ts';
+import { disksOfServers } from '../disks/served/disks-of-servers.ts';
 import { refuseFewFiles } from './file-limit.ts';
 import { noHostsFile } from './hosts-file.ts';
 import { startNode, type NodeProcess } from './node-process.ts';
-import { inBestNetwork, inOwnNetwork } from './network/choice.ts';
-import { openNetwork } from './network/network.ts';
-import { hostsOfTheirOwn, type Places, portsOfOneHost } from './places.ts';
-import { startLinks } from './start-links.ts';
-import { superviseRun } from './supervisor.ts';
+import { inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
+import { openNetwork } from '../network/namespaces/network.ts';
+import { hostsOfTheirOwn, type Places, portsOfOneHost } from '../network/places.ts';
+import { startLinks } from '../network/start-links.ts';
+import { superviseRun } from '../supervisor/supervisor.ts';
 
 /** Why this system's nodes cannot run as processes on this host; undefined if they can. */
 export function notAProcess(

@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
 import { type NodeId, nodeIds } from '../../core/ids.ts';
-import { freeAddresses } from './addresses.ts';
+import { freeAddresses } from '../network/loopback.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];

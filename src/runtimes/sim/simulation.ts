@@ -16,7 +16,7 @@ import { nsPerMs, type MonotonicTimeMs } from '../../core/time.ts';
 import type { Traced } from '../../core/trace.ts';
 import { virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
 import { quietConditions, type Conditions } from './conditions.ts';
-import { SimulatedDisk } from '../disk/disk.ts';
+import { SimulatedDisk } from '../disks/model/disk.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import { SimulatedNetwork, type NetworkProcess } from './network/network.ts';
 import type { NodeOutput } from './output.ts';

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest';
 import { replaceFile } from '../../../../nodes/sdk/files.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { simulatedNode } from '../simulated-node.fixture.ts';
-import { SimulatedDisk } from '../../disk/disk.ts';
+import { SimulatedDisk } from '../../disks/model/disk.ts';
 
 const newDisk = () => new SimulatedDisk(0.3);
 const textOf = (disk: SimulatedDisk, name = 'f'): string | undefined => {

@@ -2,7 +2,7 @@
 import type { Files } from '../../../../nodes/sdk/files.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import type { SimulatedDisk } from '../../disk/disk.ts';
+import type { SimulatedDisk } from '../../disks/model/disk.ts';
 
 /** Duration of an operation that does not wait for the disk itself. */
 const cachedMs = 0.02;

@@ -7,7 +7,7 @@
 import type { DialEvents } from '../../../../nodes/sdk/network.ts';
 import type { Random } from '../../../core/random.ts';
 import type { Cancel } from '../../../core/time.ts';
-import type { SimulatedDisk } from '../../disk/disk.ts';
+import type { SimulatedDisk } from '../../disks/model/disk.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { Datagram } from '../network/datagrams.ts';
 import type { Listener, NetworkConnection } from '../network/network.ts';

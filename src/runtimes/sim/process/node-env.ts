@@ -1,7 +1,7 @@
 /** The Env of a simulated process, with the clocks, timers, connections and files of its host. */
 import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { NodeClock } from '../../../../nodes/sdk/node-clock.ts';
-import type { SimulatedDisk } from '../../disk/disk.ts';
+import type { SimulatedDisk } from '../../disks/model/disk.ts';
 import { simulatedFiles } from '../disk/files.ts';
 import type { SimulatedNetwork } from '../network/network.ts';
 import type { NodeProcess } from './node-process.ts';

@@ -8,7 +8,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { scaled } from '../../../../../test/support/size.ts';
 import { seededRandom } from '../../../../core/random.ts';
-import type { SimulatedDisk } from '../../../disk/disk.ts';
+import type { SimulatedDisk } from '../../../disks/model/disk.ts';
 import { simulatedNode, type SimulatedNode } from '../../simulated-node.fixture.ts';
 import { fsOf } from './fs.ts';
 import { fsModuleOf } from './module.ts';

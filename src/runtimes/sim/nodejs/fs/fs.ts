@@ -1,6 +1,6 @@
 /** `node:fs` on the disk of a simulated host, in all three styles. */
 import fs from 'node:fs';
-import type { SimulatedDisk } from '../../../disk/disk.ts';
+import type { SimulatedDisk } from '../../../disks/model/disk.ts';
 import type { NodeJsHost } from '../host.ts';
 import { bufferCalls } from './buffer-calls.ts';
 import { promisesOf } from './fs-promises.ts';

@@ -1,7 +1,7 @@
 /** The calls of `node:fs` that look at names and their attributes, or change attributes. */
 import type { Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Attributes, FolderInode } from '../../../disk/inodes.ts';
+import type { Attributes, FolderInode } from '../../../disks/model/inodes.ts';
 import { millisecondsOf, optionsOf, pathOf } from './arguments.ts';
 import { FolderReader } from './folder-reader.ts';
 import { permissionsOf } from './open-file-calls.ts';

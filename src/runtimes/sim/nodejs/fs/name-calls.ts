@@ -1,5 +1,5 @@
 /** The calls of `node:fs` that make, rename and remove names. */
-import type { FolderInode, Inode } from '../../../disk/inodes.ts';
+import type { FolderInode, Inode } from '../../../disks/model/inodes.ts';
 import { modeOf, optionsOf, pathOf } from './arguments.ts';
 import { cached, type Operation } from './operation.ts';
 import { type Call, failed, type Place } from './places.ts';

@@ -1,7 +1,7 @@
 /** The files that a simulated program has opened, by their numbers. */
 import { constants } from 'node:fs';
-import type { SimulatedFile } from '../../../disk/file.ts';
-import type { FileInode, Inode } from '../../../disk/inodes.ts';
+import type { SimulatedFile } from '../../../disks/model/file.ts';
+import type { FileInode, Inode } from '../../../disks/model/inodes.ts';
 import { flagsOf, invalidType, modeOf, pathOf } from './arguments.ts';
 import { cached, type Operation } from './operation.ts';
 import { type Call, failed } from './places.ts';

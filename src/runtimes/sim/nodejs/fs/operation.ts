@@ -3,7 +3,7 @@
  * yields before every step that needs the disk: synchronous calls go on at once, because virtual
  * time cannot pass within them; the others wait for the disk.
  */
-import type { SimulatedFile } from '../../../disk/file.ts';
+import type { SimulatedFile } from '../../../disks/model/file.ts';
 import type { NodeJsHost } from '../host.ts';
 
 /** Work of the disk that a step waits for. Steps on the same file take place one after another. */

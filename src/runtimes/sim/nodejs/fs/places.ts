@@ -1,7 +1,7 @@
 /** Finds paths in the tree of files of a simulated host. */
 import { join, resolve, sep } from 'node:path';
-import type { FileTree } from '../../../disk/file-tree.ts';
-import type { FolderInode, Inode } from '../../../disk/inodes.ts';
+import type { FileTree } from '../../../disks/model/file-tree.ts';
+import type { FolderInode, Inode } from '../../../disks/model/inodes.ts';
 import { type Code, fileError } from '../system-error.ts';
 
 /** What a path leads to: a name in an existing folder. */

@@ -1,6 +1,6 @@
 /** `fs.Stats` and `fs.Dirent` of simulated files. */
 import fs from 'node:fs';
-import type { Inode } from '../../../disk/inodes.ts';
+import type { Inode } from '../../../disks/model/inodes.ts';
 
 const blockBytes = 4096;
 

@@ -1,6 +1,6 @@
 /** What the calls of `node:fs` work on: the disk of a simulated host, and its clock. */
-import { DiskError, type SimulatedDisk } from '../../../disk/disk.ts';
-import type { Inode } from '../../../disk/inodes.ts';
+import { DiskError, type SimulatedDisk } from '../../../disks/model/disk.ts';
+import type { Inode } from '../../../disks/model/inodes.ts';
 import { type Call, failed, type Places } from './places.ts';
 
 export interface Storage {

@@ -1,0 +1,261 @@
+/**
+ * A simulated disk that tracks what has been synced. A killed process loses none of its writes; a
+ * power failure loses some or all unsynced data.
+ */
+import type { Random } from '../../../core/random.ts';
+import type { DiskErrors, DiskHits } from '../../../core/seams/runtime.ts';
+import { SimulatedFile } from './file.ts';
+import { FileTree } from './file-tree.ts';
+import type { FolderInode } from './inodes.ts';
+import { sectorBytes } from './overwritten-sectors.ts';
+import { applyNames, type NameOfFile, UnsyncedNames } from './unsynced-names.ts';
+
+/** An injected error. */
+export class DiskError extends Error {
+  readonly code: 'EIO' | 'ENOSPC';
+
+  constructor(code: DiskError['code'], message: string) {
+    super(`${code}: ${message}`);
+    this.code = code;
+  }
+}
+
+/** How many bits are drawn in search of one that may be damaged. */
+const attemptsMax = 100;
+
+export class SimulatedDisk {
+  /** The duration of a sync without a fault, and with the current one. */
+  readonly usualSyncMs: number;
+  syncMs: number;
+  /** Whether files cannot become longer. */
+  isFull = false;
+  #writes = 0;
+  readonly #hits = { full: 0, slow: 0 };
+  /** What programs that use `node:fs` have. dsp's own only have the names of `files`. */
+  readonly tree: FileTree;
+  readonly #isHarsh: boolean;
+  #files = new Map<string, SimulatedFile>();
+  readonly #names = new UnsyncedNames();
+  #errors: (DiskErrors & { readonly random: Random; met: number }) | undefined;
+
+  /**
+   * `isHarsh` adds two effects that depend on the file system. A power failure may leave zeros
+   * where appended bytes were lost, as when a file's length is stored before its data. And what a
+   * failed sync of a file of `tree` has lost may be readable until the power fails.
+   */
+  constructor(syncMs: number, tree: FileTree = new FileTree(), isHarsh = true) {
+    this.tree = tree;
+    this.#isHarsh = isHarsh;
+    this.usualSyncMs = syncMs;
+    this.syncMs = syncMs;
+  }
+
+  /** The number of attempts to change a file or a name. */
+  get writes(): number {
+    return this.#writes + this.tree.changes;
+  }
+
+  get hits(): DiskHits {
+    return { ...this.#hits, error: this.#errors?.met ?? 0 };
+  }
+
+  fill(): void {
+    this.isFull = true;
+    this.#hits.full = 0;
+  }
+
+  slow(syncMs: number): void {
+    this.syncMs = syncMs;
+    this.#hits.slow = 0;
+  }
+
+  /** Throws if the disk is full. */
+  allocate(): void {
+    if (!this.isFull) return;
+    this.#hits.full += 1;
+    throw new DiskError('ENOSPC', 'no space left on device, write');
+  }
+
+  /** Returns the duration of a sync that begins now. */
+  beginSync(): number {
+    if (this.syncMs !== this.usualSyncMs) this.#hits.slow += 1;
+    return this.syncMs;
+  }
+
+  read(name: string): Uint8Array | undefined {
+    return this.#files.get(name)?.content();
+  }
+
+  /** A failed write is torn: only some of its first bytes are written. */
+  append(name: string, bytes: Uint8Array): void {
+    const file = this.#file(name);
+    this.write(file, file.size, bytes);
+  }
+
+  write(file: SimulatedFile, position: number, bytes: Uint8Array): void {
+    this.#writes += 1;
+    if (position + bytes.length > file.size) this.allocate();
+    this.#attempt('write', (random) =>
+      file.write(position, bytes.subarray(0, tornLength(file, position, bytes.length, random))),
+    );
+    file.write(position, bytes);
+  }
+
+  resize(file: SimulatedFile, length: number): void {
+    this.#writes += 1;
+    this.#attempt('write');
+    file.resize(length);
+  }
+
+  /** Syncs a file of `tree`. */
+  sync(file: SimulatedFile): void {
+    this.#attempt('sync', (random) => {
+      const staysCached = this.#isHarsh && random.fork('cached').chance(0.5);
+      if (staysCached) file.failSyncInCache(random, file.intactLength);
+      else file.failSync(random, file.intactLength);
+    });
+    file.sync();
+  }
+
+  /** Syncs the names in a folder of `tree`. */
+  syncNames(folder: FolderInode): void {
+    this.#attempt('sync');
+    this.tree.syncFolder(folder);
+  }
+
+  truncate(name: string, length: number): void {
+    this.#attempt('write');
+    this.#file(name).truncate(length);
+  }
+
+  rename(from: string, to: string): void {
+    const file = this.#files.get(from);
+    if (file === undefined) throw new Error(`there is no file ${from}`);
+    this.#changeNames([from, undefined], [to, file]);
+    file.renamed();
+  }
+
+  remove(name: string): void {
+    this.#changeNames([name, undefined]);
+  }
+
+  list(): string[] {
+    return [...this.#files.keys()].toSorted();
+  }
+
+  syncFile(name: string): void {
+    this.#attempt('sync', (random) => this.#file(name).failSync(random));
+    this.#file(name).sync();
+  }
+
+  syncFolder(): void {
+    this.#attempt('sync');
+    this.#names.sync();
+  }
+
+  /** Returns the number of lost bytes. */
+  losePower(random: Random): number {
+    const before = this.#bytes();
+    this.#files = this.#names.losePower(random);
+    const zeros = this.#isHarsh;
+    let zerosLeft = 0;
+    for (const file of this.#files.values()) zerosLeft += file.losePower(random, { zeros });
+    zerosLeft += this.tree.losePower(random, zeros);
+    return Math.max(0, before - this.#bytes() + zerosLeft);
+  }
+
+  /** The injected errors, whether or not an operation has failed with them yet. */
+  get errors(): DiskErrors | null {
+    if (this.#errors === undefined) return null;
+    const { of, lasting } = this.#errors;
+    return { of, lasting };
+  }
+
+  /** Makes operations fail; `random` decides what is written nevertheless. */
+  fail(errors: DiskErrors, random: Random): void {
+    this.#errors = { ...errors, random, met: 0 };
+  }
+
+  /** Whether a program may refuse to run on it. */
+  get isFaulty(): boolean {
+    return this.isFull || this.#errors !== undefined || this.damage.length > 0;
+  }
+
+  /** The flipped bits: `bit 1234 of log`. */
+  get damage(): readonly string[] {
+    return this.#allFiles().flatMap(([name, { flipped }]) => flipped.map(wordsOf(name)));
+  }
+
+  /**
+   * Flips one bit of any file. Returns its description, or undefined when no file can be damaged.
+   */
+  flipAnyBit(random: Random): string | undefined {
+    const files = this.#allFiles().filter(([, { damageable }]) => damageable > 0);
+    if (files.length === 0) return undefined;
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const [name, file] = random.pick(files);
+      const bit = random.integer(0, file.damageable * 8 - 1);
+      if (file.isFresh(bit)) continue;
+      file.flipBit(bit);
+      return wordsOf(name)(bit);
+    }
+    return undefined;
+  }
+
+  flipBit(name: string, bit: number): void {
+    this.#file(name).flipBit(bit);
+  }
+
+  /** Removes all errors, and flips damaged bits back. */
+  repair(): void {
+    this.#errors = undefined;
+    for (const [, file] of this.#allFiles()) file.repair();
+  }
+
+  /**
+   * Throws if operations of this kind must fail. Before that, `leave` applies the part of the
+   * operation that takes effect nevertheless.
+   */
+  #attempt(of: DiskErrors['of'], leave?: (random: Random) => void): void {
+    const errors = this.#errors;
+    if (errors === undefined || errors.of !== of || (errors.met > 0 && !errors.lasting)) return;
+    errors.met += 1;
+    leave?.(errors.random);
+    throw new DiskError('EIO', `i/o error, ${of}`);
+  }
+
+  #bytes(): number {
+    return this.#allFiles().reduce((sum, [, { size }]) => sum + size, 0);
+  }
+
+  #allFiles(): [name: string, file: SimulatedFile][] {
+    const own = this.list().map((name): [string, SimulatedFile] => [name, this.#files.get(name)!]);
+    return [...own, ...this.tree.files()];
+  }
+
+  #file(name: string): SimulatedFile {
+    const found = this.#files.get(name);
+    if (found !== undefined) return found;
+    const file = new SimulatedFile();
+    this.#changeNames([name, file]);
+    return file;
+  }
+
+  #changeNames(...changes: readonly NameOfFile[]): void {
+    this.#writes += 1;
+    applyNames(this.#files, changes);
+    this.#names.change(changes);
+  }
+}
+
+const wordsOf =
+  (name: string) =>
+  (bit: number): string =>
+    `bit ${bit} of ${name}`;
+
+/** How much of a failed write takes effect. Existing sectors are written as a whole. */
+function tornLength(file: SimulatedFile, position: number, length: number, random: Random): number {
+  const end = position + random.integer(0, length);
+  const whole = end < file.size ? Math.floor(end / sectorBytes) * sectorBytes : end;
+  return Math.max(0, whole - position);
+}

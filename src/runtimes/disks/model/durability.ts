@@ -1,0 +1,74 @@
+/**
+ * Tracks which bytes of one file survive a power failure, and which may be damaged. It does not
+ * store the file's content.
+ */
+import type { Random } from '../../../core/random.ts';
+import { SettledLength } from './settled-length.ts';
+
+/** A file after a power failure: its first `length` bytes, and then `restored`. */
+export interface Remainder {
+  readonly length: number;
+  readonly restored: Uint8Array;
+}
+
+/** Must be notified of every change to the file except appends. */
+export class Durability {
+  /** This many bytes survive a power failure, and perhaps some of those after them. */
+  #syncedLength = 0;
+  /** Synced bytes that were truncated. Until the next sync, a power failure may restore them. */
+  #truncated: { readonly from: number; readonly bytes: Uint8Array } | undefined;
+  readonly #settled = new SettledLength();
+
+  get syncedLength(): number {
+    return this.#syncedLength;
+  }
+
+  /** The synced bytes that no truncation has affected since. */
+  get intactLength(): number {
+    return this.#truncated?.from ?? this.#syncedLength;
+  }
+
+  /**
+   * The number of bytes that may be damaged: those that no program can mistake for an unfinished
+   * write.
+   */
+  get settledLength(): number {
+    return this.#settled.length;
+  }
+
+  /** `cut` are the bytes after `length`. */
+  truncate(length: number, cut: Uint8Array): void {
+    const intact = this.intactLength;
+    if (length < intact) {
+      const earlier = this.#truncated?.bytes ?? new Uint8Array();
+      const bytes = Buffer.concat([cut.subarray(0, intact - length), earlier]);
+      this.#truncated = { from: length, bytes };
+    }
+    this.#settled.truncate(length);
+  }
+
+  sync(length: number): void {
+    this.#syncedLength = length;
+    this.#truncated = undefined;
+    this.#settled.sync(length);
+  }
+
+  /** Handles a renaming of the file. If all of it is synced, it is known to be complete. */
+  rename(length: number): void {
+    if (this.#truncated === undefined && this.#syncedLength === length)
+      this.#settled.complete(length);
+  }
+
+  /**
+   * Either undoes an unsynced truncation, or keeps a random part of the unsynced bytes: those after
+   * `kept`.
+   */
+  losePower(length: number, random: Random, kept: number = this.#syncedLength): Remainder {
+    if (this.#truncated !== undefined && random.chance(0.5))
+      return { length: this.#truncated.from, restored: this.#truncated.bytes };
+    return {
+      length: random.integer(Math.min(length, kept), length),
+      restored: new Uint8Array(),
+    };
+  }
+}

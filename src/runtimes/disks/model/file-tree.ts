@@ -1,0 +1,140 @@
+/** The folders and files of a simulated host, for programs that use `node:fs`. */
+import { constants } from 'node:fs';
+import { join } from 'node:path';
+import type { Random } from '../../../core/random.ts';
+import type { FileBytes } from './file-bytes.ts';
+import type { SimulatedFile } from './file.ts';
+import {
+  type Attributes,
+  type FileInode,
+  type FolderInode,
+  type Inode,
+  newFile,
+  newFolder,
+} from './inodes.ts';
+import { type NameChange, NameJournal } from './name-journal.ts';
+import { realInode, realNames } from './real-files.ts';
+
+export class FileTree {
+  #inodes = 1;
+  #changes = 0;
+  readonly root: FolderInode;
+  readonly #journal = new NameJournal();
+  readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
+
+  /**
+   * By default, programs find the files of this host in it. If `bytesOf` returns where the content
+   * of a new file is kept, the tree is empty.
+   */
+  constructor(bytesOf?: (inode: number) => FileBytes) {
+    this.#bytesOf = bytesOf;
+    const real = bytesOf === undefined ? '/' : undefined;
+    this.root = newFolder(1, attributesAt(0, 0o040_755), real);
+  }
+
+  /** A regular file, unless `mode` has another type. */
+  newFile(nowMs: number, mode: number): FileInode {
+    const number = (this.#inodes += 1);
+    const type = (mode & constants.S_IFMT) === 0 ? constants.S_IFREG : 0;
+    return newFile(number, attributesAt(nowMs, type | mode), this.#bytesOf?.(number));
+  }
+
+  newFolder(nowMs: number, mode: number): FolderInode {
+    return newFolder((this.#inodes += 1), attributesAt(nowMs, 0o040_000 | mode));
+  }
+
+  child(folder: FolderInode, name: string): Inode | undefined {
+    const { entries, real } = folder;
+    if (real !== undefined && !entries.has(name)) {
+      const inode = realInode(join(real, name), this.#inodes + 1);
+      if (inode !== undefined) this.#inodes += 1;
+      entries.set(name, inode);
+    }
+    return entries.get(name);
+  }
+
+  /** Makes sure that there is a durable folder at this path, and that it is empty if `isNew`. */
+  provideFolder(path: string, nowMs: number, isNew: boolean): void {
+    const names = path.split('/').filter(Boolean);
+    let folder = this.root;
+    for (const [depth, name] of names.entries()) {
+      let inode = this.child(folder, name);
+      if (inode?.kind !== 'folder' || (isNew && depth === names.length - 1)) {
+        inode = this.newFolder(nowMs, 0o755);
+        folder.entries.set(name, inode);
+      }
+      folder = inode;
+    }
+  }
+
+  /** The names in a folder, sorted. */
+  names(folder: FolderInode): string[] {
+    const names = new Set(folder.entries.keys());
+    if (folder.real !== undefined) for (const name of realNames(folder.real)) names.add(name);
+    return [...names].filter((name) => this.child(folder, name) !== undefined).toSorted();
+  }
+
+  /** Changes names, all or none of which survive a power failure. Each was looked up before. */
+  change(...changes: readonly NameChange[]): void {
+    this.#changes += 1;
+    this.#journal.change(changes);
+  }
+
+  /** How often names were changed. */
+  get changes(): number {
+    return this.#changes;
+  }
+
+  syncFolder(folder: FolderInode): void {
+    this.#journal.sync(folder);
+  }
+
+  /** Makes all names durable. */
+  syncNames(): void {
+    this.#journal.syncAll();
+  }
+
+  /** Makes all names and all content durable. */
+  settle(): void {
+    this.syncNames();
+    for (const file of this.files().values()) if (!file.isSynced) file.sync();
+  }
+
+  /** Whether the inode has a name, or may get one again in a power failure. */
+  isNeeded(inode: Inode): boolean {
+    return inode.links > 0 || this.#journal.mayRestore(inode);
+  }
+
+  /** `zeros` is as in `SimulatedFile.losePower`. */
+  losePower(random: Random, zeros: boolean): number {
+    this.#journal.losePower(random);
+    let zerosLeft = 0;
+    for (const file of this.files().values())
+      if (!file.isSynced) zerosLeft += file.losePower(random, { kept: file.intactLength, zeros });
+    return zerosLeft;
+  }
+
+  /** The files that programs have opened, by path. One with several names has the first. */
+  files(): ReadonlyMap<string, SimulatedFile> {
+    const found = new Map<SimulatedFile, string>();
+    const visit = (folder: FolderInode, path: string): void => {
+      for (const [name, inode] of folder.entries) {
+        if (inode?.kind === 'folder') visit(inode, `${path}/${name}`);
+        else if (inode?.isLoaded === true && !found.has(inode.content()))
+          found.set(inode.content(), `${path}/${name}`);
+      }
+    };
+    visit(this.root, '');
+    return new Map([...found].map(([file, path]) => [path, file]));
+  }
+}
+
+const attributesAt = (nowMs: number, mode: number): Attributes => ({
+  mode,
+  accessedMs: nowMs,
+  modifiedMs: nowMs,
+  changedMs: nowMs,
+  bornMs: nowMs,
+  uid: 0,
+  gid: 0,
+});

@@ -1,0 +1,77 @@
+/**
+ * The changes to the names in folders that are not synced yet. A power failure undoes the last of
+ * them: any number, but always whole changes, as file systems with a journal do.
+ */
+import type { Random } from '../../../core/random.ts';
+import type { FolderInode, Inode } from './inodes.ts';
+
+/** What one name of a folder means from now on; undefined removes it. */
+export interface NameChange {
+  readonly folder: FolderInode;
+  readonly name: string;
+  readonly inode: Inode | undefined;
+}
+
+/**
+ * File systems sync the oldest changes by themselves every few seconds. This also limits how many
+ * removed files are kept.
+ */
+const unsyncedMax = 32;
+
+export class NameJournal {
+  /** In order, each as the changes that undo it. */
+  #unsynced: (readonly NameChange[])[] = [];
+
+  /** Applies these changes, which take place together or not at all. */
+  change(changes: readonly NameChange[]): void {
+    const undo = changes.map(({ folder, name }) => ({
+      folder,
+      name,
+      inode: folder.entries.get(name),
+    }));
+    for (const each of changes) apply(each);
+    this.#unsynced.push(undo.toReversed());
+    if (this.#unsynced.length > unsyncedMax) this.#unsynced.shift();
+  }
+
+  /**
+   * Makes the folder's names durable. A change that affects two folders is synced in both, with
+   * everything that came before it in either.
+   */
+  sync(folder: FolderInode): void {
+    const synced = new Set([folder]);
+    const left = this.#unsynced.toReversed().filter((changes) => {
+      if (!changes.some((each) => synced.has(each.folder))) return true;
+      for (const each of changes) synced.add(each.folder);
+      return false;
+    });
+    this.#unsynced = left.toReversed();
+  }
+
+  /** Makes all names durable. */
+  syncAll(): void {
+    this.#unsynced = [];
+  }
+
+  /** Whether a power failure may give the inode a name again. */
+  mayRestore(inode: Inode): boolean {
+    return this.#unsynced.some((undo) => undo.some((each) => each.inode === inode));
+  }
+
+  losePower(random: Random): void {
+    if (this.#unsynced.length === 0) return;
+    const kept = random.integer(0, this.#unsynced.length);
+    for (const undo of this.#unsynced.slice(kept).toReversed())
+      for (const each of undo) apply(each);
+    this.#unsynced = [];
+  }
+}
+
+function apply({ folder, name, inode }: NameChange): void {
+  const before = folder.entries.get(name);
+  if (before !== undefined) before.links -= 1;
+  if (inode !== undefined) inode.links += 1;
+  // In a real folder, the name has to hide the real file.
+  if (inode === undefined && folder.real === undefined) folder.entries.delete(name);
+  else folder.entries.set(name, inode);
+}

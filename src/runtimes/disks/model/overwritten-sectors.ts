@@ -1,0 +1,54 @@
+/**
+ * The synced content of sectors that were overwritten since. A disk writes whole sectors in any
+ * order, so a power failure may bring back each of them.
+ */
+import type { Random } from '../../../core/random.ts';
+import type { FileBytes } from './file-bytes.ts';
+
+/** The smallest unit that disks write as a whole. */
+export const sectorBytes = 512;
+
+const none: ReadonlySet<number> = new Set();
+
+export class OverwrittenSectors {
+  readonly #synced = new Map<number, Buffer>();
+
+  /**
+   * Must be called before the bytes from `start` to `end` change. `read` returns the synced bytes
+   * between two positions, as far as there are any.
+   */
+  keep(start: number, end: number, read: (from: number, to: number) => Uint8Array): void {
+    const first = Math.floor(start / sectorBytes);
+    const last = Math.ceil(end / sectorBytes);
+    let synced: Buffer | undefined;
+    for (let sector = first; sector < last; sector++) {
+      if (this.#synced.has(sector)) continue;
+      synced ??= Buffer.from(read(first * sectorBytes, last * sectorBytes));
+      const from = (sector - first) * sectorBytes;
+      this.#synced.set(sector, synced.subarray(from, from + sectorBytes));
+    }
+  }
+
+  get sectors(): ReadonlySet<number> {
+    return this.#synced.size === 0 ? none : new Set(this.#synced.keys());
+  }
+
+  truncate(length: number): void {
+    for (const [sector, bytes] of this.#synced) {
+      const left = length - sector * sectorBytes;
+      if (left <= 0) this.#synced.delete(sector);
+      else if (left < bytes.length) this.#synced.set(sector, bytes.subarray(0, left));
+    }
+  }
+
+  forget(): void {
+    if (this.#synced.size > 0) this.#synced.clear();
+  }
+
+  /** Writes some of the sectors back, and returns which. */
+  restore(file: Pick<FileBytes, 'write'>, random: Random): ReadonlySet<number> {
+    const restored = [...this.#synced].filter(() => random.chance(0.5));
+    for (const [sector, bytes] of restored) file.write(sector * sectorBytes, bytes);
+    return new Set(restored.map(([sector]) => sector));
+  }
+}

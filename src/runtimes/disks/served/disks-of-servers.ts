@@ -1,0 +1,142 @@
+/**
+ * The runtime seam's `Disks` for servers: each has its data folder on a disk of its own, served by
+ * another process. Only runs with faults of disks have them.
+ */
+import { mkdirSync } from 'node:fs';
+import { execa } from 'execa';
+import { environmentError } from '../../../core/errors.ts';
+import type { NodeId } from '../../../core/ids.ts';
+import type { ClusterSpec, Disks } from '../../../core/seams/runtime.ts';
+import type { LaunchedNodes } from '../../nodes.ts';
+import { dataFolderOf } from '../../process/commands.ts';
+import { signalNode } from '../../supervisor/group.ts';
+import type { NodeCommand } from '../../process/node-process.ts';
+import type { Supervisor } from '../../supervisor/supervisor.ts';
+import { type DiskProcess, startDiskProcess } from './disk-process.ts';
+import { noServedDisks } from './no-disks.ts';
+
+/** The served disks of a run's nodes. */
+export interface ServedDisks extends AsyncDisposable {
+  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
+  hasFaultyDisk(node: NodeId): boolean;
+  /** Ends the set-up: makes everything on all disks durable. */
+  settle(): Promise<void>;
+  emptyDisk(node: NodeId): Promise<boolean>;
+  onRestarted(node: NodeId): void;
+  of(node: NodeId): DiskProcess;
+}
+
+export interface DisksOfServers extends ServedDisks {
+  /** Makes the node's disk ready, and returns the command that starts the node on it. */
+  mounted(command: NodeCommand): Promise<NodeCommand>;
+}
+
+/** Whether the nodes need served disks: servers in runs with faults of disks do. */
+export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
+  system.node.kind === 'server' && needs.some((need) => need.startsWith('disks.'));
+
+/** For servers that run as processes; undefined if they need no served disks. */
+export function disksOfServers(
+  spec: ClusterSpec,
+  supervisor: Supervisor,
+): DisksOfServers | undefined {
+  if (!needServedDisks(spec)) return undefined;
+  refuseWithoutDisks(noServedDisks());
+  const served = serveDisks(spec, supervisor, (node) => dataFolderOf(spec, node));
+  return {
+    ...served,
+    async mounted(command) {
+      const { disk, prefix } = served.of(command.node);
+      await disk.open();
+      const [file, ...args] = [...prefix, command.file, ...command.arguments];
+      return { ...command, file: file!, arguments: args };
+    },
+  };
+}
+
+export function refuseWithoutDisks(why: string | undefined): void {
+  if (why === undefined) return;
+  const hint = 'run dsp as root, with the kernel module fuse, or without faults of disks';
+  throw environmentError(why, hint);
+}
+
+/** Starts the processes that serve the disks; each is to be mounted over its node's folder. */
+export function serveDisks(
+  { nodes, seed, keepDisks }: ClusterSpec,
+  supervisor: Supervisor,
+  folderOf: (node: NodeId) => string,
+): ServedDisks {
+  const processes = new Map(
+    nodes.map((node) => {
+      const folder = folderOf(node);
+      mkdirSync(folder, { recursive: true });
+      const started = startDiskProcess(folder, `${seed}/disk/${node}`);
+      supervisor.started(started.pid, `disk of ${node}`);
+      return [node, started];
+    }),
+  );
+  const of = (node: NodeId) => processes.get(node)!;
+  /** Those with errors or damage, as far as they were read. */
+  const faulty = new Set<NodeId>();
+  const full = new Set<NodeId>();
+  return {
+    of,
+    hasFaultyDisk: (node) => faulty.has(node) || full.has(node),
+    async emptyDisk(node) {
+      const { disk, prefix } = of(node);
+      await disk.open();
+      const [program, ...args] = [...prefix, 'find', folderOf(node)];
+      await execa(program, [...args, '-mindepth', '1', '-delete'], { stdin: 'ignore' });
+      // Otherwise a power failure could bring back some of the files.
+      await disk.settle();
+      return (await disk.activity()).isUsed;
+    },
+    async settle() {
+      await Promise.all(
+        [...processes.values()].flatMap(({ disk }) => [disk.settle(), disk.ready()]),
+      );
+    },
+    // If the disk's process has failed, its next call reports that.
+    onRestarted: (node) =>
+      void of(node)
+        .disk.ready()
+        .catch(() => {}),
+    disks: ({ whileDead, mayExit }) => ({
+      losePower: (node) => whileDead(node, () => of(node).disk.losePower()),
+      damage: (node) =>
+        whileDead(node, async () => {
+          faulty.add(node);
+          return of(node).disk.damage();
+        }),
+      async fail(node, errors) {
+        faulty.add(node);
+        await of(node).disk.fail(errors);
+      },
+      repair: (node) =>
+        whileDead(node, async () => {
+          await of(node).disk.repair();
+          faulty.delete(node);
+        }),
+      async fill(node) {
+        full.add(node);
+        await of(node).disk.fill(true);
+      },
+      async free(node) {
+        mayExit(node);
+        await of(node).disk.fill(false);
+        full.delete(node);
+      },
+      slow: (node, syncMs) => of(node).disk.slow(syncMs),
+      heal: (node) => of(node).disk.heal(),
+      read: (node) => of(node).disk.read(),
+      activity: (node) => of(node).disk.activity(),
+    }),
+    async [Symbol.asyncDispose]() {
+      for (const { pid, disk } of processes.values()) {
+        if (keepDisks) await disk.keep();
+        signalNode(pid, 'SIGKILL');
+        supervisor.ended(pid);
+      }
+    },
+  };
+}

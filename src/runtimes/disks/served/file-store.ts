@@ -1,0 +1,107 @@
+/**
+ * Keeps the content of a served disk's files in a folder, one file for each inode. Databases
+ * reserve much more space than they use, so their files are too large for memory.
+ */
+import {
+  closeSync,
+  constants,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readSync,
+  rmSync,
+  writeSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import type { FileBytes } from '../model/file-bytes.ts';
+
+/** The limit of open files may be low, and a database has thousands of them. */
+const openMax = 100;
+
+export class FileStore {
+  readonly folder: string;
+  /** Least recently used first. */
+  readonly #open = new Map<number, number>();
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** Creates the folder; files are stored only after that. Returns whether it is new. */
+  create(): boolean {
+    return mkdirSync(this.folder, { recursive: true }) !== undefined;
+  }
+
+  pathOf(inode: number): string {
+    return join(this.folder, String(inode));
+  }
+
+  /** The file descriptor of an inode's content, valid until the next call. */
+  open(inode: number): number {
+    const found = this.#open.get(inode);
+    if (found !== undefined) {
+      this.#open.delete(inode);
+      this.#open.set(inode, found);
+      return found;
+    }
+    for (const oldest of this.#open.keys()) {
+      if (this.#open.size < openMax) break;
+      this.#close(oldest);
+    }
+    const fd = openSync(this.pathOf(inode), constants.O_RDWR | constants.O_CREAT, 0o600);
+    this.#open.set(inode, fd);
+    return fd;
+  }
+
+  remove(inode: number): void {
+    this.#close(inode);
+    rmSync(this.pathOf(inode), { force: true });
+  }
+
+  /** Removes the content of all other inodes. */
+  keepOnly(inodes: ReadonlySet<number>): void {
+    for (const name of readdirSync(this.folder))
+      if (!inodes.has(Number(name))) this.remove(Number(name));
+  }
+
+  #close(inode: number): void {
+    const fd = this.#open.get(inode);
+    if (fd !== undefined) closeSync(fd);
+    this.#open.delete(inode);
+  }
+}
+
+export class StoredBytes implements FileBytes {
+  readonly #store: FileStore;
+  readonly #inode: number;
+  #length = 0;
+
+  constructor(store: FileStore, inode: number) {
+    this.#store = store;
+    this.#inode = inode;
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  read(position: number, length: number): Uint8Array {
+    const bytes = Buffer.allocUnsafe(Math.max(0, Math.min(length, this.#length - position)));
+    if (bytes.length > 0) readSync(this.#store.open(this.#inode), bytes, 0, bytes.length, position);
+    return bytes;
+  }
+
+  write(position: number, bytes: Uint8Array): void {
+    if (bytes.length === 0) return;
+    const fd = this.#store.open(this.#inode);
+    for (let written = 0; written < bytes.length;)
+      written += writeSync(fd, bytes, written, bytes.length - written, position + written);
+    this.#length = Math.max(this.#length, position + bytes.length);
+  }
+
+  resize(length: number): void {
+    if (length !== this.#length) ftruncateSync(this.#store.open(this.#inode), length);
+    this.#length = length;
+  }
+}

@@ -1,0 +1,78 @@
+/** How the attributes of files are laid out in requests and replies. */
+import type { Attributes, Inode } from '../../model/inodes.ts';
+import { uint64, writeUint64 } from './protocol.ts';
+
+/** Only this mount changes the files, so the kernel may cache everything. */
+const validSeconds = 1_000_000;
+const blockBytes = 4096;
+const attributesBytes = 88;
+
+/** `struct fuse_attr` */
+function writeAttributes(reply: Buffer, at: number, inode: Inode): void {
+  const { attributes } = inode;
+  const size = inode.kind === 'file' ? inode.size : blockBytes;
+  writeUint64(reply, inode.number, at);
+  writeUint64(reply, size, at + 8);
+  writeUint64(reply, Math.ceil(size / blockBytes) * (blockBytes / 512), at + 16);
+  const times = [attributes.accessedMs, attributes.modifiedMs, attributes.changedMs];
+  for (const [i, ms] of times.entries()) {
+    const seconds = Math.floor(ms / 1000);
+    reply.writeBigInt64LE(BigInt(seconds), at + 24 + 8 * i);
+    reply.writeUInt32LE(
+      Math.min(999_999_999, Math.round((ms - seconds * 1000) * 1e6)),
+      at + 48 + 4 * i,
+    );
+  }
+  reply.writeUInt32LE(attributes.mode, at + 60);
+  // For a folder, 1 means that its subfolders are not counted.
+  reply.writeUInt32LE(inode.kind === 'file' ? inode.links : 1, at + 64);
+  reply.writeUInt32LE(attributes.uid, at + 68);
+  reply.writeUInt32LE(attributes.gid, at + 72);
+  reply.writeUInt32LE(blockBytes, at + 80);
+}
+
+/** `struct fuse_attr_out` */
+export function attributesReply(inode: Inode): Buffer {
+  const reply = Buffer.alloc(16 + attributesBytes);
+  writeUint64(reply, validSeconds, 0);
+  writeAttributes(reply, 16, inode);
+  return reply;
+}
+
+/** `struct fuse_entry_out`; without an inode, it says that there is no such name. */
+export function entryReply(inode: Inode | undefined): Buffer {
+  const reply = Buffer.alloc(40 + attributesBytes);
+  writeUint64(reply, validSeconds, 16);
+  if (inode === undefined) return reply;
+  writeUint64(reply, inode.number, 0);
+  writeUint64(reply, validSeconds, 24);
+  writeAttributes(reply, 40, inode);
+  return reply;
+}
+
+const sets = { mode: 1, uid: 2, gid: 4, size: 8, accessed: 16, modified: 32 } as const;
+const setsNow = { accessed: 128, modified: 256 } as const;
+
+/** The changes in a `struct fuse_setattr_in`: attributes, and perhaps a new size. */
+export function decodeChanges(
+  body: Buffer,
+  nowMs: number,
+): { readonly attributes: Partial<Attributes>; readonly size: number | undefined } {
+  const valid = body.readUInt32LE(0);
+  const has = (bit: number): boolean => (valid & bit) !== 0;
+  const time = (seconds: number, nanoseconds: number): number =>
+    Number(body.readBigInt64LE(seconds)) * 1000 + body.readUInt32LE(nanoseconds) / 1e6;
+  return {
+    size: has(sets.size) ? uint64(body, 16) : undefined,
+    attributes: {
+      ...(has(sets.accessed) && { accessedMs: time(32, 56) }),
+      ...(has(sets.modified) && { modifiedMs: time(40, 60) }),
+      ...(has(setsNow.accessed) && { accessedMs: nowMs }),
+      ...(has(setsNow.modified) && { modifiedMs: nowMs }),
+      ...(has(sets.mode) && { mode: body.readUInt32LE(68) }),
+      ...(has(sets.uid) && { uid: body.readUInt32LE(76) }),
+      ...(has(sets.gid) && { gid: body.readUInt32LE(80) }),
+      changedMs: nowMs,
+    },
+  };
+}

@@ -1,0 +1,116 @@
+/** Operations on the names of files and folders. The kernel has checked permissions and types. */
+import { constants } from 'node:fs';
+import type { FolderInode, Inode } from '../../model/inodes.ts';
+import { entryReply } from './attributes.ts';
+import { type Operation, type Operations, type Served } from './operations.ts';
+import { OperationError, stringsAt, uint64 } from './protocol.ts';
+
+const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;
+const setGroupId = 0o2000;
+const exchange = 2;
+const noReplace = 1;
+
+export const nameOperations = {
+  lookup({ volume }, { inode, body }) {
+    const child = volume.disk.tree.child(volume.folder(inode), stringsAt(body, 0)[0]!);
+    if (child !== undefined) volume.lookedUp(child);
+    return entryReply(child);
+  },
+
+  mknod(served, request) {
+    const mode = request.body.readUInt32LE(0);
+    if (![S_IFREG, S_IFIFO, S_IFSOCK].includes(mode & S_IFMT)) throw new OperationError('EPERM');
+    const made = served.volume.disk.tree.newFile(served.nowMs(), mode);
+    return add(served, request, stringsAt(request.body, 16)[0]!, made);
+  },
+
+  mkdir(served, request) {
+    const parent = served.volume.folder(request.inode);
+    const mode = request.body.readUInt32LE(0) | (parent.attributes.mode & setGroupId);
+    const made = served.volume.disk.tree.newFolder(served.nowMs(), mode);
+    return add(served, request, stringsAt(request.body, 8)[0]!, made);
+  },
+
+  symlink(served, request) {
+    const [name, target] = stringsAt(request.body, 0);
+    const made = served.volume.disk.tree.newFile(served.nowMs(), S_IFLNK | 0o777);
+    made.content().append(Buffer.from(target!));
+    made.content().sync();
+    return add(served, request, name!, made);
+  },
+
+  readlink: ({ volume }, { inode }) => volume.file(inode).content().content(),
+
+  link({ volume, nowMs }, { inode, body }) {
+    const linked = volume.inode(uint64(body, 0));
+    volume.change(nowMs(), {
+      folder: volume.folder(inode),
+      name: stringsAt(body, 8)[0]!,
+      inode: linked,
+    });
+    volume.lookedUp(linked);
+    return entryReply(linked);
+  },
+
+  unlink: remove,
+  rmdir: remove,
+
+  rename: (served, request) =>
+    rename(served, request.inode, request.body, { namesAt: 8, flags: 0 }),
+  rename2: (served, request) =>
+    rename(served, request.inode, request.body, {
+      namesAt: 16,
+      flags: request.body.readUInt32LE(8),
+    }),
+} satisfies Operations;
+
+/** Gives a new inode its owner and its name. */
+function add(
+  { volume, nowMs }: Served,
+  { inode, uid, gid }: Parameters<Operation>[1],
+  name: string,
+  made: Inode,
+): Buffer {
+  const folder = volume.folder(inode);
+  const { attributes } = folder;
+  made.attributes.uid = uid;
+  made.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
+  volume.change(nowMs(), { folder, name, inode: made });
+  volume.lookedUp(made);
+  return entryReply(made);
+}
+
+function remove({ volume, nowMs }: Served, { inode, body }: Parameters<Operation>[1]): undefined {
+  const folder = volume.folder(inode);
+  const name = stringsAt(body, 0)[0]!;
+  refuseFullFolder(folder.entries.get(name));
+  volume.change(nowMs(), { folder, name, inode: undefined });
+}
+
+function rename(
+  { volume, nowMs }: Served,
+  inode: number,
+  body: Buffer,
+  { namesAt, flags }: { readonly namesAt: number; readonly flags: number },
+): undefined {
+  if ((flags & ~(exchange | noReplace)) !== 0) throw new OperationError('EINVAL');
+  const [from, to] = stringsAt(body, namesAt);
+  const source = { folder: volume.folder(inode), name: from! };
+  const target = { folder: volume.folder(uint64(body, 0)), name: to! };
+  const moved = source.folder.entries.get(source.name);
+  const replaced = target.folder.entries.get(target.name);
+  if (flags !== exchange) refuseFullFolder(replaced);
+  volume.change(
+    nowMs(),
+    { ...source, inode: flags === exchange ? replaced : undefined },
+    { ...target, inode: moved },
+  );
+  // A file that was synced before it was renamed into place is complete.
+  if (moved?.kind === 'file') moved.content().renamed();
+}
+
+function refuseFullFolder(inode: Inode | undefined): void {
+  if (inode?.kind === 'folder' && hasNames(inode)) throw new OperationError('ENOTEMPTY');
+}
+
+const hasNames = ({ entries }: FolderInode): boolean => entries.size > 0;

@@ -1,0 +1,110 @@
+/**
+ * Moves files between a served disk and the folder that it is mounted over. What a configuration
+ * has written there belongs to the disk, and what the disk holds at the end of a run may be kept
+ * there.
+ */
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  constants,
+  linkSync,
+  lstatSync,
+  lutimesSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  type Stats,
+} from 'node:fs';
+import { join } from 'node:path';
+import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
+import type { Volume } from './volume.ts';
+
+/** Holds the content of the disk's files, inside of the folder that the disk is mounted over. */
+export const storeName = '.dsp-disk';
+
+export const hasNewFiles = (folder: string): boolean =>
+  readdirSync(folder).some((name) => name !== storeName);
+
+/** Moves everything in the folder to the disk, where it is durable. */
+export function importFiles(volume: Volume, folder: string): void {
+  const { tree } = volume.disk;
+  // Later, the disk's own folder may have other permissions, which the server has set.
+  if (volume.store.create()) Object.assign(tree.root.attributes, attributesOf(lstatSync(folder)));
+  for (const name of readdirSync(folder)) {
+    if (name === storeName) continue;
+    importFile(volume, tree.root, name, join(folder, name));
+    rmSync(join(folder, name), { recursive: true });
+  }
+  tree.syncNames();
+}
+
+function importFile(volume: Volume, parent: FolderInode, name: string, path: string): void {
+  const { tree } = volume.disk;
+  const stats = lstatSync(path);
+  const existing = tree.child(parent, name);
+  const isSame = stats.isDirectory() && existing?.kind === 'folder';
+  const inode = isSame ? existing : newInode(volume, stats, path);
+  Object.assign(inode.attributes, attributesOf(stats));
+  if (!isSame) volume.change(stats.mtimeMs, { folder: parent, name, inode });
+  if (inode.kind === 'folder')
+    for (const child of readdirSync(path)) importFile(volume, inode, child, join(path, child));
+}
+
+function newInode({ disk: { tree } }: Volume, stats: Stats, path: string): Inode {
+  if (stats.isDirectory()) return tree.newFolder(stats.mtimeMs, stats.mode);
+  const file = tree.newFile(stats.mtimeMs, stats.mode);
+  if (stats.isFile()) file.content().append(readFileSync(path));
+  if (stats.isSymbolicLink()) file.content().append(Buffer.from(readlinkSync(path)));
+  file.content().sync();
+  return file;
+}
+
+const attributesOf = ({ mode, uid, gid, mtimeMs }: Stats) => ({
+  mode,
+  uid,
+  gid,
+  accessedMs: mtimeMs,
+  modifiedMs: mtimeMs,
+  changedMs: mtimeMs,
+});
+
+/** Writes the disk's files into the folder. The disk cannot be used afterwards. */
+export function exportFiles(volume: Volume, folder: string): void {
+  const { root } = volume.disk.tree;
+  exportFolder(volume, root, folder);
+  rmSync(volume.store.folder, { recursive: true, force: true });
+}
+
+function exportFolder(volume: Volume, folder: FolderInode, path: string): void {
+  for (const [name, inode] of folder.entries) {
+    const target = join(path, name);
+    if (inode?.kind === 'folder') {
+      mkdirSync(target);
+      exportFolder(volume, inode, target);
+    } else if (inode !== undefined) exportFile(volume, inode, target);
+  }
+  setAttributes(folder, path);
+}
+
+function exportFile({ store }: Volume, inode: FileInode, path: string): void {
+  const type = inode.attributes.mode & constants.S_IFMT;
+  if (type === constants.S_IFLNK)
+    return symlinkSync(Buffer.from(inode.content().content()).toString(), path);
+  if (type !== constants.S_IFREG) return;
+  // An empty file may have no content in the store yet.
+  closeSync(openSync(store.pathOf(inode.number), 'a'));
+  linkSync(store.pathOf(inode.number), path);
+  setAttributes(inode, path);
+}
+
+function setAttributes({ attributes }: Inode, path: string): void {
+  const { uid, gid, mode, accessedMs, modifiedMs } = attributes;
+  if (process.getuid?.() === 0) chownSync(path, uid, gid);
+  chmodSync(path, mode & 0o7777);
+  lutimesSync(path, accessedMs / 1000, modifiedMs / 1000);
+}

@@ -1,0 +1,61 @@
+/** Starts a run's Toxiproxy and opens all links through it. */
+import { join } from 'node:path';
+import { allLinks } from '../../core/ids.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import { openLinks, type OpenLinks } from '../../links/links.ts';
+import { proberFor } from '../../links/probe.ts';
+import { startToxiproxy } from '../../links/serve.ts';
+import { withCuts } from './namespaces/cuts.ts';
+import type { Network } from './namespaces/network.ts';
+import { proberIn } from './namespaces/prober.ts';
+import type { Places } from './places.ts';
+
+interface LinksIn {
+  /** See `Plan`. */
+  readonly toxiproxy: string;
+  readonly places: Places;
+  readonly network: Network | undefined;
+  readonly onSpawn: (pid: number, what: string) => void;
+}
+
+interface StartedLinks extends AsyncDisposable {
+  /** See `Cluster`. */
+  readonly toxiproxy: string;
+  readonly links: OpenLinks;
+}
+
+export async function startLinks(
+  { nodes, system, seed, runFolder }: ClusterSpec,
+  { toxiproxy, places, network, onSpawn }: LinksIn,
+  signal: AbortSignal,
+): Promise<StartedLinks> {
+  await using starting = new AsyncDisposableStack();
+  const server = starting.use(
+    await startToxiproxy(
+      {
+        choice: toxiproxy,
+        ...places.toxiproxy,
+        prefix: places.toxiproxyIn,
+        seed,
+        logFile: join(runFolder, 'toxiproxy.log'),
+        onSpawn: (pid) => onSpawn(pid, 'toxiproxy'),
+      },
+      signal,
+    ),
+  );
+  const opened = await openLinks({
+    server,
+    links: allLinks(nodes),
+    proxyAddresses: (link) => places.proxyAddresses(link),
+    prober: network ? proberIn(network, system, onSpawn) : proberFor(system),
+    // In separate networks the firewall sees them.
+    countsRefusals: network === undefined,
+  });
+  const links = starting.use(network ? withCuts(opened, network) : opened);
+  const started = starting.move();
+  return {
+    toxiproxy: server.kind === 'embedded' ? 'embedded' : `toxiproxy-server ${server.version}`,
+    links,
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  };
+}
