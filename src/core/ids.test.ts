@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { allLinks, clientsHost, linkName, majorityOf, nodeIds } from './ids.ts';
+import { clientsHost, linkName, majorityOf } from './ids.ts';
+import { topologyOf } from './topology.ts';
 
 test('a cluster has a link for each ordered pair of nodes and one from the clients to each', () => {
-  const links = allLinks(nodeIds(5));
+  const links = topologyOf({ nodes: 5 }).links;
   expect(links).toHaveLength(5 * 4 + 5);
   expect(new Set(links.map(linkName)).size).toBe(25);
   expect(links.filter(({ from }) => from === clientsHost)).toHaveLength(5);

@@ -6,6 +6,7 @@
 import type { Schedule } from './schedule.ts';
 import type { CheckerSpec } from './seams/checker.ts';
 import type { Stability } from './seams/nemesis.ts';
+import type { PlannedRole } from './topology.ts';
 
 /**
  * Settings that a command can leave out, because the configuration file or `DSP_*` variables of the
@@ -34,7 +35,10 @@ export interface Plan {
   /** Families, in the order given; empty for none. */
   readonly nemeses: readonly string[];
   readonly runtime: string;
+  /** The number of nodes; with `roles`, of each role that follows `--nodes`. */
   readonly nodes: number;
+  /** Absent for a system without roles, whose nodes are n1 … nN. See `topology.ts`. */
+  readonly roles?: readonly PlannedRole[];
   /** Client threads. */
   readonly concurrency: number;
   /** Operations a second, all clients together; 0 means no limit. */

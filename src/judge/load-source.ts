@@ -1,7 +1,7 @@
 /** Reads the history to judge from disk, with the run's traces and logs if there are any. */
 import { join } from 'node:path';
-import { nodeIds } from '../core/ids.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
+import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { traceOf } from '../core/trace.ts';
 import type { ReadHistory } from '../formats/history-builder.ts';
 import { readHistoryFile } from '../formats/read-history.ts';
@@ -39,7 +39,7 @@ export async function loadSource(
           memoryBytesMax,
         }),
         trace: readTraces(folder, plan),
-        nodes: nodeIds(plan.nodes),
+        nodes: serviceNodes(topologyOf(plan)),
         logs: () => readNodeLogs(folder),
       };
     }

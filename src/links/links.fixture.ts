@@ -1,7 +1,8 @@
 /** Three nodes and all links between them, new for each test. */
 import { afterEach, beforeEach, expect } from 'vitest';
-import { allLinks, type Link, linkName, nodeIds } from '../core/ids.ts';
+import { type Link, linkName, nodeIds } from '../core/ids.ts';
 import type { Address } from '../core/seams/system.ts';
+import { topologyOf } from '../core/topology.ts';
 import { type LinksOptions, type OpenLinks, openLinks } from './links.ts';
 import { type NodeLike, probe, startNode } from './node.fixture.ts';
 import { proberFor } from './probe.ts';
@@ -37,7 +38,7 @@ export function useLinks(
     );
     const links = await openLinks({
       server: api.running,
-      links: allLinks(nodeIds(3)),
+      links: topologyOf({ nodes: 3 }).links,
       proxyAddresses: ({ to }) => [wayTo(nodes.get(to)!.address)],
       prober: proberFor({ probe }),
       ...options,

@@ -8,9 +8,10 @@
  * Changes of one link are serialised; different links change concurrently.
  */
 import { environmentError, harnessError, messageOf } from '../core/errors.ts';
-import { clientsHost, type HostPair, type Link, linkName } from '../core/ids.ts';
+import { type HostPair, type Link, linkName } from '../core/ids.ts';
 import type { LinkFaultKind, Links } from '../core/seams/runtime.ts';
 import type { Address } from '../core/seams/system.ts';
+import { hostPairsOf } from '../core/topology.ts';
 import { formatAddress, parseAddress } from './addresses.ts';
 import { type Lane, lanesOf, ownProxies } from './faults.ts';
 import {
@@ -138,13 +139,11 @@ async function openProxies(
   const shown = await toxiproxy.populate([...proxies.values()].flat());
   const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
   return new Map(
-    links.flatMap((link) => {
-      const address = parseAddress(shown.get(linkName(link))!.listen);
-      const replies = { from: link.to, to: link.from };
-      return [link, ...(link.from === clientsHost ? [replies] : [])].map((pair) => [
-        linkName(pair),
-        { link: pair, address, lanes: lanesOf(pair, proxiesOf), inTurn: createMutex() },
-      ]);
+    hostPairsOf(links).map((pair) => {
+      const [name, back] = [linkName(pair), linkName({ from: pair.to, to: pair.from })];
+      const address = parseAddress((shown.get(name) ?? shown.get(back))!.listen);
+      const lanes = lanesOf(pair, proxiesOf);
+      return [name, { link: pair, address, lanes, inTurn: createMutex() }];
     }),
   );
 }

@@ -7,10 +7,10 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import type { Campaign } from '../campaign/campaign.ts';
-import { nodeIds } from '../core/ids.ts';
 import { isFileOfDsp } from '../core/origin.ts';
 import type { Plan } from '../core/plan.ts';
 import type { ServerNode } from '../core/seams/system.ts';
+import { topologyOf } from '../core/topology.ts';
 import { definitionsFor, type Definitions } from '../run/definitions.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { isNodeJs } from '../runtimes/sim/node-command.ts';
@@ -47,7 +47,7 @@ function commandWords({ system, nodes, seed, options }: Plan, { systems }: Defin
   const server = systems[system]?.node;
   if (server?.kind !== 'server') return [];
   using scratch = temporaryFolder();
-  const members = nodeIds(nodes);
+  const members = topologyOf({ nodes }).nodes;
   const node: ServerNode = {
     id: members[0]!,
     members,

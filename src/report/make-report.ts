@@ -4,6 +4,7 @@
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { isFault, type Schedule } from '../core/schedule.ts';
+import { topologyOf, serviceNodes } from '../core/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
 import { diagramsMax, findingsMax, findingsOf, namedEntries } from './findings.ts';
@@ -98,7 +99,7 @@ const spaceTimeSources = (
     marks,
     faults,
     originNs: history?.header.originNs ?? 0,
-    nodes: plan.nodes,
+    nodes: serviceNodes(topologyOf(plan)),
   };
 
 function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {

@@ -7,6 +7,7 @@ import type { ProcessId } from '../core/history/entry.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import { isOperationError, ok, type Client } from '../core/seams/client.ts';
+import { clientNodes } from '../core/topology.ts';
 import { asUserCode, type ErrorSink } from '../core/user-code.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Session } from '../core/seams/system.ts';
@@ -35,7 +36,7 @@ export interface Clients {
 }
 
 /**
- * Thread t uses node t modulo the number of nodes. If a server refuses a session or an operation
+ * Thread t uses node t modulo the number of nodes that serve clients. If a server refuses a session or an operation
  * because it is not the leader, the thread's next client uses the next node, as a driver would.
  * dsp's own nodes forward requests to their leader, so their clients stay.
  */
@@ -46,7 +47,7 @@ export function clientsOf(
   sink?: ErrorSink,
 ): Clients {
   const fit = fitOf(workload, system)!;
-  const { ids } = cluster.nodes;
+  const ids = clientNodes(cluster.topology);
   const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
   const areReplaced = system.node.kind === 'server' && workload.poolsSessions === true;

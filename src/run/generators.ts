@@ -3,12 +3,12 @@
  * as the plan says.
  */
 import type { Key } from '../core/history/entry.ts';
-import { nodeIds } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Generator } from '../core/seams/generator.ts';
-import type { Nemesis } from '../core/seams/nemesis.ts';
+import type { Nemesis, NemesisContext } from '../core/seams/nemesis.ts';
 import type { WorkloadContext } from '../core/seams/workload.ts';
+import { topologyOf, faultNodes } from '../core/topology.ts';
 import { any } from '../generator/any.ts';
 import { onClients, onNemesis, onThreads } from '../generator/on-threads.ts';
 import { once } from '../generator/operations.ts';
@@ -49,7 +49,7 @@ function drawnLoad(plan: Plan, cast: Cast): Generator {
     onNemesis(
       nemesis.family,
       nemesis.generator({
-        nodes: nodeIds(plan.nodes),
+        ...faultTargets(plan),
         random: random.fork(`nemesis/${nemesis.family}`),
         stability: plan.stability,
         options: plan.options,
@@ -58,6 +58,12 @@ function drawnLoad(plan: Plan, cast: Cast): Generator {
     ),
   );
   return any(onClients(paced), ...faults);
+}
+
+/** What the generator of a nemesis knows about the cluster. */
+export function faultTargets(plan: Plan): Pick<NemesisContext, 'nodes' | 'topology'> {
+  const topology = topologyOf(plan);
+  return { nodes: faultNodes(topology), ...(plan.roles && { topology }) };
 }
 
 /** One `heal` operation for every nemesis. */

@@ -10,6 +10,7 @@ import type { Entry, Key } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
+import { clientNodes } from '../core/topology.ts';
 import { untilCompletion } from '../generator/until.ts';
 import type { Clients } from './clients.ts';
 import { readAtEveryNode, readEverywhere, type ReadAtNodes } from './final-reads.ts';
@@ -42,7 +43,7 @@ export async function readLastTime(reads: LastReads): Promise<void> {
     interpreter.renewProcesses();
   };
   const atNodes: ReadAtNodes = {
-    nodes: plan.nodes,
+    nodes: clientNodes(cluster.topology).length,
     threads: plan.concurrency,
     finalReads,
     async run(generator, offset) {

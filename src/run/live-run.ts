@@ -3,9 +3,9 @@
  * recorded.
  */
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
-import { nodeIds } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
+import { topologyOf } from '../core/topology.ts';
 import { errorLine } from '../runtimes/error-line.ts';
 import { diedAtStart } from '../runtimes/failed-start.ts';
 import { nodeFolder } from '../runtimes/nodes.ts';
@@ -60,17 +60,17 @@ export async function liveRun(
   const { system, ofUser } = isBuiltIn(plan)
     ? { system: cast.system }
     : userSystem(cast.system, say);
-  const nodes = nodeIds(plan.nodes);
+  const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const needs = cast.nemeses.flatMap((nemesis) => nemesis.needs);
-  const told = { system, nodes, seed, bugs, options, images };
+  const told = { system, topology, seed, bugs, options, images };
   const spec = { ...told, runFolder, keepDisks, needs, ...timeouts };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
-  const folders = nodes.map((node) => nodeFolder(runFolder, node));
+  const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
   await using cluster = await runtime.start(spec, signal);
   loadWatch?.prepare();
-  say(`${plan.nodes} nodes are ready; links by ${cluster.toxiproxy}`);
+  say(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
   if (cluster.network !== undefined) say(cluster.network);
   const untilLost = AbortSignal.any([signal, cluster.lost]);
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);

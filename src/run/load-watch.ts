@@ -58,6 +58,7 @@ export function watchLoad(
       const request = {
         folder,
         nodes: plan.nodes,
+        roles: plan.roles,
         checks: specsOf(plan),
         everyKind: stopOnViolation && isExcused !== undefined,
       };

@@ -9,7 +9,6 @@ import { invariantNamesOf } from '../../nodes/patterns/registry.ts';
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/nearest.ts';
-import { nodeIds } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import { currentRules, rulesOf } from '../core/rules.ts';
@@ -22,6 +21,7 @@ import { missingCapabilities } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
 import { whyUseless } from './families.ts';
+import { faultTargets } from './generators.ts';
 import { fitOf, missingIn } from './session-calls.ts';
 
 /** The definitions that a plan's names refer to. */
@@ -239,10 +239,8 @@ function refuseBadOptions(plan: Plan, cast: Cast, { workloads }: Definitions): v
   const { stability, options } = plan;
   system.checkOptions?.(options, plan.nodes);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
-  for (const nemesis of nemeses) {
-    const nodes = nodeIds(plan.nodes);
-    nemesis.generator({ nodes, random, stability, options, leaderFirst: true });
-  }
+  for (const nemesis of nemeses)
+    nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });
   for (const [name, [min, max]] of Object.entries(stability)) {
     if (min > max) {
       throw usageError(

@@ -133,7 +133,7 @@ async function liveOnce(
 ): Promise<void> {
   const runtime = castOf(plan, options.definitions).runtime.make(plan, hooks.onDelivery);
   const header = historyHeader(runtime);
-  using _ = traceEnds(folder, plan.nodes);
+  using _ = traceEnds(folder, plan);
   await using writer = openHistoryWriter(join(folder, runFiles.history), header);
   await using loadWatch = runtime.isVirtual ? undefined : watchLoad(plan, folder, options);
   await using watch = watchRun(runtime, header.originNs, options.onProgress);

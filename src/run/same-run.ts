@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry, encodeHeader } from '../core/history/codec.ts';
-import { type NodeId, nodeIds } from '../core/ids.ts';
+import type { NodeId } from '../core/ids.ts';
+import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { everyLineOf } from '../store/lines.ts';
 import { readPlan } from '../store/read-run.ts';
 import { runFiles } from '../store/run-folder.ts';
@@ -72,7 +73,7 @@ const stampOf = (line: string | undefined): number =>
 /** The lines of a run in a folder. */
 export const linesInFolder = (folder: string): RunLines => [
   [runFiles.history, readLines(folder, runFiles.history)],
-  ...nodeIds(readPlan(folder).nodes).map((node) => {
+  ...serviceNodes(topologyOf(readPlan(folder))).map((node) => {
     const file = traceFile(node);
     return [file, readLines(folder, file)] as const;
   }),

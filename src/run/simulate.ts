@@ -5,9 +5,9 @@
  * A checker that runs out of memory ends this process too, so production code calls this in a
  * separate process that may be lost.
  */
+import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { jsonCopy } from '../runtimes/sim/network/json-copy.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { nodeIds } from '../core/ids.ts';
 import { firstFailure, messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
@@ -65,7 +65,7 @@ export async function simulate(
   return {
     history: { header, entries, torn: false },
     trace: traceOf(output.events),
-    nodes: nodeIds(plan.nodes),
+    nodes: serviceNodes(topologyOf(plan)),
     logs: output.logs,
     events: output.events,
     failure,

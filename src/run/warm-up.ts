@@ -10,6 +10,7 @@ import { isRefusal, isTimeout } from '../../checkers/availability/answers.ts';
 import { isRead, kindOf } from '../../checkers/availability/kinds.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { type Clock, nsPerSecond, sleep } from '../core/time.ts';
+import { topologyOf, clientNodes } from '../core/topology.ts';
 import { onThreads } from '../generator/on-threads.ts';
 import { untilCompletion } from '../generator/until.ts';
 import { type FirstOperation, firstOperationSeconds } from './first-operation.ts';
@@ -32,7 +33,7 @@ export async function warmUp(
   const beganNs = clock.now();
   const patienceSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   for (let round = 0; ; round++) {
-    const thread = round % Math.min(plan.concurrency, plan.nodes);
+    const thread = round % Math.min(plan.concurrency, clientNodes(topologyOf(plan)).length);
     const trial = untilCompletion(isTimeout, trials('warm-up'));
     await interpreter.interpret(
       onThreads((id) => id === thread, trial, 'client'),

@@ -15,7 +15,7 @@ import { trueNowMs } from '../../nodes/sdk/host/node-host.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Clocks, ClusterSpec, DiskErrors, DiskHits, Disks } from '../core/seams/runtime.ts';
+import type { Clocks, DiskErrors, DiskHits, Disks } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
 import { HostDisk } from './disks/model/host-disk.ts';
 import type { LaunchedNodes } from './nodes.ts';
@@ -32,7 +32,7 @@ export interface HostFaultInjector {
  * folder.
  */
 export function injectHostFaults(
-  { nodes, seed }: Pick<ClusterSpec, 'nodes' | 'seed'>,
+  { nodes, seed }: { readonly nodes: readonly NodeId[]; readonly seed: string },
   folderOf: (node: NodeId) => string,
 ): HostFaultInjector {
   const epochMs = hostDate().getTime() - trueNowMs();

@@ -2,9 +2,8 @@ import { mkdtempSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { clusterSpec } from '../../test/support/cluster-spec.ts';
+import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.ts';
 import { nodeIds, type NodeId } from '../core/ids.ts';
-import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { atTheirAddresses, launchedNodes, nodeFolder, type Asking } from './nodes.ts';
 import { openStage, type Stage } from './nodes.fixture.ts';
 
@@ -17,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const nodesOn = (
   { launch, system }: Stage,
-  changes: Partial<ClusterSpec> = {},
+  changes: SpecChanges = {},
   asking: Partial<Asking> = {},
 ) => {
   const spec = clusterSpec({ system, runFolder: folder, ...changes });

@@ -103,7 +103,7 @@ export function launchedNodes(
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
-  const inTurn = mutexPerNode(spec.nodes);
+  const inTurn = mutexPerNode(spec.topology.nodes);
 
   const killNow = async (node: NodeId): Promise<void> => {
     const victim = running.get(node);
@@ -199,7 +199,7 @@ export function launchedNodes(
   };
 
   return {
-    ids: spec.nodes,
+    ids: spec.topology.nodes,
     kill,
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status,
@@ -210,7 +210,7 @@ export function launchedNodes(
     restart,
     whileDead,
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
-    areSettled: async () => haveSettled(spec, await Promise.all(spec.nodes.map(status))),
+    areSettled: async () => haveSettled(spec, await Promise.all(spec.topology.nodes.map(status))),
     onUnexpectedExit(listener) {
       for (const exit of unexpectedEnds) listener(...exit);
       listeners.push(listener);
@@ -218,14 +218,14 @@ export function launchedNodes(
     async startAll(signal) {
       const ask = (node: NodeId) => canBeSetUp!(running.get(node)!, spec.statusTimeoutMs, node);
       const question = canBeSetUp && answered(ask, unanswered);
-      const starting = spec.nodes.map(async (node) =>
+      const starting = spec.topology.nodes.map(async (node) =>
         ready(node, await inTurn(node, () => start(node)), { question, signal }),
       );
       await Promise.all(starting);
     },
     [Symbol.asyncDispose]() {
       closed = true;
-      return allSettled(spec.nodes.map(kill));
+      return allSettled(spec.topology.nodes.map(kill));
     },
   };
 }
@@ -243,7 +243,7 @@ async function allSettled(ends: readonly Promise<void>[]): Promise<void> {
 }
 
 const haveSettled = (
-  { system, nodes }: ClusterSpec,
+  { system, topology: { nodes } }: ClusterSpec,
   answers: readonly (NodeStatus | undefined)[],
 ): boolean =>
   system.settled(

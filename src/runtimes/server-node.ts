@@ -10,7 +10,7 @@ export const serverNode = (
   place: Pick<ServerNode, 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder'>,
 ): ServerNode => ({
   id,
-  members: spec.nodes,
+  members: spec.topology.nodes,
   seed: `${spec.seed}/node/${id}`,
   options: spec.options,
   ...place,

@@ -1,6 +1,7 @@
 /** The schema of `plan.json`. */
 import { z } from 'zod';
 import { networkChoices, type Plan } from '../core/plan.ts';
+import { roleNameForm } from '../core/topology.ts';
 import { amount, count, flag, object, text, texts, textsByName } from './read-json.ts';
 
 const seconds = z.tuple([amount, amount], 'two numbers of seconds');
@@ -21,6 +22,21 @@ const check = object({
   options: z.record(z.string(), z.unknown(), 'an object').exactOptional(),
 });
 
+/** Names of roles and nodes become names of folders and hosts. */
+const name = z.string('a name').regex(roleNameForm, 'a name of letters, digits and dashes');
+const role = object({
+  name,
+  count: z.union(
+    [z.int().min(1).max(100), z.literal('nodes'), z.array(name).min(1).max(100)],
+    'a number from 1 to 100, "nodes" or a list of names',
+  ),
+  listens: flag,
+  hasPeers: flag,
+  servesClients: flag,
+  faults: flag,
+  job: flag,
+});
+
 const plan = object({
   format: z.literal('dsp-plan', '"dsp-plan"'),
   version: z.literal(1, '1'),
@@ -30,6 +46,11 @@ const plan = object({
   nemeses: texts,
   runtime: text,
   nodes: z.int('a whole number from 1 to 100').min(1, 'at least 1').max(100, 'at most 100'),
+  roles: z
+    .array(role, 'a list of roles')
+    .min(1, 'a list of roles')
+    .max(100, 'at most 100 roles')
+    .exactOptional(),
   concurrency: z.int('a whole number').min(1, 'at least 1').max(100_000, 'at most 100000'),
   rateOpsPerSec: amount,
   timeLimitSeconds: amount,

@@ -8,7 +8,7 @@
 import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { nodeIds } from '../core/ids.ts';
+import { topologyOf, type Sized } from '../core/topology.ts';
 import { count, object, readJson } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
@@ -20,21 +20,21 @@ interface TraceEnds {
 }
 
 /** Records the lengths when it is disposed of. All nodes must have ended by then. */
-export const traceEnds = (folder: string, nodes: number): Disposable => ({
+export const traceEnds = (folder: string, plan: Sized): Disposable => ({
   [Symbol.dispose]() {
     const path = join(folder, runFiles.traces);
     const ends: TraceEnds = {
       format: 'dsp-traces',
       version: 1,
-      bytes: lengthsOf(folder, nodes),
+      bytes: lengthsOf(folder, plan),
     };
     writeFileSync(`${path}.tmp`, `${JSON.stringify(ends)}\n`);
     renameSync(`${path}.tmp`, path);
   },
 });
 
-function lengthsOf(folder: string, nodes: number): Record<string, number> {
-  const paths = nodeIds(nodes).map((node) => [node, tracePath(folder, node)] as const);
+function lengthsOf(folder: string, plan: Sized): Record<string, number> {
+  const paths = topologyOf(plan).nodes.map((node) => [node, tracePath(folder, node)] as const);
   const there = paths.filter(([, path]) => existsSync(path));
   return Object.fromEntries(there.map(([node, path]) => [node, statSync(path).size]));
 }

@@ -29,7 +29,7 @@ function write(node: string, ...lines: readonly string[]): void {
 }
 
 /** Marks the end of all nodes. */
-const end = () => traceEnds(run, plan.nodes)[Symbol.dispose]();
+const end = () => traceEnds(run, plan)[Symbol.dispose]();
 
 const timesIn = (trace: Trace) => Array.from(trace.of('leader-elected'), ({ timeNs }) => timeNs);
 

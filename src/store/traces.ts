@@ -1,8 +1,8 @@
 /** Reads and merges the traces of a run's nodes, without holding them in memory. */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
-import { nodeIds } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
+import { topologyOf, type Sized } from '../core/topology.ts';
 import { TornTrace, type Trace, type Traced, type TraceEventName } from '../core/trace.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';
 import { eventsIn, type TraceFile } from './trace-events.ts';
@@ -13,15 +13,15 @@ import { eventsIn, type TraceFile } from './trace-events.ts';
  */
 export function readTraces(
   folder: string,
-  { nodes, invariants }: Pick<Plan, 'nodes' | 'invariants'>,
+  plan: Sized & Pick<Plan, 'invariants'>,
   onTorn?: OnTorn,
 ): Trace {
   const ends = readTraceEnds(folder);
-  const files = nodeIds(nodes).flatMap((node): TraceFile[] => {
+  const files = topologyOf(plan).nodes.flatMap((node): TraceFile[] => {
     const path = tracePath(folder, node);
     // Without recorded ends, either all nodes have traces, or none if the nodes are servers that do
     // not trace.
-    const isDue = ends === undefined ? invariants?.length !== 0 : ends[node] !== undefined;
+    const isDue = ends === undefined ? plan.invariants?.length !== 0 : ends[node] !== undefined;
     if (!isDue && !existsSync(path)) return [];
     return [{ path, name: relative(folder, path), bytes: ends?.[node] ?? 'unknown' }];
   });

@@ -3,9 +3,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
-import type { ClusterSpec } from '../../src/core/seams/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { clusterSpec } from '../support/cluster-spec.ts';
+import { clusterSpec, type SpecChanges } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 
@@ -29,7 +28,7 @@ const server = (...command: readonly string[]): System => ({
   status: () => Promise.reject(new Error('it never answers')),
 });
 
-const start = (system: System, more: Partial<ClusterSpec> = {}) =>
+const start = (system: System, more: SpecChanges = {}) =>
   dockerRuntime({ network: 'host' }).start(
     clusterSpec({ system, runFolder: folder, images: imagesForTests, ...more }),
     never,

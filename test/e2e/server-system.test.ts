@@ -4,9 +4,10 @@
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { allLinks, clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/ids.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import type { ServerNode } from '../../src/core/seams/system.ts';
+import { topologyOf } from '../../src/core/topology.ts';
 import { linksOpen } from '../../src/run/open-links.ts';
 import type { RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { notAProcess, processRuntime } from '../../src/runtimes/process/runtime.ts';
@@ -80,7 +81,7 @@ describe('servers that know their peers by name and port', () => {
   });
 
   test('are probed through every link, with the clients’', async () => {
-    const links = allLinks(nodes);
+    const links = topologyOf({ nodes: nodes.length }).links;
     const probes = await Promise.all(links.map((link) => cluster.links.probe(link, 10_000)));
     expect(
       probes.map(({ link, forward, backward }) => [linkName(link), forward, backward]),

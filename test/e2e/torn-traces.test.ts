@@ -58,7 +58,7 @@ test.each([
     expect(runs.length).toBeGreaterThan(0);
     for (const run of runs) {
       const { nodes } = readPlan(run);
-      if (description) traceEnds(run, nodes)[Symbol.dispose]();
+      if (description) traceEnds(run, { nodes })[Symbol.dispose]();
       else rmSync(join(run, 'traces.json'), { force: true });
       expect(await verdictsOn(run)).toContain('valid');
       for (const path of nodeIds(nodes).map((node) => tracePath(run, node))) {

@@ -2,14 +2,18 @@
  * What a runtime is told to start, as a test needs it: three nodes with nothing planted, and
  * whatever the test changes.
  */
-import { nodeIds } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/ids.ts';
 import type { ClusterSpec } from '../../src/core/seams/runtime.ts';
+import { topologyOf } from '../../src/core/topology.ts';
+
+export type SpecChanges = Partial<ClusterSpec> & { readonly nodes?: readonly NodeId[] };
 
 /** The spec of a cluster of the system, written below `runFolder`. */
-export const clusterSpec = (
-  spec: Pick<ClusterSpec, 'system' | 'runFolder'> & Partial<ClusterSpec>,
-): ClusterSpec => ({
-  nodes: nodeIds(3),
+export const clusterSpec = ({
+  nodes = nodeIds(3),
+  ...spec
+}: Pick<ClusterSpec, 'system' | 'runFolder'> & SpecChanges): ClusterSpec => ({
+  topology: topologyOf({ nodes: nodes.length }),
   seed: 's',
   bugs: [],
   options: {},

@@ -3,12 +3,12 @@
  * told otherwise.
  */
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
-import type { Cluster, ClusterSpec } from '../../src/core/seams/runtime.ts';
+import type { Cluster } from '../../src/core/seams/runtime.ts';
 import type { Traced } from '../../src/core/trace.ts';
 import { settle } from '../../src/run/settle.ts';
 import { outputInMemory } from '../../src/runtimes/sim/output.ts';
 import { simRuntime, type SimRuntimeOptions } from '../../src/runtimes/sim/runtime.ts';
-import { clusterSpec } from './cluster-spec.ts';
+import { clusterSpec, type SpecChanges } from './cluster-spec.ts';
 
 export interface SimulatedCluster extends Cluster {
   /** All that the nodes traced. */
@@ -17,7 +17,7 @@ export interface SimulatedCluster extends Cluster {
 
 /** Writes no files. */
 export async function simulatedCluster(
-  spec: Partial<ClusterSpec> = {},
+  spec: SpecChanges = {},
   runtimeOptions: SimRuntimeOptions = {},
 ): Promise<SimulatedCluster> {
   const output = outputInMemory();

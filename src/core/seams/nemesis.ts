@@ -7,6 +7,7 @@
  */
 import type { NodeId } from '../ids.ts';
 import type { Random } from '../random.ts';
+import type { Topology } from '../topology.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
 
@@ -45,7 +46,10 @@ export interface Stability {
 }
 
 export interface NemesisContext {
+  /** The nodes that it may strike. */
   readonly nodes: readonly NodeId[];
+  /** Absent where all nodes are alike. */
+  readonly topology?: Topology;
   readonly random: Random;
   readonly stability: Stability;
   readonly options: Readonly<Record<string, string>>;

@@ -5,6 +5,7 @@
  */
 import type { Clock, MonotonicTimeMs, WallTimeMs } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
+import type { Topology } from '../topology.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
   ClientIdentity,
@@ -38,7 +39,7 @@ export type Capability =
 
 export interface ClusterSpec {
   readonly system: System;
-  readonly nodes: readonly NodeId[];
+  readonly topology: Topology;
   readonly seed: string;
   readonly bugs: readonly string[];
   readonly options: Readonly<Record<string, string>>;
@@ -79,6 +80,7 @@ export interface Runtime<Started extends Cluster = Cluster> {
 
 export interface Cluster extends AsyncDisposable {
   readonly clock: Clock;
+  readonly topology: Topology;
   readonly nodes: Nodes;
   readonly links: Links;
   /** Absent for systems that have one version. */
@@ -141,6 +143,7 @@ export interface Versions {
 export type NodeState = 'running' | 'paused' | 'dead';
 
 export interface Nodes {
+  /** The nodes that run during the load: all but jobs. */
   readonly ids: readonly NodeId[];
   /** Sends SIGKILL to all processes of the node; resolves when they have ended. */
   kill(node: NodeId): Promise<void>;

@@ -8,7 +8,7 @@
  */
 import { earlyInvariants } from '../../../checkers/early.ts';
 import { openPass } from '../../../checkers/trace-pass.ts';
-import { nodeIds } from '../../core/ids.ts';
+import { topologyOf } from '../../core/topology.ts';
 import type { Traced, TraceEventName } from '../../core/trace.ts';
 import { TraceReader } from '../../store/trace-events.ts';
 import { tracePath } from '../../store/trace-ends.ts';
@@ -21,12 +21,14 @@ export interface GrowingTraces extends Disposable {
   judge(untilNs: number): readonly Violation[];
 }
 
-export function growingTraces({ folder, nodes, checks }: LiveRequest): GrowingTraces {
+export function growingTraces(request: LiveRequest): GrowingTraces {
+  const { folder, checks } = request;
   const invariants = earlyInvariants(checks);
   const wanted = new Set<TraceEventName>(invariants.flatMap(({ reads }) => reads));
-  const sources = invariants.length === 0 ? [] : nodeIds(nodes).map((node) => sourceOf(node));
+  const sources =
+    invariants.length === 0 ? [] : topologyOf(request).nodes.map((node) => sourceOf(node));
   const violations: Violation[] = [];
-  const trace = readTraces(folder, { nodes });
+  const trace = readTraces(folder, request);
   const pass = openPass(invariants, { trace, healedNs: () => undefined }, ({ name }, outcome) => {
     if (outcome === 'alone' || outcome instanceof Error || outcome.kind !== 'violated') return;
     violations.push({ checker: name, type: name, summary: outcome.summary });

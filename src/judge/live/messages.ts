@@ -1,10 +1,10 @@
 /** What the process of the live judge and its parent tell each other. */
 import type { CheckerSpec } from '../../core/seams/checker.ts';
+import type { Sized } from '../../core/topology.ts';
 
-export interface LiveRequest {
+export interface LiveRequest extends Sized {
   /** The folder of a run whose load has begun. */
   readonly folder: string;
-  readonly nodes: number;
   readonly checks: readonly CheckerSpec[];
   /** Report each kind of violation, not only the first violation of each check. */
   readonly everyKind?: boolean;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
-import { type HostId, nodeId } from '../../core/ids.ts';
+import { type HostId, nodeId, nodeIds } from '../../core/ids.ts';
 import type { TrueTimeNs } from '../../core/time.ts';
 import { traceOf } from '../../core/trace.ts';
 import type { Message } from '../../store/messages.ts';
@@ -43,7 +43,7 @@ const fault = (startUs: number, endUs: number, outcome: ReportFault['outcome']):
 const make = (messages: readonly Message[], more: Partial<SpaceTimeSources> = {}) =>
   spaceTimeOf(
     { momentsUs: [10_000], events: [] },
-    { messages, trace: traceOf([]), marks: [], faults: [], originNs, nodes: 3, ...more },
+    { messages, trace: traceOf([]), marks: [], faults: [], originNs, nodes: nodeIds(3), ...more },
   );
 
 describe('the diagram of a finding', () => {
@@ -112,7 +112,7 @@ describe('the diagram of a finding', () => {
         marks: [],
         faults: [],
         originNs,
-        nodes: 3,
+        nodes: nodeIds(3),
       },
     )!;
     expect(made.events).toEqual([{ ...evidence, lifeline: 2, evidence: true }]);

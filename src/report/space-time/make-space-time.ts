@@ -3,7 +3,7 @@
  * counted.
  */
 import { eventsShownIn } from '../../../nodes/patterns/registry.ts';
-import { clientsHost, nodeIds } from '../../core/ids.ts';
+import { clientsHost } from '../../core/ids.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/trace.ts';
 import type { Message } from '../../store/messages.ts';
@@ -29,7 +29,7 @@ export interface SpaceTimeSources {
   readonly marks: readonly Entry[];
   readonly faults: readonly ReportFault[];
   readonly originNs: number;
-  readonly nodes: number;
+  readonly nodes: readonly string[];
 }
 
 export interface Evidence {
@@ -112,12 +112,16 @@ const faultMarks = ({ family, startUs, effects = [] }: ReportFault): Mark[] =>
   effects.map(({ node, text }) => ({ timeUs: startUs, node, event: family, description: text }));
 
 /** The clients, the plan's nodes, and other hosts of messages and events, up to a limit. */
-function lifelinesOf(nodes: number, flights: readonly Flight[], marks: readonly Mark[]): string[] {
+function lifelinesOf(
+  nodes: readonly string[],
+  flights: readonly Flight[],
+  marks: readonly Mark[],
+): string[] {
   const others = [
     ...flights.flatMap(({ message }) => [nameOf(message.from), nameOf(message.to)]),
     ...marks.map(({ node }) => node),
   ];
-  return [...new Set([clientsHost, ...nodeIds(nodes), ...others])].slice(0, lifelinesMax);
+  return [...new Set([clientsHost, ...nodes, ...others])].slice(0, lifelinesMax);
 }
 
 const nameOf = (host: string): string => textOfLine(host, 40);

@@ -32,9 +32,13 @@ export interface ProcessClocks extends Clocks, Disposable {
  * For runs with faults of servers' clocks; undefined for others. Throws an environment error if
  * this host's processes cannot have clocks of their own.
  */
-export const clocksOfServers = ({ system, needs, nodes }: ClusterSpec): ProcessClocks | undefined =>
+export const clocksOfServers = ({
+  system,
+  needs,
+  topology,
+}: ClusterSpec): ProcessClocks | undefined =>
   system.node.kind === 'server' && needs.some((need) => clockCapabilities.includes(need))
-    ? processClocks(nodes)
+    ? processClocks(topology.nodes)
     : undefined;
 
 export function processClocks(nodes: readonly NodeId[]): ProcessClocks {

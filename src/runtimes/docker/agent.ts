@@ -6,6 +6,7 @@ import { environmentError } from '../../core/errors.ts';
 import type { Link, NodeId } from '../../core/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
+import type { Topology } from '../../core/topology.ts';
 import { createTransport } from '../../links/transport.ts';
 import type { HostCall } from './host-calls.ts';
 
@@ -14,7 +15,9 @@ export interface AgentConfig {
   readonly host: string;
   readonly port: number;
   /** The nodes whose clocks and disks will have faults; each has its disk below `disksIn`. */
-  readonly faulty: (Pick<ClusterSpec, 'nodes' | 'seed'> & { readonly disksIn: string }) | null;
+  readonly faulty:
+    | (Pick<Topology, 'nodes'> & Pick<ClusterSpec, 'seed'> & { readonly disksIn: string })
+    | null;
 }
 
 /** The agent's requests, by path. */

@@ -1,6 +1,5 @@
 /** How a run's containers are connected: by a gate in a network of Docker, or directly. */
 import type { Cluster } from '../../core/seams/runtime.ts';
-import { allLinks } from '../../core/ids.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
@@ -33,7 +32,7 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
   const links = starting.use(
     await openLinks({
       server: gate,
-      links: allLinks(spec.nodes),
+      links: spec.topology.links,
       proxyAddresses: (link) => gate.proxyAddresses(link),
       prober: gate.prober,
       countsRefusals: true,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterSpec } from '../../../test/support/cluster-spec.ts';
+import { clusterSpec, type SpecChanges } from '../../../test/support/cluster-spec.ts';
 import { namedPeers } from '../../../test/support/named-peers.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Server } from '../../core/seams/system.ts';
@@ -7,7 +7,7 @@ import { dataFolderIn } from './data-folder.ts';
 
 const specOf = (
   server: Pick<Server, 'command' | 'environment' | 'dataFolder'>,
-  more: Partial<ClusterSpec> = { needs: ['disks.slow'] },
+  more: SpecChanges = { needs: ['disks.slow'] },
 ): ClusterSpec => {
   const node: Server = { kind: 'server', ports: { client: 1, peers: [] }, ...server };
   return clusterSpec({ system: { ...namedPeers, name: 'kv', node }, runFolder: '.', ...more });
@@ -34,7 +34,7 @@ test.each([
   expect(dataFolderIn(specOf(server, {}), volumes)).toBe('/data');
 });
 
-test.each<[string, Partial<ClusterSpec>]>([
+test.each<[string, SpecChanges]>([
   ['emptied', { options: { 'kill.disk': 'empty' } }],
   ['moved to the container of the next version', { needs: ['nodes.upgrade'] }],
 ])('so has one that is to be %s', (_, more) => {

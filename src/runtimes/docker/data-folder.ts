@@ -51,7 +51,7 @@ export function dataFolderIn(spec: ClusterSpec, volumes: readonly string[]): str
 
 /** The absolute paths in the command and environment of a node: `/data` in `--dir=/data`. */
 function pathsGivenTo(server: Server, spec: ClusterSpec): readonly string[] {
-  const node = serverNode(spec, spec.nodes[0]!, {
+  const node = serverNode(spec, spec.topology.nodes[0]!, {
     listenHost: everyAddress,
     clientAddress: publishedAt(server.ports, (port) => port),
     dataFolder: defaultDataFolder,

@@ -12,11 +12,13 @@ export const diskName = ({ runId }: Pick<DockerRun, 'runId'>, node: NodeId): str
 
 /** All disks as mounts below one folder, by the nodes' names. */
 export const disksIn = (run: DockerRun, folder: string): Readonly<Record<string, string>> =>
-  Object.fromEntries(run.spec.nodes.map((node) => [`${folder}/${node}`, diskName(run, node)]));
+  Object.fromEntries(
+    run.spec.topology.nodes.map((node) => [`${folder}/${node}`, diskName(run, node)]),
+  );
 
 export async function createDisks(run: DockerRun): Promise<void> {
   await Promise.all(
-    run.spec.nodes.map(async (node) => {
+    run.spec.topology.nodes.map(async (node) => {
       const Labels = { ...run.labels, [label.role]: `disk of ${node}` };
       try {
         await run.docker.createVolume({ Name: diskName(run, node), Labels });

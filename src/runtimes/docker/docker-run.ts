@@ -1,6 +1,5 @@
 /** Names, ports and settings that all parts of a run in Docker share. */
 import { resolve, join } from 'node:path';
-import type { NodeId } from '../../core/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address, NodeAddress, ServerPorts } from '../../core/seams/system.ts';
 import type { ContainerSpec } from './container.ts';
@@ -75,6 +74,3 @@ export const publishedAt = (
   const named = Object.entries(others).map(([name, port]) => [name, at(port)]);
   return { ...at(client), others: Object.fromEntries(named) as NodeAddress['others'] };
 };
-
-export const peersOf = ({ nodes }: ClusterSpec, node: NodeId): readonly NodeId[] =>
-  nodes.filter((peer) => peer !== node);

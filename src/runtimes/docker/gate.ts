@@ -6,7 +6,7 @@
  * published on loopback. An agent in the same network probes links from inside.
  */
 import { readFileSync } from 'node:fs';
-import { allLinks, clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
 import { environmentError } from '../../core/errors.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
@@ -55,13 +55,15 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
   const { docker, spec, network, images } = run;
   const addresses = linkAddresses(
     network.subnet,
-    allLinks(spec.nodes).filter(({ from }) => from !== clientsHost),
+    spec.topology.links.filter(({ from }) => from !== clientsHost),
   );
   const ports = portsOf(spec);
   const clientPorts = clientPortsOf(ports);
   /** The port at which Toxiproxy listens for clients of the node's port. */
   const gatePort = (node: NodeId, port: number) =>
-    clientPortFirst + spec.nodes.indexOf(node) * clientPorts.length + clientPorts.indexOf(port);
+    clientPortFirst +
+    spec.topology.nodes.indexOf(node) * clientPorts.length +
+    clientPorts.indexOf(port);
   const log = runFile(spec, 'toxiproxy.log');
   const toxiproxy = await startContainer(docker, {
     ...servantSpec(run, 'toxiproxy'),
@@ -71,7 +73,7 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
     ports: [
       apiPort,
       agentPort,
-      ...spec.nodes.flatMap((node) => clientPorts.map((port) => gatePort(node, port))),
+      ...spec.topology.nodes.flatMap((node) => clientPorts.map((port) => gatePort(node, port))),
     ],
     asksNobody: true,
     output: { stdout: log, stderr: log },
@@ -144,7 +146,10 @@ async function startAgent(
   isReady: () => Promise<boolean>,
   signal: AbortSignal,
 ): Promise<void> {
-  const { nodes, seed } = run.spec;
+  const {
+    topology: { nodes },
+    seed,
+  } = run.spec;
   const isFaulty = run.spec.system.node.kind === 'program' && hasHostFaults(run.spec);
   const program = new URL(`./agent-main${ownExtension}`, import.meta.url);
   const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;

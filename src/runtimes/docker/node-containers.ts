@@ -6,6 +6,7 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import type { NodeId } from '../../core/ids.ts';
 import type { NodeAddress, NodeConfig, NodeProgram, Server } from '../../core/seams/system.ts';
+import { receiversOf } from '../../core/topology.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import type { Version } from '../../core/seams/runtime.ts';
 import { nodeFlags } from '../node-flags.ts';
@@ -28,7 +29,6 @@ import {
   type NetworkedRun,
   everyAddress,
   nameOf,
-  peersOf,
   portsOf,
   publishedAt,
   runFile,
@@ -63,7 +63,7 @@ export const placesBehind = (gate: Gate, run: NetworkedRun): ContainerPlaces => 
       network: run.network.name,
       hostname: node,
       hosts: Object.fromEntries(
-        peersOf(run.spec, node).map((to) => [to, gate.linkHost({ from: node, to })]),
+        receiversOf(run.spec.topology, node).map((to) => [to, gate.linkHost({ from: node, to })]),
       ),
       ports: clientPortsOf(ports),
     }),
@@ -176,7 +176,10 @@ const traceFolder = '/run/dsp';
 function programContainer({ module }: NodeProgram, run: DockerRun, node: NodeId): Contents {
   const { spec, images } = run;
   const ports = portsOf(spec);
-  const peers = peersOf(spec, node).map((peer) => [peer, { host: peer, port: ports.client }]);
+  const peers = receiversOf(spec.topology, node).map((peer) => [
+    peer,
+    { host: peer, port: ports.client },
+  ]);
   const config: NodeConfig = {
     id: node,
     listen: { host: everyAddress, port: ports.client },

@@ -24,7 +24,7 @@ export async function connectDirectly(
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
   const keepers = new Map<NodeId, RunningContainer>();
   const openNodes = async (addresses: NetworkAddresses): Promise<ReadonlyMap<NodeId, number>> => {
-    const opened = spec.nodes.map(async (node) => {
+    const opened = spec.topology.nodes.map(async (node) => {
       const keeper = await startKeeper(run, node, addresses);
       keepers.set(node, keeper);
       return [node, await pidOf(keeper)] as const;
@@ -33,7 +33,7 @@ export async function connectDirectly(
   };
   const network = starting.use(
     await openNetwork({
-      nodes: spec.nodes,
+      topology: spec.topology,
       ports: portsOf(spec),
       asLocalhost: false,
       onSpawn,
@@ -71,5 +71,5 @@ const startKeeper = (
     command: ['sleep', 'infinity'],
     network: 'none',
     hostname: node,
-    hosts: Object.fromEntries(run.spec.nodes.map((each) => [each, addresses.of(each)])),
+    hosts: Object.fromEntries(run.spec.topology.nodes.map((each) => [each, addresses.of(each)])),
   });

@@ -74,7 +74,8 @@ async function startCluster(
   choice: 'own' | 'host',
   signal: AbortSignal,
 ): Promise<AddressedCluster> {
-  for (const node of spec.nodes) mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
+  for (const node of spec.topology.nodes)
+    mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const docker = await connectDocker();
   if (needServedDisks(spec)) {
     const why = noDisksInContainers();
@@ -126,6 +127,7 @@ async function startCluster(
   const started = starting.move();
   return {
     clock: hostClock,
+    topology: spec.topology,
     nodes,
     links,
     versions,
@@ -134,7 +136,7 @@ async function startCluster(
     afterSetUp: async () => disks?.settle(),
     ...members,
     toxiproxy: connected.toxiproxy,
-    ...clientsBy(spec.system, spec.nodes, (node) => places.client(node)),
+    ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
     lost: watch.lost,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };

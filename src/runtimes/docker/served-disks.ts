@@ -32,7 +32,7 @@ export async function disksOfContainers(
 ): Promise<DisksOfContainers> {
   const folders = new Map(
     await Promise.all(
-      run.spec.nodes.map(async (node) => {
+      run.spec.topology.nodes.map(async (node) => {
         const { Mountpoint } = await run.docker.getVolume(diskName(run, node)).inspect();
         if (!isFolder(Mountpoint)) throw outOfReach();
         return [node, Mountpoint] as const;

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { allLinks, clientsHost, linkName, nodeIds, type NodeId } from '../../core/ids.ts';
+import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/ids.ts';
 import type { Address } from '../../core/seams/system.ts';
+import { topologyOf } from '../../core/topology.ts';
 import { hostsOfTheirOwn, portsOfOneHost, type Places } from './places.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];
-const links = allLinks(nodes);
+const links = topologyOf({ nodes: nodes.length }).links;
 const everywhere = (places: Places) => [
   places.toxiproxy,
   ...nodes.map((node) => places.node(node)),
@@ -15,7 +16,7 @@ const text = ({ host, port }: Address) => `${host}:${port}`;
 
 describe('places on one host', () => {
   test('differ by port, and each link is one way to its receiver', async () => {
-    const places = await portsOfOneHost(nodes);
+    const places = await portsOfOneHost(topologyOf({ nodes: nodes.length }));
     const all = everywhere(places);
     expect(new Set(all.map(({ host }) => host)).size).toBe(1);
     expect(new Set(all.map(text)).size).toBe(1 + 3 + 9);
@@ -32,7 +33,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   const ports = { client: 2379, peers: [2380, 2381] };
 
   test('differ by host: a server keeps its ports, and a link has those of its receiver', async () => {
-    const places = await hostsOfTheirOwn(nodes, ports);
+    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
     const hosts = everywhere(places);
     expect(new Set(hosts.map(({ host }) => host)).size).toBe(1 + 3 + 9);
     expect(places.node(n1).port).toBe(2379);
@@ -41,7 +42,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   });
 
   test('lead a peer to every port of its peers, and clients to that of clients alone', async () => {
-    const places = await hostsOfTheirOwn(nodes, ports);
+    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
     const proxyAddresses = (from: NodeId | typeof clientsHost) =>
       places
         .proxyAddresses({ from, to: n2 })
@@ -58,7 +59,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
 
   test('lead clients to all the ports that are theirs, by name', async () => {
     const others = { sentinel: 2400, metrics: 2401 };
-    const places = await hostsOfTheirOwn(nodes, { ...ports, others });
+    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), { ...ports, others });
     const at = (host: string) => ({
       host,
       port: 2379,
@@ -77,13 +78,16 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   });
 
   test('begin every link where the first of its proxies does', async () => {
-    const places = await hostsOfTheirOwn(nodes, ports);
+    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
     const first = links.map((link) => [linkName(link), places.proxyAddresses(link)[0]!.listen]);
     expect(first).toEqual(links.map((link) => [linkName(link), places.link(link)]));
   });
 
   test('of a node alone need no port of peers', async () => {
-    const places = await hostsOfTheirOwn([n1], { client: 2379, peers: [] });
+    const places = await hostsOfTheirOwn(topologyOf({ nodes: [n1].length }), {
+      client: 2379,
+      peers: [],
+    });
     expect(places.proxyAddresses({ from: clientsHost, to: n1 })).toHaveLength(1);
   });
 });

@@ -6,8 +6,9 @@
  * name. So every node and every link has its own loopback address, and each node has a hosts file
  * that maps a peer's name to the link to that peer.
  */
-import { allLinks, clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
 import type { Address, NodeAddress, ServerPorts } from '../../core/seams/system.ts';
+import type { Topology } from '../../core/topology.ts';
 import type { ProxyAddresses } from '../../links/links.ts';
 import { freeAddresses, freeHosts } from './loopback.ts';
 
@@ -35,8 +36,8 @@ export interface NodePlace {
 }
 
 /** Addresses for nodes whose ports are configurable. */
-export async function portsOfOneHost(nodes: readonly NodeId[]): Promise<Places> {
-  const names = ['toxiproxy', ...nodes, ...allLinks(nodes).map(linkName)];
+export async function portsOfOneHost({ nodes, links }: Topology): Promise<Places> {
+  const names = ['toxiproxy', ...nodes, ...links.map(linkName)];
   const addresses = await freeAddresses(names.length);
   const at = tableOf(names, addresses);
   const link = (each: Link) => at(linkName(each));
@@ -55,10 +56,10 @@ export const toxiproxyPort = 8474;
 
 /** Addresses for servers that keep their own ports. */
 export async function hostsOfTheirOwn(
-  nodes: readonly NodeId[],
+  { nodes, links }: Topology,
   ports: ServerPorts,
 ): Promise<Places> {
-  const names = ['toxiproxy', ...nodes, ...allLinks(nodes).map(linkName)];
+  const names = ['toxiproxy', ...nodes, ...links.map(linkName)];
   const all = [...clientPortsOf(ports), ...ports.peers, toxiproxyPort];
   const at = tableOf(names, await freeHosts(names.length, [...new Set(all)]));
   return {

@@ -1,6 +1,5 @@
 /** Starts a run's Toxiproxy and opens all links through it. */
 import { join } from 'node:path';
-import { allLinks } from '../../core/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { proberFor } from '../../links/probe.ts';
@@ -25,7 +24,7 @@ interface StartedLinks extends AsyncDisposable {
 }
 
 export async function startLinks(
-  { nodes, system, seed, runFolder }: ClusterSpec,
+  { topology, system, seed, runFolder }: ClusterSpec,
   { toxiproxy, places, network, onSpawn }: LinksIn,
   signal: AbortSignal,
 ): Promise<StartedLinks> {
@@ -45,7 +44,7 @@ export async function startLinks(
   );
   const opened = await openLinks({
     server,
-    links: allLinks(nodes),
+    links: topology.links,
     proxyAddresses: (link) => places.proxyAddresses(link),
     prober: network ? proberIn(network, system, onSpawn) : proberFor(system),
     // In separate networks the firewall sees them.

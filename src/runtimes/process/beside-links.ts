@@ -1,5 +1,5 @@
 /** Finds what servers in the host's network have beside their links, or miss there. */
-import { allLinks, clientsHost, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type NodeId } from '../../core/ids.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
@@ -9,7 +9,7 @@ import { undeclaredPorts } from './undeclared-ports.ts';
 
 /** `processes` has those that run at the time of a call. Empty for dsp's own nodes. */
 export const besideLinks = (
-  { system: { node }, nodes }: ClusterSpec,
+  { system: { node }, topology }: ClusterSpec,
   places: Places,
   processes: ReadonlyMap<NodeId, NodeProcess>,
 ): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts'> =>
@@ -21,7 +21,7 @@ export const besideLinks = (
           undeclaredPorts({
             listening: Array.from(processes.values(), ({ pid }) => listeningPorts(pid)),
             declared: node.ports.peers,
-            links: allLinks(nodes)
+            links: topology.links
               .filter(({ from }) => from !== clientsHost)
               .map((link) => ({ link, address: places.link(link) })),
           }),

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { clientsHost, type NodeId } from '../../core/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { NodeConfig, NodeProgram, Server, ServerNode } from '../../core/seams/system.ts';
+import { receiversOf } from '../../core/topology.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
@@ -51,7 +52,10 @@ function programCommand(
   places: Places,
   { node, folder, dataFolder, address }: Common,
 ): Command {
-  const peers = peersOf(spec, node).map((peer) => [peer, places.link({ from: node, to: peer })]);
+  const peers = receiversOf(spec.topology, node).map((peer) => [
+    peer,
+    places.link({ from: node, to: peer }),
+  ]);
   const config: NodeConfig = {
     id: node,
     listen: address,
@@ -94,8 +98,10 @@ function serverCommand(
   };
   if (command[0] !== undefined) refuseMissingProgram(command[0], environment['PATH']);
   const hostsFile = join(folder, 'hosts');
-  const peers = peersOf(spec, node).map((to) => `${places.link({ from: node, to }).host} ${to}`);
-  const others = withoutNames(readFileSync('/etc/hosts', 'utf8'), spec.nodes);
+  const peers = receiversOf(spec.topology, node).map(
+    (to) => `${places.link({ from: node, to }).host} ${to}`,
+  );
+  const others = withoutNames(readFileSync('/etc/hosts', 'utf8'), spec.topology.nodes);
   // MySQL and others look up the name of each client, and would wait for a name server.
   const clients = clientHosts.map((host) => `${host} ${clientsHost}`);
   const lines = [...others, ...clients, `${listenHost} ${node}`, ...peers];
@@ -103,9 +109,6 @@ function serverCommand(
   const [file, ...args] = [...prefix, ...underHostsFile(hostsFile, command)];
   return { file: file!, arguments: args, environment };
 }
-
-const peersOf = ({ nodes }: ClusterSpec, node: NodeId): readonly NodeId[] =>
-  nodes.filter((peer) => peer !== node);
 
 /**
  * The lines of a hosts file that do not name a node. A resolver that finds two addresses for a name

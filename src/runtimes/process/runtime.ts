@@ -5,7 +5,7 @@
  * by one stack of disposables, both after a failed start and at the end of the run.
  */
 import { mkdirSync } from 'node:fs';
-import { allLinks, type NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
 import { present } from '../../core/present.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
@@ -76,7 +76,7 @@ async function startCluster(
   planned: Planned,
   signal: AbortSignal,
 ): Promise<AddressedCluster> {
-  refuseFewFiles(allLinks(spec.nodes).length, planned.concurrency ?? 0);
+  refuseFewFiles(spec.topology.links.length, planned.concurrency ?? 0);
   return inBestNetwork(spec, planned.network ?? 'auto', (network) =>
     startNodes(spec, planned, network, signal),
   );
@@ -89,7 +89,8 @@ async function startNodes(
   signal: AbortSignal,
 ): Promise<AddressedCluster> {
   await using starting = new AsyncDisposableStack();
-  for (const node of spec.nodes) mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
+  for (const node of spec.topology.nodes)
+    mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const { node: kind } = spec.system;
   if (!spec.keepDisks) markDisks(spec.runFolder);
   const supervisor = starting.use(superviseRun(spec.runFolder));
@@ -98,7 +99,7 @@ async function startNodes(
     kind.kind === 'server' && choice === 'own'
       ? starting.use(
           await openNetwork({
-            nodes: spec.nodes,
+            topology: spec.topology,
             ports: kind.ports,
             // Configurations that work in the host's network also work in this one.
             asLocalhost: asked !== 'own',
@@ -132,6 +133,7 @@ async function startNodes(
   const started = starting.move();
   return {
     clock: hostClock,
+    topology: spec.topology,
     nodes,
     links,
     versions,
@@ -142,7 +144,7 @@ async function startNodes(
     // In a network of its own, a node has no way around the links.
     ...(network === undefined && besideLinks(spec, places, processes)),
     toxiproxy: proxy,
-    ...clientsBy(spec.system, spec.nodes, (node) => places.client(node)),
+    ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
     lost: neverLost.signal,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
@@ -150,7 +152,7 @@ async function startNodes(
 
 const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined =>
   spec.system.node.kind === 'program' && hasHostFaults(spec)
-    ? injectHostFaults(spec, (node) => dataFolderOf(spec, node))
+    ? injectHostFaults({ ...spec.topology, seed: spec.seed }, (node) => dataFolderOf(spec, node))
     : undefined;
 
 const emptyingFolders = (spec: ClusterSpec): Pick<Asking, 'emptyDisk'> => ({
@@ -162,5 +164,5 @@ const emptyingFolders = (spec: ClusterSpec): Pick<Asking, 'emptyDisk'> => ({
   },
 });
 
-const placesOnHost = ({ system: { node }, nodes }: ClusterSpec): Promise<Places> =>
-  node.kind === 'program' ? portsOfOneHost(nodes) : hostsOfTheirOwn(nodes, node.ports);
+const placesOnHost = ({ system: { node }, topology }: ClusterSpec): Promise<Places> =>
+  node.kind === 'program' ? portsOfOneHost(topology) : hostsOfTheirOwn(topology, node.ports);

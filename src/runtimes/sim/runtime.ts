@@ -89,7 +89,7 @@ async function startCluster(
   await using starting = new AsyncDisposableStack();
   const clock = virtualClock(time);
   const output = starting.use(
-    options.output ?? outputInFolder(spec.runFolder, spec.nodes, () => clock.now()),
+    options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
   );
   const conditions = conditionsOf(spec.options, spec.seed);
   const onExit = new Map<NodeId, (how: string) => void>();
@@ -97,7 +97,7 @@ async function startCluster(
   const simulation = new Simulation({
     seed: `${spec.seed}/world`,
     program: inhabitants.program,
-    settings: { members: spec.nodes, bugs: spec.bugs, options: spec.options },
+    settings: { members: spec.topology.nodes, bugs: spec.bugs, options: spec.options },
     conditions,
     time,
     output: {
@@ -126,8 +126,9 @@ async function startCluster(
   const started = starting.move();
   return {
     clock,
+    topology: spec.topology,
     nodes,
-    links: { ...simulatedLinks(simulation, spec.nodes), ...inhabitants.links },
+    links: { ...simulatedLinks(simulation, spec.topology.links), ...inhabitants.links },
     clocks: simulatedClocks(simulation),
     disks: simulatedDisks(simulation, spec.seed, nodes),
     toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
@@ -166,9 +167,9 @@ function ownPrograms(
       connect(simulation.clientEnv(node), client, {
         options,
         node,
-        members: spec.nodes,
+        members: spec.topology.nodes,
         envOf: (id) => simulation.clientEnv(id),
-        others: nodesAfter(node, spec.nodes).map((other) => simulation.clientEnv(other)),
+        others: nodesAfter(node, spec.topology.nodes).map((other) => simulation.clientEnv(other)),
       }),
   };
 }

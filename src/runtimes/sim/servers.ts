@@ -27,7 +27,11 @@ export async function servers(
   server: Server,
   clients: ClientsHost,
 ): Promise<Inhabitants> {
-  const { system, nodes, options } = spec;
+  const {
+    system,
+    topology: { nodes },
+    options,
+  } = spec;
   const commands = await commandsOf(spec, server);
   const lost = new AbortController();
   let simulation: Simulation;
@@ -101,7 +105,7 @@ export async function commandsOf(
   spec: ClusterSpec,
   server: Server,
 ): Promise<ReadonlyMap<NodeId, NodeCommand>> {
-  const commands = spec.nodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
+  const commands = spec.topology.nodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
     const settings = settingsOf(id, server);
     const { dataFolder, temporaryFolder } = settings;
     const node = serverNode(spec, id, settings);

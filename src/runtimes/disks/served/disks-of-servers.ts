@@ -62,7 +62,7 @@ export function refuseWithoutDisks(why: string | undefined): void {
 
 /** Starts the processes that serve the disks; each is to be mounted over its node's folder. */
 export function serveDisks(
-  { nodes, seed, keepDisks }: ClusterSpec,
+  { topology: { nodes }, seed, keepDisks }: ClusterSpec,
   supervisor: Supervisor,
   folderOf: (node: NodeId) => string,
 ): ServedDisks {

@@ -23,7 +23,7 @@ export async function inBestNetwork(
   usual = "the host's network",
 ): Promise<AddressedCluster> {
   if (spec.system.node.kind === 'program' || choice === 'host') return start('host');
-  const why = noNetworks(spec.nodes.length);
+  const why = noNetworks(spec.topology.nodes.length);
   if (why !== undefined) {
     if (choice === 'own') throw environmentError(`no node can have a network of its own: ${why}`);
     return { ...(await start('host')), network: `all nodes use ${usual}: ${why}` };
@@ -32,7 +32,7 @@ export async function inBestNetwork(
     return await start('own');
   } catch (error) {
     if (!(error instanceof NeedsUsualNetwork) || choice === 'own') throw error;
-    for (const node of spec.nodes) emptyFolder(nodeFolder(spec.runFolder, node));
+    for (const node of spec.topology.nodes) emptyFolder(nodeFolder(spec.runFolder, node));
     const network = `all nodes use ${usual}: ${error.why}`;
     return { ...(await start('host')), network };
   }

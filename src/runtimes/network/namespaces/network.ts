@@ -2,8 +2,9 @@
  * A run's own network: every node has an address and all ports to itself. The controller reaches
  * the nodes from this host; the links' proxies are in the middle.
  */
-import { allLinks, type Link, linkName, type NodeId } from '../../../core/ids.ts';
+import { type Link, linkName, type NodeId } from '../../../core/ids.ts';
 import type { Address, ServerPorts } from '../../../core/seams/system.ts';
+import type { Topology } from '../../../core/topology.ts';
 import type { ProxyAddresses } from '../../../links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { addressAt, type Places, portsOfLink, toxiproxyPort } from '../places.ts';
@@ -29,7 +30,7 @@ export interface Network extends AsyncDisposable {
 }
 
 export interface NetworkSpec {
-  readonly nodes: readonly NodeId[];
+  readonly topology: Topology;
   readonly ports: ServerPorts;
   /** Whether nodes see all connections as coming from localhost. */
   readonly asLocalhost: boolean;
@@ -43,14 +44,15 @@ export interface NetworkSpec {
 
 /** Disposal removes this host's interface; the rest ends with the process given to `onSpawn`. */
 export async function openNetwork(spec: NetworkSpec): Promise<Network> {
-  const { nodes, ports, asLocalhost, onSpawn, openNodes } = spec;
+  const { topology, ports, asLocalhost, onSpawn, openNodes } = spec;
+  const { nodes } = topology;
   const kept = openNodes === undefined ? nodes : [];
   const opened = await openNamespaces(kept, (pid) => onSpawn(pid, keepersGroup));
   const network = await connectHost(opened.hub, process.pid % networksMax);
   const addresses = addressesOf(network, nodes);
   const namespaces = openNodes ? { ...opened, nodes: await openNodes(addresses) } : opened;
-  const proxies = proxiesIn(addresses, nodes, ports);
-  const links = allLinks(nodes).map((link) => ({ link, proxies: proxies(link) }));
+  const proxies = proxiesIn(addresses, topology, ports);
+  const links = topology.links.map((link) => ({ link, proxies: proxies(link) }));
   await inNetwork(namespaces.hub, ['nft', '-f', '-'], hubRules(addresses, nodes, links));
   await configure(namespaces, network, addresses);
   await Promise.all(
@@ -84,12 +86,12 @@ const proxyPortFirst = 10_000;
 
 function proxiesIn(
   addresses: NetworkAddresses,
-  nodes: readonly NodeId[],
+  { links }: Topology,
   ports: ServerPorts,
 ): (link: Link) => readonly ProxyAddresses[] {
   let next = proxyPortFirst;
   const proxies = new Map(
-    allLinks(nodes).map((link) => {
+    links.map((link) => {
       const behind = (port: number): Address => ({ host: addresses.behind(link), port });
       const ofLink = portsOfLink(link, ports).map((port) => ({
         listen: { host: addresses.hub, port: next++ },

@@ -1,18 +1,18 @@
 /** The runtime seam's `Links` on a simulated network. */
-import { allHostPairs, allLinks, type Link, type NodeId } from '../../../core/ids.ts';
+import type { Link } from '../../../core/ids.ts';
 import type { LinkProbe, Links, ProbeResult } from '../../../core/seams/runtime.ts';
 import { probeAnswerFrame, probeFrame } from '../../../../nodes/sdk/wire.ts';
+import { hostPairsOf } from '../../../core/topology.ts';
 import type { Simulation } from '../simulation.ts';
 
-export function simulatedLinks(simulation: Simulation, nodes: readonly NodeId[]): Links {
+export function simulatedLinks(simulation: Simulation, all: readonly Link[]): Links {
   const { network } = simulation;
-  const all = allLinks(nodes);
   return {
     all,
     install: async ({ from, to }, fault) => network.install(from, to, fault),
     heal: async ({ from, to }, kinds) => network.heal(from, to, kinds),
     async healAll(kinds) {
-      for (const { from, to } of allHostPairs(nodes)) network.heal(from, to, kinds);
+      for (const { from, to } of hostPairsOf(all)) network.heal(from, to, kinds);
     },
     probe: (link, timeoutMs, bytesMin) => probe(simulation, link, timeoutMs, bytesMin),
     closedPorts: async () => [],

@@ -1,0 +1,111 @@
+/**
+ * The topology of a cluster: its nodes with their roles, and the links between them. A plan records
+ * the roles, and everything else follows from them and `--nodes`, so that a campaign or a shrinker
+ * can change that number alone.
+ */
+import { clientsHost, type HostId, type HostPair, type Link, type NodeId, nodeIds } from './ids.ts';
+
+/** What a plan records about a role. */
+export interface PlannedRole {
+  readonly name: string;
+  /** A number of nodes, `nodes` for as many as the plan has, or their names. */
+  readonly count: number | 'nodes' | readonly string[];
+  /** Whether its nodes have ports. No link leads to a node without any. */
+  readonly listens: boolean;
+  /** Whether its nodes reach each other. */
+  readonly hasPeers: boolean;
+  readonly servesClients: boolean;
+  /** Whether nemeses may strike its nodes and their links. */
+  readonly faults: boolean;
+  /** Its nodes run once, to their end, before the load. */
+  readonly job: boolean;
+}
+
+export interface Topology {
+  readonly roles: readonly RoleNodes[];
+  /** All nodes, jobs too, in the order of their roles. */
+  readonly nodes: readonly NodeId[];
+  /** Every directed link: from each node, and from the clients, to each node that listens. */
+  readonly links: readonly Link[];
+}
+
+export interface RoleNodes extends Omit<PlannedRole, 'count'> {
+  readonly nodes: readonly NodeId[];
+}
+
+/** The fields of a plan that decide its topology. Without roles, the nodes are n1 … nN. */
+export interface Sized {
+  readonly nodes: number;
+  readonly roles?: readonly PlannedRole[] | undefined;
+}
+
+/** Of roles and nodes: what Compose allows for a service, as long as a host name may be. */
+export const roleNameForm = /^[a-zA-Z0-9][\w.-]{0,59}$/;
+
+/** The name of the role of a system that declares none. */
+export const soleRole = 'node';
+
+export function topologyOf({ nodes: size, roles: planned }: Sized): Topology {
+  const roles: readonly RoleNodes[] = planned?.map(({ count, ...role }) => ({
+    ...role,
+    nodes: namesOf(role.name, count, size) as readonly NodeId[],
+  })) ?? [{ ...alike, nodes: nodeIds(size) }];
+  const placed = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
+  const receivers = placed.filter(({ role }) => role.listens);
+  const between = placed.flatMap((from) =>
+    receivers
+      .filter((to) => to !== from && (to.role !== from.role || to.role.hasPeers))
+      .map((to) => ({ from: from.id, to: to.id })),
+  );
+  const ofClients = receivers.map(({ id }) => ({ from: clientsHost, to: id }));
+  return { roles, nodes: placed.map(({ id }) => id), links: [...between, ...ofClients] };
+}
+
+const alike: Omit<RoleNodes, 'nodes'> = {
+  name: soleRole,
+  listens: true,
+  hasPeers: true,
+  servesClients: true,
+  faults: true,
+  job: false,
+};
+
+/** A role that follows `--nodes` numbers even a single node, so that its name never changes. */
+function namesOf(role: string, count: PlannedRole['count'], size: number): readonly string[] {
+  if (typeof count === 'object') return count;
+  if (count === 1) return [role];
+  return Array.from({ length: count === 'nodes' ? size : count }, (_, i) => `${role}-${i + 1}`);
+}
+
+/** Undefined for the clients. */
+export const roleOf = ({ roles }: Topology, host: HostId): RoleNodes | undefined =>
+  roles.find(({ nodes }) => nodes.includes(host as NodeId));
+
+const nodesWhere = ({ roles }: Topology, test: (role: RoleNodes) => boolean): readonly NodeId[] =>
+  roles.filter(test).flatMap(({ nodes }) => nodes);
+
+/** The nodes that run during the load: all but jobs. */
+export const serviceNodes = (topology: Topology): readonly NodeId[] =>
+  nodesWhere(topology, ({ job }) => !job);
+
+/** The nodes that clients open sessions with. */
+export const clientNodes = (topology: Topology): readonly NodeId[] =>
+  nodesWhere(topology, ({ servesClients }) => servesClients);
+
+/** The nodes that nemeses may strike. */
+export const faultNodes = (topology: Topology): readonly NodeId[] =>
+  nodesWhere(topology, ({ faults, job }) => faults && !job);
+
+/** The nodes that this one has links to. */
+export const receiversOf = ({ links }: Topology, sender: HostId): readonly NodeId[] =>
+  links.filter(({ from }) => from === sender).map(({ to }) => to);
+
+/**
+ * Every direction in which traffic can flow: the links, and the replies on those whose receiver has
+ * no link back, such as the replies to clients.
+ */
+export function hostPairsOf(links: readonly Link[]): readonly HostPair[] {
+  const names = new Set(links.map(({ from, to }) => `${from} ${to}`));
+  const oneWay = links.filter(({ from, to }) => !names.has(`${to} ${from}`));
+  return [...links, ...oneWay.map(({ from, to }) => ({ from: to, to: from }))];
+}
