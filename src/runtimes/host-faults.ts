@@ -15,16 +15,14 @@ import { trueNowMs } from '../../nodes/sdk/host/node-host.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Clocks, DiskErrors, DiskHits, Disks } from '../core/seams/runtime.ts';
+import type { Clocks, DiskErrors, DiskHits } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
+import type { DiskInjector } from './cluster.ts';
 import { HostDisk } from './disks/model/host-disk.ts';
-import type { LaunchedNodes } from './nodes.ts';
 
-export interface HostFaultInjector {
+export interface HostFaultInjector extends DiskInjector {
   readonly clocks: Clocks;
-  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
-  hasFaultyDisk(node: NodeId): boolean;
-  emptyDisk(node: NodeId): Promise<boolean>;
+  readonly emptyDisk: (node: NodeId) => Promise<boolean>;
 }
 
 /**

@@ -13,6 +13,7 @@ import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock, hostDate, nsPerMs, sleep } from '../core/time.ts';
 import { createMutex } from '../links/mutex.ts';
+import type { DiskInjector } from './cluster.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
 import { diedAtStart, didNotAnswer } from './failed-start.ts';
@@ -38,25 +39,16 @@ export interface RunningNode {
 type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Promise<Answer>;
 
 /** How the controller requests a node's status, and the clock for its timeouts. */
-export interface Asking {
+export interface HealthChecks {
   readonly clock: Clock;
   /** Rejects when the node has not answered in time. */
   readonly status: Ask<NodeStatus>;
   /** Replaces `status` until the nodes are set up, for systems with a `setUp`. */
   readonly canBeSetUp?: Ask<unknown>;
-  /**
-   * Whether the node's disk has a fault that may make it exit by itself. Absent if that cannot
-   * happen.
-   */
-  readonly hasFaultyDisk?: (node: NodeId) => boolean;
-  /**
-   * Removes everything from the disk of a dead node. False if it had written nothing there.
-   * `readyAt` is the host's date at the end of the node's last startup.
-   */
-  readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
-  /** Called when a restarted node has finished its startup. */
-  readonly onRestarted?: (node: NodeId) => void;
 }
+
+/** What starting and stopping nodes needs from their disks. */
+export type NodeDisks = Pick<DiskInjector, 'emptyDisk'> & Partial<DiskInjector>;
 
 /** Starts a stopped node on its existing disk. */
 export type Launch = (node: NodeId) => Promise<RunningNode>;
@@ -87,7 +79,8 @@ export const nodeFolder = (runFolder: string, node: NodeId): string =>
 export function launchedNodes(
   spec: ClusterSpec,
   launch: Launch,
-  { clock, status: ask, canBeSetUp, hasFaultyDisk = () => false, emptyDisk, onRestarted }: Asking,
+  { clock, status: ask, canBeSetUp }: HealthChecks,
+  { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
 ): LaunchedNodes {
   const running = new Map<NodeId, RunningNode>();
   /** The size of each node's output at its last start. */
@@ -280,7 +273,7 @@ const orEnd =
     Promise.race([question(node), end]);
 
 /** Requests the status at the nodes' addresses, with timeouts in the host's time. */
-export const atTheirAddresses = ({ system, options }: ClusterSpec): Omit<Asking, 'emptyDisk'> => ({
+export const atTheirAddresses = ({ system, options }: ClusterSpec): HealthChecks => ({
   clock: hostClock,
   status: ({ address }, timeoutMs, node) => system.status(address, timeoutMs, node, options),
   ...(system.canBeSetUp && {

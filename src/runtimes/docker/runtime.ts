@@ -6,17 +6,16 @@
  */
 import { mkdirSync } from 'node:fs';
 import { environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
-import { present } from '../../core/present.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
+import { type Backend, startCluster } from '../cluster.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
-import { atTheirAddresses, dataSince, type Launch, launchedNodes, nodeFolder } from '../nodes.ts';
+import { atTheirAddresses, dataSince, nodeFolder } from '../nodes.ts';
 import { type Reaper, startReaper } from '../reaper.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { needServedDisks, refuseWithoutDisks } from '../disks/served/disks-of-servers.ts';
@@ -64,16 +63,18 @@ export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<Addre
     inBestNetwork(
       spec,
       network,
-      (choice) => startCluster(spec, choice, signal),
+      (choice) =>
+        startCluster(spec, (resources) => openBackend(spec, choice, resources, signal), signal),
       'a network of Docker',
     ),
 });
 
-async function startCluster(
+async function openBackend(
   spec: ClusterSpec,
   choice: 'own' | 'host',
+  resources: AsyncDisposableStack,
   signal: AbortSignal,
-): Promise<AddressedCluster> {
+): Promise<Backend<AddressedCluster>> {
   for (const node of spec.topology.nodes)
     mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const docker = await connectDocker();
@@ -87,18 +88,17 @@ async function startCluster(
   signal.throwIfAborted();
   const runId = freshRunId();
   const record = recordRun('docker', runId, spec.runFolder);
-  await using starting = new AsyncDisposableStack();
   const reaper = startReaper(import.meta.url, record);
-  starting.defer(() => removeAll(record, reaper));
-  const watch = starting.use(await watchDaemon(docker));
+  resources.defer(() => removeAll(record, reaper));
+  const watch = resources.use(await watchDaemon(docker));
   const labels = runLabels(runId, spec.runFolder);
   const run: DockerRun = { docker, runId, labels, images, spec, dataFolder };
   await createDisks(run);
   const supervisor =
     choice === 'own' || needServedDisks(spec)
-      ? starting.use(superviseRun(spec.runFolder))
+      ? resources.use(superviseRun(spec.runFolder))
       : undefined;
-  const { links, places, agent, ...connected } = starting.use(
+  const { links, places, agent, ...connected } = resources.use(
     choice === 'own'
       ? await connectDirectly(run, supervisor!, signal)
       : await connectByGate(run, signal),
@@ -107,38 +107,29 @@ async function startCluster(
   const versions = nodeVersions(spec);
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
   const containers = nodeContainers(run, places, { faults: host, disks, versions });
-  if (spec.keepDisks) starting.defer(() => containers.keepDisks());
-  starting.use(disks);
-  const clocks = starting.use(clocksOfServers(spec));
-  const launch: Launch = async (node) => {
-    const started = await containers.launch(node);
-    clocks?.started(node, await pidOf(containers.all.get(node)!));
-    return started;
-  };
-  const emptyDisk = (node: NodeId, readyAt: Date) =>
-    emptyDiskOf(run, node, dataSince(spec, readyAt));
-  const asking = { ...atTheirAddresses(spec), emptyDisk, ...(host ?? disks) };
-  const nodes = starting.use(launchedNodes(spec, launch, asking));
-  const members = connected.members(containers);
-  await nodes.startAll(signal).catch(async (error: unknown) => {
-    throw members.explain === undefined ? error : await members.explain(error);
-  });
-  clocks?.check();
-  const started = starting.move();
+  if (spec.keepDisks) resources.defer(() => containers.keepDisks());
+  resources.use(disks);
+  const clocks = resources.use(clocksOfServers(spec));
   return {
-    clock: hostClock,
-    topology: spec.topology,
-    nodes,
-    links,
-    versions,
-    ...present({ clocks: clocks ?? host?.clocks, disks: (host ?? disks)?.disks(nodes) }),
-    hasOtherStorage: spec.system.node.kind === 'server',
-    afterSetUp: async () => disks?.settle(),
-    ...members,
-    toxiproxy: connected.toxiproxy,
-    ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
-    lost: watch.lost,
-    [Symbol.asyncDispose]: () => started.disposeAsync(),
+    async launch(node) {
+      const started = await containers.launch(node);
+      clocks?.started(node, await pidOf(containers.all.get(node)!));
+      return started;
+    },
+    health: atTheirAddresses(spec),
+    emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
+    clocks: clocks ?? host?.clocks,
+    disks: host ?? disks,
+    cluster: {
+      clock: hostClock,
+      links,
+      versions,
+      hasOtherStorage: spec.system.node.kind === 'server',
+      ...connected.members(containers),
+      toxiproxy: connected.toxiproxy,
+      ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
+      lost: watch.lost,
+    },
   };
 }
 

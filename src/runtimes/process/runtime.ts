@@ -1,29 +1,21 @@
 /**
  * The `process` runtime: nodes are processes on this host, links are Toxiproxy proxies.
  *
- * Start order: supervisor, network, Toxiproxy, all links, nodes. They are stopped in reverse order
- * by one stack of disposables, both after a failed start and at the end of the run.
+ * Start order: supervisor, network, Toxiproxy, all links, nodes.
  */
 import { mkdirSync } from 'node:fs';
 import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
-import { present } from '../../core/present.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { clientsBy } from '../clients-by.ts';
+import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
-import {
-  type Asking,
-  atTheirAddresses,
-  dataSince,
-  launchedNodes,
-  nodeFolder,
-  type Launch,
-} from '../nodes.ts';
+import { atTheirAddresses, dataSince, nodeFolder } from '../nodes.ts';
 import { besideLinks } from './beside-links.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
@@ -52,9 +44,6 @@ export function notAProcess(
   return why === undefined ? undefined : `the links of ${name} cannot be separated: ${why}`;
 }
 
-/** Never aborts: if the host is lost, so is the controller. */
-const neverLost = new AbortController();
-
 type Planned = Pick<Plan, 'toxiproxy'> & Partial<Pick<Plan, 'concurrency' | 'network'>>;
 
 /**
@@ -67,86 +56,70 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
     clock: hostClock,
     isVirtual: false,
     date: hostDate,
-    start: (spec, signal) => startCluster(spec, plan, signal),
+    async start(spec, signal) {
+      refuseFewFiles(spec.topology.links.length, plan.concurrency ?? 0);
+      return inBestNetwork(spec, plan.network ?? 'auto', (choice) =>
+        startCluster(
+          spec,
+          (resources) => openBackend(spec, plan, choice, resources, signal),
+          signal,
+        ),
+      );
+    },
   };
 }
 
-async function startCluster(
-  spec: ClusterSpec,
-  planned: Planned,
-  signal: AbortSignal,
-): Promise<AddressedCluster> {
-  refuseFewFiles(spec.topology.links.length, planned.concurrency ?? 0);
-  return inBestNetwork(spec, planned.network ?? 'auto', (network) =>
-    startNodes(spec, planned, network, signal),
-  );
-}
-
-async function startNodes(
+async function openBackend(
   spec: ClusterSpec,
   { toxiproxy, network: asked }: Planned,
   choice: 'own' | 'host',
+  resources: AsyncDisposableStack,
   signal: AbortSignal,
-): Promise<AddressedCluster> {
-  await using starting = new AsyncDisposableStack();
-  for (const node of spec.topology.nodes)
-    mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
+): Promise<Backend<AddressedCluster>> {
+  const { topology, runFolder } = spec;
+  for (const node of topology.nodes) mkdirSync(nodeFolder(runFolder, node), { recursive: true });
   const { node: kind } = spec.system;
-  if (!spec.keepDisks) markDisks(spec.runFolder);
-  const supervisor = starting.use(superviseRun(spec.runFolder));
+  if (!spec.keepDisks) markDisks(runFolder);
+  const supervisor = resources.use(superviseRun(runFolder));
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
+  // Configurations that work in the host's network also work in this one.
+  const asLocalhost = asked !== 'own';
   const network =
     kind.kind === 'server' && choice === 'own'
-      ? starting.use(
-          await openNetwork({
-            topology: spec.topology,
-            ports: kind.ports,
-            // Configurations that work in the host's network also work in this one.
-            asLocalhost: asked !== 'own',
-            onSpawn,
-          }),
-        )
+      ? resources.use(await openNetwork({ topology, ports: kind.ports, asLocalhost, onSpawn }))
       : undefined;
-  const own = network && inOwnNetwork(network);
   const places = network?.places ?? (await placesOnHost(spec));
-  const { links, toxiproxy: proxy } = starting.use(
+  const { links, toxiproxy: proxy } = resources.use(
     await startLinks(spec, { toxiproxy, places, network, onSpawn }, signal),
   );
   const processes = new Map<NodeId, NodeProcess>();
   const host = hostFaultsOfPrograms(spec);
-  const clocks = starting.use(clocksOfServers(spec));
-  const disks = starting.use(disksOfServers(spec, supervisor));
+  const clocks = resources.use(clocksOfServers(spec));
+  const disks = resources.use(disksOfServers(spec, supervisor));
   const versions = nodeVersions(spec);
-  const launch: Launch = async (node) => {
-    const command = commandOf(versions.specOf(node), places, node, supervisor.temporaryFolder);
-    const started = startNode((await disks?.mounted(command)) ?? command, supervisor);
-    processes.set(node, started);
-    clocks?.started(node, started.pid);
-    return started;
-  };
-  const asking = { ...atTheirAddresses(spec), ...emptyingFolders(spec), ...(host ?? disks) };
-  const nodes = starting.use(launchedNodes(spec, launch, asking));
-  await nodes.startAll(signal).catch(async (error: unknown) => {
-    throw own === undefined ? error : await own.explain(error);
-  });
-  clocks?.check();
-  const started = starting.move();
   return {
-    clock: hostClock,
-    topology: spec.topology,
-    nodes,
-    links,
-    versions,
-    ...present({ clocks: clocks ?? host?.clocks, disks: (host ?? disks)?.disks(nodes) }),
-    hasOtherStorage: kind.kind === 'server',
-    afterSetUp: async () => disks?.settle(),
-    ...own,
-    // In a network of its own, a node has no way around the links.
-    ...(network === undefined && besideLinks(spec, places, processes)),
-    toxiproxy: proxy,
-    ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
-    lost: neverLost.signal,
-    [Symbol.asyncDispose]: () => started.disposeAsync(),
+    async launch(node) {
+      const command = commandOf(versions.specOf(node), places, node, supervisor.temporaryFolder);
+      const started = startNode((await disks?.mounted(command)) ?? command, supervisor);
+      processes.set(node, started);
+      clocks?.started(node, started.pid);
+      return started;
+    },
+    health: atTheirAddresses(spec),
+    emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
+    clocks: clocks ?? host?.clocks,
+    disks: host ?? disks,
+    cluster: {
+      clock: hostClock,
+      links,
+      versions,
+      hasOtherStorage: kind.kind === 'server',
+      // In a separate network, a node has no way around the links.
+      ...(network ? inOwnNetwork(network) : besideLinks(spec, places, processes)),
+      toxiproxy: proxy,
+      ...clientsBy(spec.system, topology.nodes, (node) => places.client(node)),
+      lost: neverLost,
+    },
   };
 }
 
@@ -155,14 +128,12 @@ const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined 
     ? injectHostFaults({ ...spec.topology, seed: spec.seed }, (node) => dataFolderOf(spec, node))
     : undefined;
 
-const emptyingFolders = (spec: ClusterSpec): Pick<Asking, 'emptyDisk'> => ({
-  async emptyDisk(node, readyAt) {
-    const folder = dataFolderOf(spec, node);
-    const hasData = hasFileNewerThan(folder, dataSince(spec, readyAt));
-    emptyFolder(folder);
-    return hasData;
-  },
-});
+function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolean {
+  const folder = dataFolderOf(spec, node);
+  const hasData = hasFileNewerThan(folder, dataSince(spec, readyAt));
+  emptyFolder(folder);
+  return hasData;
+}
 
 const placesOnHost = ({ system: { node }, topology }: ClusterSpec): Promise<Places> =>
   node.kind === 'program' ? portsOfOneHost(topology) : hostsOfTheirOwn(topology, node.ports);

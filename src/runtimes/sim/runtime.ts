@@ -13,7 +13,8 @@ import type { NodeId } from '../../core/ids.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { runtimeTraits } from '../capabilities.ts';
-import { type Asking, launchedNodes, type Launch } from '../nodes.ts';
+import { type Backend, neverLost, startCluster } from '../cluster.ts';
+import type { HealthChecks, Launch } from '../nodes.ts';
 import { simulatedClocks } from './clock/clocks.ts';
 import { virtualClock, virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
 import { describeConditions } from './conditions.ts';
@@ -37,9 +38,9 @@ export function notSimulated({ name, node }: System): string | undefined {
 }
 
 /** The programs of a cluster's nodes, and how others talk to them. */
-export interface Inhabitants extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
+export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
   readonly program: SimulatedProgram;
-  readonly asking: Pick<Asking, 'status' | 'canBeSetUp'>;
+  readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
   readonly links?: Pick<Links, 'probe' | 'closedPorts'>;
   /** Called once, before any node starts. */
   join(simulation: Simulation): void;
@@ -70,25 +71,26 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     simulated,
     async start(spec, signal) {
       const { node } = spec.system;
-      const inhabitants =
+      const programs =
         node.kind === 'server'
           ? await (await import('./servers.ts')).servers(spec, node, await simulated())
           : ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
-      return startCluster(time, spec, inhabitants, options, signal);
+      const open = async (resources: AsyncDisposableStack) =>
+        openBackend(time, spec, programs, options, resources);
+      return startCluster(spec, open, signal);
     },
   };
 }
 
-async function startCluster(
+function openBackend(
   time: VirtualTime,
   spec: ClusterSpec,
-  inhabitants: Inhabitants,
+  programs: SimulatedNodes,
   options: SimRuntimeOptions,
-  signal: AbortSignal,
-): Promise<Cluster> {
-  await using starting = new AsyncDisposableStack();
+  resources: AsyncDisposableStack,
+): Backend {
   const clock = virtualClock(time);
-  const output = starting.use(
+  const output = resources.use(
     options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
   );
   const conditions = conditionsOf(spec.options, spec.seed);
@@ -96,7 +98,7 @@ async function startCluster(
   const logs = new Map<NodeId, string[]>();
   const simulation = new Simulation({
     seed: `${spec.seed}/world`,
-    program: inhabitants.program,
+    program: programs.program,
     settings: { members: spec.topology.nodes, bugs: spec.bugs, options: spec.options },
     conditions,
     time,
@@ -111,35 +113,30 @@ async function startCluster(
     onExit: (node, how) => onExit.get(node)?.(how),
   });
   simulation.network.onDelivery = options.onDelivery;
-  inhabitants.join(simulation);
-  starting.use(handleUncaughtErrors());
-  starting.defer(time.start());
-  const nodes = starting.use(
-    launchedNodes(spec, launchIn(simulation, onExit, logs), {
-      emptyDisk: async (node) => simulation.replaceDisk(node),
-      clock,
-      ...inhabitants.asking,
-      hasFaultyDisk: (node) => simulation.disk(node).isFaulty,
-    }),
-  );
-  await nodes.startAll(AbortSignal.any([signal, inhabitants.lost]));
-  const started = starting.move();
+  programs.join(simulation);
+  resources.defer(() => simulation.network.over());
+  resources.use(handleUncaughtErrors());
+  resources.defer(time.start());
+  const emptyDisk = async (node: NodeId) => simulation.replaceDisk(node);
   return {
-    clock,
-    topology: spec.topology,
-    nodes,
-    links: { ...simulatedLinks(simulation, spec.topology.links), ...inhabitants.links },
+    launch: launchIn(simulation, onExit, logs),
+    health: { clock, ...programs.health },
+    emptyDisk,
     clocks: simulatedClocks(simulation),
-    disks: simulatedDisks(simulation, spec.seed, nodes),
-    toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
-    connect: inhabitants.connect,
-    ...(inhabitants.clientAddresses && { clientAddresses: inhabitants.clientAddresses }),
-    lost: inhabitants.lost,
-    async [Symbol.asyncDispose]() {
-      await turnOfEventLoop();
-      await started.disposeAsync();
-      simulation.network.over();
+    disks: {
+      disks: (nodes) => simulatedDisks(simulation, spec.seed, nodes),
+      hasFaultyDisk: (node) => simulation.disk(node).isFaulty,
+      emptyDisk,
     },
+    cluster: {
+      clock,
+      links: { ...simulatedLinks(simulation, spec.topology.links), ...programs.links },
+      toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
+      connect: programs.connect,
+      ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
+      lost: programs.lost,
+    },
+    beforeStop: turnOfEventLoop,
   };
 }
 
@@ -150,16 +147,16 @@ const logLinesMax = 500;
 function ownPrograms(
   spec: ClusterSpec,
   { program, connect, hasImmutableFrames = false }: SimulatedSystem,
-): Inhabitants {
+): SimulatedNodes {
   let simulation: Simulation;
   return {
     program,
-    lost: neverLost.signal,
+    lost: neverLost,
     join(started) {
       simulation = started;
       simulation.network.sharesFrames = hasImmutableFrames && spec.bugs.length === 0;
     },
-    asking: {
+    health: {
       status: (_, timeoutMs, node) =>
         askStatus(simulation.clientEnv(node, 'controller'), node, timeoutMs),
     },
@@ -203,9 +200,6 @@ const launchIn =
       output: () => log.join('\n'),
     };
   };
-
-/** Never aborts: the cluster depends on nothing outside of this process. */
-const neverLost = new AbortController();
 
 /** Lets Node report the last unhandled rejections while `handleUncaughtErrors` is still active. */
 const turnOfEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -18,7 +18,7 @@ import { isNodeJs } from './node-command.ts';
 import { simulatedHost, type SimulatedPlace } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
 import type { SimulatedHostId } from './network/link.ts';
-import type { Inhabitants } from './runtime.ts';
+import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
 
 /** `clients` is the host of the code that talks to the servers. */
@@ -26,7 +26,7 @@ export async function servers(
   spec: ClusterSpec,
   server: Server,
   clients: ClientsHost,
-): Promise<Inhabitants> {
+): Promise<SimulatedNodes> {
   const {
     system,
     topology: { nodes },
@@ -67,7 +67,7 @@ export async function servers(
       simulation.time.turnAfterEveryEvent();
       clients.join(simulation.network, nodes);
     },
-    asking: {
+    health: {
       status: (_, timeoutMs, node) => system.status(direct(node), timeoutMs, node, options),
       ...(system.canBeSetUp && {
         canBeSetUp: (_, timeoutMs, node) =>

@@ -6,8 +6,8 @@ import { mkdirSync } from 'node:fs';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/ids.ts';
-import type { ClusterSpec, Disks } from '../../../core/seams/runtime.ts';
-import type { LaunchedNodes } from '../../nodes.ts';
+import type { ClusterSpec } from '../../../core/seams/runtime.ts';
+import type { DiskInjector } from '../../cluster.ts';
 import { dataFolderOf } from '../../process/commands.ts';
 import { signalNode } from '../../supervisor/group.ts';
 import type { NodeCommand } from '../../process/node-process.ts';
@@ -16,13 +16,7 @@ import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { noServedDisks } from './no-disks.ts';
 
 /** The served disks of a run's nodes. */
-export interface ServedDisks extends AsyncDisposable {
-  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
-  hasFaultyDisk(node: NodeId): boolean;
-  /** Ends the set-up: makes everything on all disks durable. */
-  settle(): Promise<void>;
-  emptyDisk(node: NodeId): Promise<boolean>;
-  onRestarted(node: NodeId): void;
+export interface ServedDisks extends Required<DiskInjector>, AsyncDisposable {
   of(node: NodeId): DiskProcess;
 }
 

@@ -1,0 +1,79 @@
+/**
+ * Starts a cluster, in any runtime. A runtime supplies a backend: its network, a way to launch one
+ * node, and its faults of clocks and disks. What the backend opens is stopped in reverse order,
+ * both after a failed start and at the end of the run.
+ */
+import type { NodeId } from '../core/ids.ts';
+import { present } from '../core/present.ts';
+import type { Clocks, Cluster, ClusterSpec, Disks } from '../core/seams/runtime.ts';
+import { type HealthChecks, type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
+
+/** The members of a cluster that every runtime has in the same way. */
+type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
+
+export interface Backend<Started extends Cluster = Cluster> {
+  readonly launch: Launch;
+  readonly health: HealthChecks;
+  /** Removes everything from the disk of a dead node, unless `disks` does. */
+  readonly emptyDisk: DiskInjector['emptyDisk'];
+  /** `check` throws if a node runs a program whose clock cannot be skewed. */
+  readonly clocks: (Clocks & { check?(): void }) | undefined;
+  readonly disks: DiskInjector | undefined;
+  /** The rest of the cluster: its links, its clients, and what its network can detect. */
+  readonly cluster: Omit<Started, Common>;
+  /** Awaited before the nodes of a running cluster are stopped. */
+  beforeStop?(): Promise<void>;
+}
+
+export interface DiskInjector {
+  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
+  /** Whether the node's disk has a fault that may make it exit. */
+  readonly hasFaultyDisk: (node: NodeId) => boolean;
+  /**
+   * Removes everything from the disk of a dead node. False if it had written nothing there.
+   * `readyAt` is the host's date at the end of the node's last startup.
+   */
+  readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
+  /** Called when a restarted node has finished its startup. */
+  readonly onRestarted?: (node: NodeId) => void;
+  /** Ends the set-up: makes everything on all disks durable. */
+  settle?(): Promise<void>;
+}
+
+/** Resolves when all nodes are ready. `open` puts what must be stopped on the stack. */
+export async function startCluster<Started extends Cluster>(
+  spec: ClusterSpec,
+  open: (resources: AsyncDisposableStack) => Promise<Backend<Started>>,
+  signal: AbortSignal,
+): Promise<Started> {
+  await using starting = new AsyncDisposableStack();
+  const backend = await open(starting);
+  const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
+  const { explain, lost } = cluster as Omit<Cluster, Common>;
+  const nodes = starting.use(launchedNodes(spec, launch, health, disks ?? { emptyDisk }));
+  try {
+    await nodes.startAll(AbortSignal.any([signal, lost]));
+  } catch (error) {
+    throw (await explain?.(error)) ?? error;
+  }
+  clocks?.check?.();
+  const started = starting.move();
+  const injectors = present({
+    clocks,
+    disks: disks?.disks(nodes),
+    afterSetUp: disks?.settle?.bind(disks),
+  });
+  const common: Pick<Cluster, Common> = {
+    topology: spec.topology,
+    nodes,
+    ...injectors,
+    async [Symbol.asyncDispose]() {
+      await backend.beforeStop?.();
+      await started.disposeAsync();
+    },
+  };
+  return { ...cluster, ...common } as Started;
+}
+
+/** For a cluster that depends on nothing that it could outlive. */
+export const neverLost: AbortSignal = new AbortController().signal;
