@@ -17,6 +17,7 @@ import { builtIn } from '../src/run/definitions.ts';
 import { familiesOf } from '../src/run/families.ts';
 import { makePlan } from '../src/run/plan.ts';
 import { simulate } from '../src/run/simulate.ts';
+import { kindOf } from '../src/runtimes/capabilities.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { builtDsp } from './built-dsp.ts';
 
@@ -60,7 +61,7 @@ async function speedOf(nodes: number, seed: string): Promise<number> {
 function measureCampaign(): void {
   using out = temporaryFolder();
   const system = builtIn.systems['replicated-log']!;
-  const nemeses = familiesOf('sim', system.node.kind, system).join(',');
+  const nemeses = familiesOf('sim', kindOf(system), system).join(',');
   const flags = `--runtime sim --nemesis ${nemeses} --time-limit 30 --no-vary --seed 1 --workers 1 -q`;
   const cpuSeconds = cpuSecondsOfDsp([
     'campaign',

@@ -2,9 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster, Nodes } from '../src/core/seams/runtime.ts';
 import { type NodeId, nodeIds } from '../src/core/ids.ts';
 import { nodeVersions } from '../src/runtimes/versions.ts';
-import { clusterSpec } from '../test/support/cluster-spec.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
-import { replicatedLog } from '../nodes/replicated-log/system.ts';
 import { firstFaults } from './drawn.fixture.ts';
 import { upgrade } from './upgrade.ts';
 
@@ -21,7 +19,7 @@ afterAll(() => simulated[Symbol.asyncDispose]());
 /** The cluster, with two versions and a record of its restarts. */
 function withVersions(more: Partial<Nodes> = {}) {
   const restarted: string[] = [];
-  const versions = nodeVersions(clusterSpec({ system: replicatedLog, runFolder: 'nowhere' }));
+  const versions = nodeVersions();
   const restart = (node: NodeId) => {
     restarted.push(`${node} ${versions.of(node)}`);
     return simulated.nodes.restart(node);

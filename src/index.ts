@@ -40,10 +40,10 @@ export type {
   NodeAddress,
   NodeAddresses,
   NodeStatus,
-  ServerNode,
   SetUpContext,
   Value,
 } from './core/seams/system.ts';
+export type { ServerNode } from './core/seams/role.ts';
 export { fail, info } from './core/seams/client.ts';
 export type { Step as TransactionStep } from '../workloads/transactions.ts';
 export type { CheckResult, Finding, Verdict } from './core/verdict.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import type { Server, ServerNode } from '../../src/core/seams/system.ts';
+import type { ServerNode, RoleNode } from '../../src/core/seams/role.ts';
+import { roleIn } from '../../test/support/sole-role.ts';
 import { fakeGateway, type Reply } from './gateway.fixture.ts';
 import { etcd } from './system.ts';
 
@@ -8,7 +9,7 @@ const members = nodeIds(3);
 const [n1, n2] = members as [NodeId, NodeId];
 
 describe('the command of a node', () => {
-  const command = (node: ServerNode) => (etcd.node as Server).command!(node);
+  const command = (node: ServerNode) => roleIn(etcd).command!(node as RoleNode);
   const clientAddress = { host: '127.9.1.2', port: 2379, others: {} };
   const folders = { dataFolder: '/disk', temporaryFolder: '/tmp/dsp' };
   const settings = {
@@ -54,7 +55,7 @@ describe('the status of a node', () => {
   };
   const asked = async (replies: readonly Reply[], timeoutMs = 5000) => {
     await using gateway = await fakeGateway(replies);
-    return await etcd.status({ ...gateway.address, others: {} }, timeoutMs, n2, {});
+    return await roleIn(etcd).status({ ...gateway.address, others: {} }, timeoutMs, n2, {});
   };
 
   test.each([

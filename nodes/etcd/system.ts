@@ -2,7 +2,9 @@
  * The system `etcd`: an unmodified third-party server. Its members address each other by name and
  * port; each client uses the JSON gateway of one node. See docs/etcd.md.
  */
-import type { Server, ServerNode, System } from '../../src/core/seams/system.ts';
+import type { ServerNode, Role } from '../../src/core/seams/role.ts';
+import type { System } from '../../src/core/seams/system.ts';
+import { soleRole } from '../../src/core/topology.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
@@ -12,11 +14,19 @@ import { askStatus } from './status.ts';
 const clientPort = 2379;
 const peerPort = 2380;
 
-const server: Server = {
-  kind: 'server',
+const server: Role = {
   image: 'quay.io/coreos/etcd:v3.5.21',
   command: commandOf,
   ports: { client: clientPort, peers: [peerPort] },
+  settled: allKnowOneLeader,
+  // Both ports speak HTTP, and both answer this.
+  probe: {
+    greets: false,
+    ask: new TextEncoder().encode(
+      'GET /version HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n',
+    ),
+  },
+  status: askStatus,
 };
 
 export const etcd: System<RegisterSession> = {
@@ -30,17 +40,9 @@ export const etcd: System<RegisterSession> = {
   options: optionsHelp,
   samples: optionSamples,
   checkOptions: readOptions,
-  node: server,
+  roles: { [soleRole]: server },
+  sessions: { followLeader: true, pooled: true },
   connect: async (address, { options }) => openSession(address, readOptions(options)),
-  settled: allKnowOneLeader,
-  // Both ports speak HTTP, and both answer this.
-  probe: {
-    greets: false,
-    ask: new TextEncoder().encode(
-      'GET /version HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n',
-    ),
-  },
-  status: askStatus,
 };
 
 /**

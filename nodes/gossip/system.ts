@@ -1,8 +1,8 @@
 /** The system `gossip`: nodes without a leader that exchange membership and updates. */
 import type { System } from '../../src/core/seams/system.ts';
 import type { PatternName } from '../patterns/registry.ts';
-import { askStatusAt, hostClientEnv } from '../sdk/host/client-env.ts';
-import { probeScript } from '../sdk/wire.ts';
+import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { promises } from './promises.ts';
@@ -27,12 +27,12 @@ export const gossip: System<GossipSession> = {
   samples: optionSamples,
   varied: { 'fan-out': ['1', '3'], 'snapshot-after-entries': ['10'] },
   checkOptions: readOptions,
-  node: { kind: 'program', module: new URL(`./main${extension}`, import.meta.url) },
+  ...demoNodes(
+    new URL(`./main${extension}`, import.meta.url),
+    (statuses, nodes) =>
+      statuses.length === nodes && statuses.every(({ generation }) => generation === nodes),
+  ),
   stallSecondsMax: () => 10,
   connect: (address, { client }) => openSession(hostClientEnv(address), client),
   leaderless: true,
-  settled: (statuses, nodes) =>
-    statuses.length === nodes && statuses.every(({ generation }) => generation === nodes),
-  probe: probeScript,
-  status: askStatusAt,
 };

@@ -6,8 +6,8 @@ import type { NodeId } from '../../src/core/ids.ts';
 import type { NodeStatus, System } from '../../src/core/seams/system.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
-import { askStatusAt, hostClientEnv } from '../sdk/host/client-env.ts';
-import { probeScript } from '../sdk/wire.ts';
+import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoNodes } from '../demo-nodes.ts';
 import { coreNodes, isCoreNode } from './layout.ts';
 import { optionSamples, optionsHelp, promises, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
@@ -57,7 +57,7 @@ export const partitionedStore: System<PartitionedStoreSession> = {
     'move-every-ms': ['100', '1000'],
   },
   checkOptions: readOptions,
-  node: { kind: 'program', module: new URL(`./main${extension}`, import.meta.url) },
+  ...demoNodes(new URL(`./main${extension}`, import.meta.url), settled),
   connect: (_, { client, node, nodes }) =>
     openClusterSession(client, {
       node,
@@ -65,9 +65,6 @@ export const partitionedStore: System<PartitionedStoreSession> = {
       envOf: (id) => hostClientEnv(nodes[id]!),
     }),
   withoutClients: coreNodes,
-  settled,
-  probe: probeScript,
-  status: askStatusAt,
 };
 
 /** The core has a leader, and each data node has a map of all partitions. */

@@ -3,8 +3,8 @@ import type { System } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
-import { askStatusAt, hostClientEnv } from '../sdk/host/client-env.ts';
-import { probeScript } from '../sdk/wire.ts';
+import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { openPaxosSession } from './session.ts';
@@ -26,12 +26,9 @@ export const paxos: System<RegisterSession> = {
   samples: optionSamples,
   varied: { 'snapshot-after-entries': ['20', '1000'], 'values-kept': ['64', '1000'] },
   checkOptions: readOptions,
-  node: { kind: 'program', module: new URL(`./main${extension}`, import.meta.url) },
+  ...demoNodes(new URL(`./main${extension}`, import.meta.url), allKnowOneLeader),
   // The time of ten elections.
   stallSecondsMax: (given) =>
     Math.max(10, (10 * readOptions(given)['election-timeout-ms-max']) / 1000),
   connect: (address, { client }) => openPaxosSession(hostClientEnv(address), client),
-  settled: allKnowOneLeader,
-  probe: probeScript,
-  status: askStatusAt,
 };

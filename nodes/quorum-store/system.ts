@@ -1,8 +1,8 @@
 /** The system `quorum-store`: registers and sets without a leader, read and written by quorums. */
 import type { System } from '../../src/core/seams/system.ts';
 import type { PatternName } from '../patterns/registry.ts';
-import { askStatusAt, hostClientEnv } from '../sdk/host/client-env.ts';
-import { probeScript } from '../sdk/wire.ts';
+import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoNodes } from '../demo-nodes.ts';
 import { asksForQuorums, checkOptions, optionSamples, optionsHelp, promises } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { openSession, type QuorumStoreSession } from './session.ts';
@@ -42,11 +42,11 @@ export const quorumStore: System<QuorumStoreSession> = {
   promises,
   varied: { 'snapshot-after-entries': ['20', '1000'], 'segment-bytes-max': ['1000', '100000'] },
   checkOptions,
-  node: { kind: 'program', module: new URL(`./main${extension}`, import.meta.url) },
+  ...demoNodes(
+    new URL(`./main${extension}`, import.meta.url),
+    (statuses, nodes) => statuses.length === nodes,
+  ),
   stallSecondsMax: (options) => (asksForQuorums(options) ? undefined : 10),
   connect: (address, { client }) => openSession(hostClientEnv(address), client),
   leaderless: true,
-  settled: (statuses, nodes) => statuses.length === nodes,
-  probe: probeScript,
-  status: askStatusAt,
 };

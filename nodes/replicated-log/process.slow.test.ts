@@ -8,8 +8,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import type { Address, NodeConfig, NodeProgram, NodeStatus } from '../../src/core/seams/system.ts';
+import type { Address, NodeConfig, NodeStatus } from '../../src/core/seams/system.ts';
 import { freeAddresses } from '../../src/runtimes/network/loopback.ts';
+import { roleIn } from '../../test/support/sole-role.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { replicatedLog } from './system.ts';
 
@@ -21,7 +22,7 @@ let folder: string;
 const addresses = new Map<NodeId, Address>();
 const running = new Map<NodeId, ChildProcess>();
 
-const program = fileURLToPath((replicatedLog.node as NodeProgram).module);
+const program = fileURLToPath(roleIn(replicatedLog).module!);
 const address = (node: NodeId): Address => addresses.get(node)!;
 const connect = (node: NodeId, client: string): Promise<RegisterSession> =>
   replicatedLog.connect({ ...address(node), others: {} }, { client, node, options: {}, nodes: {} });
@@ -54,14 +55,15 @@ function start(node: NodeId): ChildProcess {
 async function until(holds: (statuses: NodeStatus[]) => boolean): Promise<NodeStatus[]> {
   for (;;) {
     const asked = await Promise.allSettled(
-      ids.map((id) => replicatedLog.status({ ...address(id), others: {} }, 500, id, {})),
+      ids.map((id) => roleIn(replicatedLog).status({ ...address(id), others: {} }, 500, id, {})),
     );
     const answers = asked.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
     if (holds(answers)) return answers;
     await wait(20);
   }
 }
-const settled = (): Promise<NodeStatus[]> => until((all) => replicatedLog.settled(all, ids.length));
+const settled = (): Promise<NodeStatus[]> =>
+  until((all) => roleIn(replicatedLog).settled(all, ids.length));
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'dsp-nodes-'));

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { roleIn } from '../../test/support/sole-role.ts';
 import type { Env } from '../sdk/env.ts';
 import { listen } from '../kit/listen.ts';
 import { Simulation } from '../../src/runtimes/sim/simulation.ts';
@@ -83,7 +84,7 @@ describe('a cluster is settled', () => {
   const follows = { node: n2, role: 'follower', leader: n1, generation: 2 } as const;
 
   test('when all answer and know the one leader', () => {
-    expect(replicatedLog.settled([leads, follows], 2)).toBe(true);
+    expect(roleIn(replicatedLog).settled([leads, follows], 2)).toBe(true);
   });
 
   test.each([
@@ -93,6 +94,6 @@ describe('a cluster is settled', () => {
     ['one knows no leader', [leads, { ...follows, leader: undefined }]],
     ['one is behind', [leads, { ...follows, generation: 1 }]],
   ])('and not when %s', (_, statuses) => {
-    expect(replicatedLog.settled(statuses, 2)).toBe(false);
+    expect(roleIn(replicatedLog).settled(statuses, 2)).toBe(false);
   });
 });

@@ -1,10 +1,10 @@
 /** The system `replicated-log`: a linearizable key-value store over a leader's replicated log. */
 import type { System } from '../../src/core/seams/system.ts';
-import { askStatusAt, hostClientEnv } from '../sdk/host/client-env.ts';
+import { hostClientEnv } from '../sdk/host/client-env.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { promises, stallSecondsMax } from './promises.ts';
-import { probeScript } from '../sdk/wire.ts';
+import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { nodesAfter } from '../kit/retries.ts';
@@ -59,14 +59,11 @@ export const replicatedLog: System<StoreSession> = {
   samples: optionSamples,
   varied: { 'batch-entries-max': ['1', '8'], 'segment-bytes-max': ['1000', '100000'] },
   checkOptions: readOptions,
-  node: { kind: 'program', module: new URL(`./main${extension}`, import.meta.url) },
+  ...demoNodes(new URL(`./main${extension}`, import.meta.url), allKnowOneLeader),
   stallSecondsMax,
   connect: (address, { client, node, nodes, options }) =>
     openSession(hostClientEnv(address), client, {
       options,
       others: nodesAfter(node, Object.keys(nodes)).map((id) => hostClientEnv(nodes[id]!)),
     }),
-  settled: allKnowOneLeader,
-  probe: probeScript,
-  status: askStatusAt,
 };

@@ -9,6 +9,7 @@ import { familiesOf } from '../run/families.ts';
 import { makePlan, nemesisOf, withUsualOptions } from '../run/plan.ts';
 import type { Plan } from '../core/plan.ts';
 import { runName } from '../gate/judged-run.ts';
+import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
 import { pairsOf, variationOf, type IsFree } from './variation.ts';
 
@@ -43,7 +44,7 @@ export function cellsOf(
   const plans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
-    const families = familiesOf(settings.runtime, known?.node.kind ?? 'server', known);
+    const families = familiesOf(settings.runtime, known ? kindOf(known) : 'server', known);
     const mixes = entries.nemeses.flatMap((mix) => mixesOf(mix, families));
     return workloads.flatMap((workload) =>
       mixes.map((mix) => {

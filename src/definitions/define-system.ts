@@ -3,13 +3,13 @@
  * of the harness; there the file and the system's name are known for error messages.
  */
 import type { Described } from '../core/described.ts';
+import type { ServerNode } from '../core/seams/role.ts';
 import type {
   ConnectContext,
   NodeAddress,
   NodeAddresses,
   NodeStatus,
   OptionValues,
-  ServerNode,
   SessionFields,
   SetUpContext,
 } from '../core/seams/system.ts';

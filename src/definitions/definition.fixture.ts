@@ -1,7 +1,7 @@
 /** A minimal definition of a server that is never started. */
+import type { ServerNode } from '../core/seams/role.ts';
 import { defineSystem } from './define-system.ts';
 import { nodeIds } from '../core/ids.ts';
-import type { ServerNode } from '../core/seams/system.ts';
 
 export const shortest = defineSystem({
   image: 'my-kv:1',

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { roleIn } from '../../test/support/sole-role.ts';
 import type { DspError } from '../core/errors.ts';
+import type { RoleNode } from '../core/seams/role.ts';
 import type { System } from '../core/seams/system.ts';
 import { changed, firstNode, shortest } from './definition.fixture.ts';
 import { systemsIn } from './definitions.ts';
@@ -33,22 +35,21 @@ describe('a definition becomes a system', () => {
       bugs: [],
       patterns: [],
       options: {},
-      node: { kind: 'server', image: 'my-kv:1', ports: { client: 8080, peers: [8080] } },
+      roles: { node: { image: 'my-kv:1', ports: { client: 8080, peers: [8080] } } },
     });
   });
 
   test('whose peers meet at the client port unless others are named', () => {
-    expect(made({ ports: { client: 1, peers: [2, 3] } }).node).toMatchObject({
+    expect(roleIn(made({ ports: { client: 1, peers: [2, 3] } }))).toMatchObject({
       ports: { client: 1, peers: [2, 3] },
     });
   });
 
   test('whose command and environment are lists and texts, or made for each node', () => {
     const command = ({ id, members }: typeof firstNode) => [id, ...members];
-    const { node } = made({ command, environment: { HOME: '/' } });
-    if (node.kind !== 'server') expect.unreachable();
-    expect(node.command?.(firstNode)).toEqual(['n1', 'n1', 'n2', 'n3']);
-    expect(node.environment?.(firstNode)).toEqual({ HOME: '/' });
+    const node = roleIn(made({ command, environment: { HOME: '/' } }));
+    expect(node.command?.(firstNode as RoleNode)).toEqual(['n1', 'n1', 'n2', 'n3']);
+    expect(node.environment?.(firstNode as RoleNode)).toEqual({ HOME: '/' });
   });
 
   test('whose options may have a few values, and no others', () => {
@@ -65,7 +66,9 @@ describe('a definition becomes a system', () => {
   });
 
   test('whose probes are texts as bytes, an HTTP request unless others are given', () => {
-    expect(new TextDecoder().decode(made().probe.ask)).toMatch(/^GET \/ HTTP\/1\.1\r\nHost: /);
+    expect(new TextDecoder().decode(roleIn(made()).probe.ask)).toMatch(
+      /^GET \/ HTTP\/1\.1\r\nHost: /,
+    );
     expect(made()).not.toHaveProperty('clientProbe');
     expect(made({ probe: { ask: 'PING\r\n' }, clientProbe: { ask: '?', greets: true } })).toEqual(
       expect.objectContaining({
@@ -76,14 +79,14 @@ describe('a definition becomes a system', () => {
   });
 
   test('whose probes may be named by their protocol', () => {
-    const { probe, clientProbe } = made({ probe: 'redis', clientProbe: 'mysql' });
+    const { probe, clientProbe } = roleIn(made({ probe: 'redis', clientProbe: 'mysql' }));
     expect(new TextDecoder().decode(probe.ask)).toBe('PING\r\n');
     expect([probe.greets, clientProbe?.greets]).toEqual([false, true]);
   });
 
   test('whose clients may use several ports', () => {
     const ports = { client: 6379, others: { sentinel: 26379 } };
-    expect(made({ ports }).node).toMatchObject({ ports: { ...ports, peers: [6379] } });
+    expect(roleIn(made({ ports }))).toMatchObject({ ports: { ...ports, peers: [6379] } });
   });
 
   test('that is set up if it says how', async () => {
@@ -170,9 +173,12 @@ describe('what cannot be is refused in one sentence that names the file and the 
   });
 
   test('what a function returns is seen when a node is to be started', () => {
-    const { node } = made({ command: () => 'node x', environment: () => ({ PORT: 80 }) });
-    if (node.kind !== 'server') expect.unreachable();
-    expect(() => node.command?.(firstNode)).toThrow(/systems\.my-kv\.command must return a list/);
-    expect(() => node.environment?.(firstNode)).toThrow(/environment must return texts/);
+    const node = roleIn(made({ command: () => 'node x', environment: () => ({ PORT: 80 }) }));
+    expect(() => node.command?.(firstNode as RoleNode)).toThrow(
+      /systems\.my-kv\.command must return a list/,
+    );
+    expect(() => node.environment?.(firstNode as RoleNode)).toThrow(
+      /environment must return texts/,
+    );
   });
 });

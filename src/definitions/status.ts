@@ -1,8 +1,9 @@
 /** Decides whether a user's nodes are ready and settled, with the functions of their definition. */
+import type { Role } from '../core/seams/role.ts';
 import type { Asked, SystemDefinition } from './define-system.ts';
 import { clientsHost, type Link, type NodeId } from '../core/ids.ts';
 import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
-import type { Address, NodeStatus, ProbeScript, System } from '../core/seams/system.ts';
+import type { Address, NodeStatus, ProbeScript } from '../core/seams/system.ts';
 import { formatAddress } from '../links/addresses.ts';
 import { probeLink } from '../links/probe.ts';
 
@@ -16,7 +17,7 @@ export const statusOf =
     { ready, status }: Told,
     clientProbe: ProbeScript,
     surroundings: Surroundings = realSurroundings,
-  ): System['status'] =>
+  ): Role['status'] =>
   (address, timeoutMs, node, options) => {
     const signal = surroundings.timeout(timeoutMs);
     const asked: Asked = { node, options, signal };
@@ -41,7 +42,7 @@ export const statusOf =
  * By default a cluster has settled when every node answers and, if they report a leader, all name
  * the same one.
  */
-export const settledOf = ({ status, settled }: Told): System['settled'] =>
+export const settledOf = ({ status, settled }: Told): Role['settled'] =>
   settled ??
   ((statuses, nodes) => {
     if (statuses.length < nodes) return false;

@@ -2,8 +2,10 @@
 import { descriptionOf } from '../core/described.ts';
 import { environmentError, harnessError, usageError } from '../core/errors.ts';
 import { present } from '../core/present.ts';
+import type { ServerNode, Program, Role } from '../core/seams/role.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
-import type { ProbeScript, Server, ServerNode, System } from '../core/seams/system.ts';
+import type { ProbeScript, System } from '../core/seams/system.ts';
+import { soleRole } from '../core/topology.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
 import { isTexts } from './check-definition.ts';
 import type { NextVersion, Probe, SystemDefinition } from './define-system.ts';
@@ -17,8 +19,6 @@ export function systemFrom(
   definition: SystemDefinition,
   surroundings?: Surroundings,
 ): System {
-  const probe = scriptOf(definition.probe ?? 'http');
-  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
   return {
     name,
     description: descriptionOf(definition) ?? `a server of ${place.split(':')[0]}`,
@@ -27,8 +27,9 @@ export function systemFrom(
     bugs: [],
     patterns: [],
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied: definition.varied, clientProbe }),
-    node: serverFrom(place, definition),
+    ...present({ varied: definition.varied }),
+    roles: { [soleRole]: roleFrom(place, definition, surroundings) },
+    sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
@@ -37,19 +38,9 @@ export function systemFrom(
       if (typeof session === 'object' && session !== null) return session;
       throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
     },
-    ...(definition.setUp === undefined
-      ? {}
-      : {
-          setUp: async (nodes, context) => void (await definition.setUp!(nodes, context)),
-          canBeSetUp: statusOf(
-            { ...definition, status: undefined },
-            clientProbe ?? probe,
-            surroundings,
-          ),
-        }),
-    settled: settledOf(definition),
-    probe,
-    status: statusOf(definition, clientProbe ?? probe, surroundings),
+    ...(definition.setUp && {
+      setUp: async (nodes, context) => void (await definition.setUp!(nodes, context)),
+    }),
   };
 }
 
@@ -73,20 +64,26 @@ const optionsOf = (
   },
 });
 
-function serverFrom(place: string, definition: SystemDefinition): Server {
+function roleFrom(
+  place: string,
+  definition: SystemDefinition,
+  surroundings: Surroundings | undefined,
+): Role {
   const { ports, dataFolder, next } = definition;
+  const probe = scriptOf(definition.probe ?? 'http');
+  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
   return {
-    kind: 'server',
     ports: { ...ports, peers: ports.peers ?? [ports.client] },
-    ...present({ dataFolder, next: next && versionFrom(`${place}.next`, next) }),
+    ...present({ dataFolder, clientProbe, next: next && versionFrom(`${place}.next`, next) }),
     ...versionFrom(place, definition),
+    probe,
+    status: statusOf(definition, clientProbe ?? probe, surroundings),
+    canBeSetUp: statusOf({ ...definition, status: undefined }, clientProbe ?? probe, surroundings),
+    settled: settledOf(definition),
   };
 }
 
-function versionFrom(
-  place: string,
-  { image, command, environment }: NextVersion,
-): Pick<Server, 'image' | 'command' | 'environment'> {
+function versionFrom(place: string, { image, command, environment }: NextVersion): Program {
   return present({
     image,
     command: command && told(command, isCommand, `${place}.command must return a list of texts`),

@@ -40,7 +40,7 @@ export function useLinks(
       server: api.running,
       links: topologyOf({ nodes: 3 }).links,
       proxyAddresses: ({ to }) => [wayTo(nodes.get(to)!.address)],
-      prober: proberFor({ probe }),
+      prober: proberFor(() => probe),
       ...options,
     });
     const toxiproxy = toxiproxyAt(api.running.apiUrl);

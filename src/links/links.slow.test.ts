@@ -226,7 +226,7 @@ describe.each(servers)('links through the $name server', (server) => {
       server: api.running,
       links: [link, back],
       proxyAddresses: () => [nodes.get(n1)!.address, second.address].map(wayTo),
-      prober: proberFor({ probe }),
+      prober: proberFor(() => probe),
     });
     const port = `n8→n9:${second.address.port}`;
     const faulty = async () => {
@@ -258,7 +258,7 @@ describe.each(servers)('links through the $name server', (server) => {
       server: api.running,
       links: [{ from: clientsHost, to: n3 }],
       proxyAddresses: () => [{ listen: taken, upstream: taken }],
-      prober: proberFor({ probe }),
+      prober: proberFor(() => probe),
     });
     await expect(opening).rejects.toMatchObject({
       code: 'environment',
@@ -273,7 +273,7 @@ describe.each(servers)('links through the $name server', (server) => {
       server: api.running,
       links: [link],
       proxyAddresses: () => [{ listen: anyPort, upstream: silent.address }],
-      prober: proberFor({ probe: { ...probe, greets: false } }),
+      prober: proberFor(() => ({ ...probe, greets: false })),
     });
     const { forward, backward } = await more.probe(link, answerMs);
     expect([forward, backward]).toEqual(['open', 'open']);

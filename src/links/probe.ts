@@ -14,10 +14,10 @@
  * node behind it, and counts as refused, like one that was not accepted. If a fault slices the
  * greeting, its first slice counts.
  */
-import { clientsHost, type Link } from '../core/ids.ts';
+import type { Link } from '../core/ids.ts';
 import type { LinkProbe, ProbeResult } from '../core/seams/runtime.ts';
 import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
-import type { Address, ProbeScript, System } from '../core/seams/system.ts';
+import type { Address, ProbeScript } from '../core/seams/system.ts';
 
 /** Connects to links and nodes from a place that can reach their addresses. */
 export interface Prober {
@@ -30,20 +30,19 @@ export interface Prober {
   accepts(address: Address, timeoutMs: number): Promise<boolean>;
 }
 
-/** A prober that uses the system's protocol, from this process. */
-export const proberFor = (system: Pick<System, 'probe' | 'clientProbe'>): Prober => ({
+/** The request that the receiver of a link answers. */
+export type ProbeScripts = (link: Link) => ProbeScript;
+
+/** A prober that connects from this process. */
+export const proberFor = (scripts: ProbeScripts): Prober => ({
   probe: (link, address, timeoutMs, bytesMin) =>
-    probeLink(link, address, scriptFor(system, link, bytesMin), timeoutMs),
+    probeLink(link, address, scriptFor(scripts, link, bytesMin), timeoutMs),
   accepts: acceptsConnection,
 });
 
-/** The request that the receiver of the link answers, repeated up to `bytesMin` bytes. */
-export function scriptFor(
-  { probe, clientProbe = probe }: Pick<System, 'probe' | 'clientProbe'>,
-  { from }: Link,
-  bytesMin = 0,
-): ProbeScript {
-  const { greets, ask } = from === clientsHost ? clientProbe : probe;
+/** The link's script, with its request repeated up to `bytesMin` bytes. */
+export function scriptFor(scripts: ProbeScripts, link: Link, bytesMin = 0): ProbeScript {
+  const { greets, ask } = scripts(link);
   const times = Math.max(1, Math.ceil(bytesMin / ask.length));
   return { greets, ask: Buffer.concat(Array(times).fill(ask)) };
 }

@@ -5,16 +5,19 @@
  */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Campaign } from '../campaign/campaign.ts';
+import type { NodeId } from '../core/ids.ts';
 import { isFileOfDsp } from '../core/origin.ts';
 import type { Plan } from '../core/plan.ts';
-import type { ServerNode } from '../core/seams/system.ts';
+import { roleAt } from '../core/roles.ts';
+import type { RuntimeName } from '../core/seams/role.ts';
+import type { Version } from '../core/seams/runtime.ts';
 import { topologyOf } from '../core/topology.ts';
 import { definitionsFor, type Definitions } from '../run/definitions.ts';
+import { launchSpec, trialPlacement } from '../runtimes/launch-spec.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { isNodeJs } from '../runtimes/sim/node-command.ts';
-import { addressOf } from '../runtimes/sim/servers.ts';
 
 /** Digests by path from the configuration's folder, and versions by `package NAME`. */
 export async function userFiles({ cells }: Campaign): Promise<Record<string, string>> {
@@ -43,31 +46,28 @@ const inPackage = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
 
 /** A command may write files to its node's folders. They are gone when this returns. */
-function commandWords({ system, nodes, seed, options }: Plan, { systems }: Definitions): string[] {
-  const server = systems[system]?.node;
-  if (server?.kind !== 'server') return [];
+function commandWords(plan: Plan, { systems }: Definitions): string[] {
+  const system = systems[plan.system];
+  if (system === undefined) return [];
   using scratch = temporaryFolder();
-  const members = topologyOf({ nodes }).nodes;
-  const node: ServerNode = {
-    id: members[0]!,
-    members,
-    listenHost: '127.0.0.1',
-    clientAddress: addressOf('127.0.0.1', server),
-    dataFolder: scratch.path,
-    temporaryFolder: scratch.path,
-    seed,
-    options,
-  };
-  return [server, server.next].flatMap((version) => {
+  const spec = { ...plan, system, topology: topologyOf(plan) };
+  const wordsOf = (node: NodeId, version: Version): string[] => {
     try {
+      const placement = trialPlacement(spec, node, plan.runtime as RuntimeName, scratch.path);
+      const { command = [] } = launchSpec(spec, node, placement, version);
+      const { workingFolder = '.' } = roleAt(spec, node);
       // Also the words of a line for `sh -c`, and the values in `--flag=value`.
-      const words = version?.command?.(node) ?? [];
-      return words.flatMap((word) => word.split(/[\s='";]/).concat(word));
+      return command
+        .flatMap((word) => word.split(/[\s='";]/).concat(word))
+        .map((word) => resolve(workingFolder, word));
     } catch {
       // The runs report this failure.
       return [];
     }
-  });
+  };
+  return spec.topology.roles.flatMap(({ nodes: [first] }) =>
+    wordsOf(first!, 'current').concat(wordsOf(first!, 'next')),
+  );
 }
 
 function asFile(word: string): string[] {

@@ -50,7 +50,7 @@ export function clientsOf(
   const ids = clientNodes(cluster.topology);
   const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
-  const areReplaced = system.node.kind === 'server' && workload.poolsSessions === true;
+  const areReplaced = system.sessions.pooled && workload.poolsSessions === true;
   let fixedOffset: number | undefined;
   let goesRound = false;
   /** Incremented when all sessions are to be renewed. */
@@ -65,7 +65,7 @@ export function clientsOf(
    * another node.
    */
   const isRefused = (thread: number, thrown: unknown): boolean => {
-    if (system.node.kind !== 'server' || !isNotLeader(thrown)) return false;
+    if (!system.sessions.followLeader || !isNotLeader(thrown)) return false;
     refusalsOf.set(thread, (refusalsOf.get(thread) ?? 0) + 1);
     return true;
   };

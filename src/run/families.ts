@@ -32,9 +32,9 @@ export function familiesOf(runtime: string, kind: NodeKind, system?: System): st
 /** Why the nemesis cannot affect the system; undefined if it can. */
 export function whyUseless(
   { family, needsLeader, needsNextVersion, needsCalls = [] }: Nemesis,
-  { name, leaderless, offers, node }: System,
+  { name, leaderless, offers, roles }: System,
 ): string | undefined {
-  if (needsNextVersion && (node.kind === 'program' || node.next === undefined))
+  if (needsNextVersion && Object.values(roles).every(({ next }) => next === undefined))
     return `${family} needs a second version, and ${name} has none`;
   if (needsLeader && leaderless) return `${family} strikes leaders, and ${name} has none`;
   const missing = needsCalls.filter((call) => !offers.includes(call));

@@ -37,7 +37,7 @@ export interface LastReads {
  */
 export async function readLastTime(reads: LastReads): Promise<void> {
   const { plan, cast, cluster, interpreter, clients, seen, finalReads, signal } = reads;
-  const isServer = cast.system.node.kind === 'server';
+  const { pooled } = cast.system.sessions;
   const renew = () => {
     clients.renew();
     interpreter.renewProcesses();
@@ -66,7 +66,7 @@ export async function readLastTime(reads: LastReads): Promise<void> {
       ...(withoutClients === undefined ? {} : { withoutClients }),
       ...leadership,
     });
-    if (isServer) renew();
+    if (pooled) renew();
     const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
     const { clock } = cluster;
     return readEverywhere({ ...atNodes, clock, boundSeconds, anyOrder, keys: seen.keys() });
@@ -75,7 +75,7 @@ export async function readLastTime(reads: LastReads): Promise<void> {
   seen.phaseBegins();
   const keys = seen.keys();
   await interpreter.interpret(finalReads(keys), signal);
-  if (!isServer) return;
+  if (!pooled) return;
   renew();
   // The newest keys come first, because the time is limited. A node that refuses a read is not read
   // again.

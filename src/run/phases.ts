@@ -15,6 +15,7 @@ import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { present } from '../core/present.ts';
+import { usesEnv } from '../core/roles.ts';
 import { rulesOf } from '../core/rules.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Generator } from '../core/seams/generator.ts';
@@ -103,7 +104,7 @@ export async function runPhases(stage: Stage): Promise<void> {
 async function beforeLoad(run: Running): Promise<void> {
   const { plan, cast, cluster, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
-  const isOwnSimulation = run.isVirtual && cast.system.node.kind !== 'server';
+  const isOwnSimulation = run.isVirtual && usesEnv(cast.system);
   if (isOwnSimulation && rulesOf(plan) === 1) return;
   const works = await (rulesOf(plan) === 1 ? isServed(run) : warmUp(run, cluster.clock));
   if (works || isOwnSimulation || signal.aborted) return;

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../nodes/systems.ts';
+import { withServer } from '../../test/support/sole-role.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
-import type { Server, System } from '../core/seams/system.ts';
+import type { Role } from '../core/seams/role.ts';
+import type { System } from '../core/seams/system.ts';
 import { builtIn, type Definitions } from './definitions.ts';
 import { checkPlan, makePlan } from './plan.ts';
 
@@ -19,16 +21,15 @@ const own = (name: string): System => ({
 const server = ({
   peers = [],
   ...rest
-}: Partial<Server> & { peers?: readonly number[] }): Server => ({
-  kind: 'server',
+}: Partial<Role> & { peers?: readonly number[] }): Partial<Role> => ({
   ports: { client: 1, peers },
   ...rest,
 });
 const ownSystems = {
   'my-kv': { ...own('my-kv'), offers: ['get'] },
   'my-store': own('my-store'),
-  'my-loner': { ...own('my-loner'), node: server({ command: () => ['true'] }) },
-  'my-image': { ...own('my-image'), node: server({ image: 'my/image:1', peers: [2] }) },
+  'my-loner': withServer(own('my-loner'), server({ command: () => ['true'] })),
+  'my-image': withServer(own('my-image'), server({ image: 'my/image:1', peers: [2] })),
 };
 const all: Definitions = { ...builtIn, systems: { ...systems, ...ownSystems } };
 

@@ -16,8 +16,9 @@ import type { CallTable } from '../core/seams/calls.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
+import { soleRole } from '../core/topology.ts';
 import { needsConfig } from '../definitions/own-check.ts';
-import { missingCapabilities } from '../runtimes/capabilities.ts';
+import { missingCapabilities, kindOf } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
 import { whyUseless } from './families.ts';
@@ -127,8 +128,8 @@ function refuseTooFewNodes(plan: Plan, system: System): void {
   }
 }
 
-function refuseMissingPorts(plan: Plan, { name, node }: System): void {
-  if (node.kind === 'server' && plan.nodes > 1 && node.ports.peers.length === 0) {
+function refuseMissingPorts(plan: Plan, { name, roles, plannedRoles }: System): void {
+  if (!plannedRoles && plan.nodes > 1 && roles[soleRole]!.ports!.peers.length === 0) {
     throw usageError(
       `--nodes is ${plan.nodes}; ${name} names no port at which its nodes reach each other`,
       'ports: { client, peers: [...] } of the system, or --nodes 1',
@@ -199,7 +200,7 @@ function refuseUselessNemeses({ system, nemeses }: Cast): void {
 
 function refuseMissingCapabilities(plan: Plan, cast: Cast): void {
   for (const nemesis of cast.nemeses) {
-    const missing = missingCapabilities(cast.runtime, cast.system.node.kind, nemesis.needs);
+    const missing = missingCapabilities(cast.runtime, kindOf(cast.system), nemesis.needs);
     if (missing.length === 0) continue;
     throw usageError(
       `--nemesis: ${nemesis.family} needs ${missing.join(', ')}, which the runtime ${plan.runtime} cannot do to ${cast.system.name}`,
@@ -210,7 +211,7 @@ function refuseMissingCapabilities(plan: Plan, cast: Cast): void {
 
 function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): string {
   const able = Object.entries<RuntimeEntry>(runtimes)
-    .filter(([, runtime]) => missingCapabilities(runtime, system.node.kind, needs).length === 0)
+    .filter(([, runtime]) => missingCapabilities(runtime, kindOf(system), needs).length === 0)
     .filter(([, runtime]) => runtime.refuses(system, plan) === undefined)
     .map(([name]) => `--runtime ${name}`);
   return `${able.join(' or ') || 'no runtime can'}; dsp doctor says what each can do`;

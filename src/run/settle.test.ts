@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { findLeader } from '../../nemeses/leader.ts';
 import { partition } from '../../nemeses/partition.ts';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
+import { withRole } from '../../test/support/sole-role.ts';
 import { nodeIds } from '../core/ids.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../core/time.ts';
@@ -115,7 +116,7 @@ describe('a quiet period', () => {
   test('names a silent node also if the system counts as settled without it', async () => {
     const deadlineNs = cluster.clock.now() + 1.1 * nsPerSecond;
     const late = losingStatuses(() => cluster.clock.now() < deadlineNs);
-    const lenient = { ...replicatedLog, settled: () => true };
+    const lenient = withRole(replicatedLog, { settled: () => true });
     const unsettled = await waitForQuiet(late, lenient, { quietSeconds: 2, deadlineNs }, never);
     expect(unsettled?.silent).toEqual(['n1']);
   });

@@ -8,6 +8,7 @@
  */
 import { runningNodes } from '../../nemeses/leader.ts';
 import type { NodeId } from '../core/ids.ts';
+import { areSettled } from '../core/roles.ts';
 import type { Cluster, Nodes } from '../core/seams/runtime.ts';
 import type { NodeStatus, System } from '../core/seams/system.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
@@ -95,10 +96,15 @@ export async function waitForQuiet(
   return undefined;
 }
 
-async function askAll({ nodes }: Cluster, system: System, asked: readonly NodeId[], attempts = 1) {
+async function askAll(
+  { nodes, topology }: Cluster,
+  system: System,
+  asked: readonly NodeId[],
+  attempts = 1,
+) {
   const answers = await Promise.all(asked.map((node) => statusOf(nodes, node, attempts)));
   const statuses = answers.filter((status) => status !== undefined);
-  return { statuses, isSettled: system.settled(statuses, asked.length) };
+  return { statuses, isSettled: areSettled({ system, topology }, asked, statuses) };
 }
 
 function statusOf(nodes: Nodes, node: NodeId, attempts: number): Promise<NodeStatus | undefined> {

@@ -2,6 +2,7 @@
 import { environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
 import { originOf } from '../core/origin.ts';
+import type { Role } from '../core/seams/role.ts';
 import type { System } from '../core/seams/system.ts';
 import { asUserCode } from '../core/user-code.ts';
 import { uncaughtErrors, type UncaughtErrors } from './uncaught-errors.ts';
@@ -21,18 +22,32 @@ export function userSystem(
   const errors = uncaughtErrors(say);
   const unanswered = new Map<NodeId, unknown>();
   const setUp = system.setUp?.bind(system);
-  const canBeSetUp = system.canBeSetUp?.bind(system);
+  const roles = Object.entries(system.roles).map(([name, role]) => {
+    const owner = system.plannedRoles === undefined ? system.name : name;
+    return [name, userRole(owner, role, { errors, unanswered })] as const;
+  });
   const asked: System = {
     ...system,
     ...(setUp && { setUp: (...given) => asUserCode(errors.sink, () => setUp(...given)) }),
+    roles: Object.fromEntries(roles),
+  };
+  return { system: asked, ofUser: { errors, unanswered } };
+}
+
+function userRole(
+  name: string,
+  role: Role,
+  { errors, unanswered }: UserCode & { readonly unanswered: Map<NodeId, unknown> },
+): Role {
+  const { canBeSetUp, status, settled } = role;
+  return {
+    ...role,
     ...(canBeSetUp && {
       canBeSetUp: (...given) => asUserCode(errors.sink, () => canBeSetUp(...given)),
     }),
     async status(address, timeoutMs, node, options) {
       try {
-        return await asUserCode(errors.sink, () =>
-          system.status(address, timeoutMs, node, options),
-        );
+        return await asUserCode(errors.sink, () => status(address, timeoutMs, node, options));
       } catch (thrown) {
         unanswered.set(node, thrown);
         throw thrown;
@@ -40,16 +55,15 @@ export function userSystem(
     },
     settled(statuses, nodes) {
       try {
-        return asUserCode(errors.sink, () => system.settled(statuses, nodes));
+        return asUserCode(errors.sink, () => settled(statuses, nodes));
       } catch (thrown) {
         const origin = originOf(thrown);
         throw environmentError(
-          `${messageOf(thrown)}: settled of ${system.name} threw this`,
+          `${messageOf(thrown)}: settled of ${name} threw this`,
           origin && `thrown at ${origin}`,
           thrown,
         );
       }
     },
   };
-  return { system: asked, ofUser: { errors, unanswered } };
 }

@@ -2,6 +2,7 @@
  * The faults that each runtime can inject. Kept out of the registry, so that commands which start
  * no cluster do not load the runtimes.
  */
+import { usesEnv } from '../core/roles.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 
@@ -69,7 +70,9 @@ const ofSimulator: RuntimeTraits = {
 export const runtimeTraits = { process: ofRealNodes, docker: ofRealNodes, sim: ofSimulator };
 
 /** Whether nodes are programs written against Env, or unmodified servers. */
-export type NodeKind = System['node']['kind'];
+export type NodeKind = 'program' | 'server';
+
+export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program' : 'server');
 
 /** The faults among these that the runtime cannot inject into nodes of this kind. */
 export const missingCapabilities = (

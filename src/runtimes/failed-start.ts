@@ -2,6 +2,7 @@
 import { type DspError, environmentError, rootCauseOf, rootErrorOf } from '../core/errors.ts';
 import { originOf } from '../core/origin.ts';
 import type { NodeId } from '../core/ids.ts';
+import { usesEnv } from '../core/roles.ts';
 import type { System } from '../core/seams/system.ts';
 import { isAddressProblem } from './error-line.ts';
 
@@ -49,7 +50,7 @@ const statusHint = 'ready, status and clientProbe of its system say what it is a
 const failed = ({ node, system, folder }: FailedStart, what: string, advice?: string): DspError =>
   environmentError(
     `node ${node} ${what}`,
-    advice !== undefined && system.node.kind === 'server'
+    advice !== undefined && !usesEnv(system)
       ? `${advice} (docs/your-own-system.md); see also ${folder}/stderr.log`
       : `see ${folder}/stderr.log`,
   );

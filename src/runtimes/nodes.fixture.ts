@@ -2,6 +2,7 @@
 import type { NodeId } from '../core/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
+import { soleRole } from '../core/topology.ts';
 import type { Launch, RunningNode } from './nodes.ts';
 
 export interface StagedNode extends RunningNode {
@@ -45,14 +46,19 @@ export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => 
       bugs: [],
       patterns: [],
       options: {},
-      node: { kind: 'server', ports: { client: 1, peers: [2] } },
       connect: () => Promise.reject(new Error('a staged node has no clients')),
-      settled: () => true,
-      probe: { greets: false, ask: new Uint8Array([1]) },
-      async status({ port }, _timeoutMs, node) {
-        const asked = launched[port]!;
-        if (!asked.answers || asked.now() !== 'running') throw new Error('no answer');
-        return { node, role: 'member', leader: undefined, generation: port };
+      sessions: { followLeader: true, pooled: true },
+      roles: {
+        [soleRole]: {
+          ports: { client: 1, peers: [2] },
+          settled: () => true,
+          probe: { greets: false, ask: new Uint8Array([1]) },
+          async status({ port }, _timeoutMs, node) {
+            const asked = launched[port]!;
+            if (!asked.answers || asked.now() !== 'running') throw new Error('no answer');
+            return { node, role: 'member', leader: undefined, generation: port };
+          },
+        },
       },
     },
   };

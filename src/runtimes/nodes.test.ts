@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.ts';
 import { nodeIds, type NodeId } from '../core/ids.ts';
-import { atTheirAddresses, launchedNodes, nodeFolder, type NodeDisks } from './nodes.ts';
+import {
+  atTheirAddresses,
+  launchedNodes,
+  nodeFolder,
+  type HealthChecks,
+  type NodeDisks,
+} from './nodes.ts';
 import { openStage, type Stage } from './nodes.fixture.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
@@ -17,13 +23,18 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const nodesOn = (
   { launch, system }: Stage,
   changes: SpecChanges = {},
-  disks: Partial<NodeDisks> = {},
+  others: Partial<HealthChecks & NodeDisks> = {},
 ) => {
   const spec = clusterSpec({ system, runFolder: folder, ...changes });
-  return launchedNodes(spec, launch, atTheirAddresses(spec), {
-    emptyDisk: async () => true,
-    ...disks,
-  });
+  return launchedNodes(
+    spec,
+    launch,
+    { ...atTheirAddresses(spec), ...others },
+    {
+      emptyDisk: async () => true,
+      ...others,
+    },
+  );
 };
 
 /** Lets all pending promises settle. */

@@ -9,9 +9,12 @@
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
+import { areSettled, roleAt, usesEnv } from '../core/roles.ts';
+import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock, hostDate, nsPerMs, sleep } from '../core/time.ts';
+import { serviceNodes } from '../core/topology.ts';
 import { createMutex } from '../links/mutex.ts';
 import type { DiskInjector } from './cluster.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
@@ -32,6 +35,8 @@ export interface RunningNode {
   kill(): Promise<void>;
   pause(): Promise<void>;
   resume(): Promise<void>;
+  /** Rejects while a starting node is not healthy by a check of its own. */
+  checkHealth?(): Promise<void>;
   /** What it has logged; by default read from the files of its output. */
   output?(): string;
 }
@@ -68,7 +73,7 @@ type WhileDead = <T>(node: NodeId, act: () => Promise<T>) => Promise<T>;
  * may be a pid file, or come from its configuration, while its data is elsewhere.
  */
 export const dataSince = ({ system }: ClusterSpec, readyAt: Date): Date =>
-  system.node.kind === 'server' ? readyAt : new Date(0);
+  usesEnv(system) ? new Date(0) : readyAt;
 
 export const nodeFolder = (runFolder: string, node: NodeId): string =>
   join(runFolder, 'nodes', node);
@@ -82,6 +87,7 @@ export function launchedNodes(
   { clock, status: ask, canBeSetUp }: HealthChecks,
   { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
 ): LaunchedNodes {
+  const ids = serviceNodes(spec.topology);
   const running = new Map<NodeId, RunningNode>();
   /** The size of each node's output at its last start. */
   const outputBefore = new Map<NodeId, OutputSizes>();
@@ -173,7 +179,7 @@ export function launchedNodes(
     // A user's status code may wait forever for a server that has ended. That cannot happen with
     // dsp's own nodes and code.
     const { question = status, signal } = wait;
-    const ask = spec.system.node.kind === 'server' ? orEnd(question, end) : question;
+    const ask = usesEnv(spec.system) ? question : orEnd(question, end);
     while ((await ask(node)) === undefined) {
       signal?.throwIfAborted();
       if (ended !== undefined && hasFaultyDisk(node)) return;
@@ -192,7 +198,7 @@ export function launchedNodes(
   };
 
   return {
-    ids: spec.topology.nodes,
+    ids,
     kill,
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status,
@@ -203,7 +209,14 @@ export function launchedNodes(
     restart,
     whileDead,
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
-    areSettled: async () => haveSettled(spec, await Promise.all(spec.topology.nodes.map(status))),
+    async areSettled() {
+      const answers = await Promise.all(ids.map(status));
+      return areSettled(
+        spec,
+        ids,
+        answers.filter((each) => each !== undefined),
+      );
+    },
     onUnexpectedExit(listener) {
       for (const exit of unexpectedEnds) listener(...exit);
       listeners.push(listener);
@@ -235,15 +248,6 @@ async function allSettled(ends: readonly Promise<void>[]): Promise<void> {
   if (failed !== undefined) throw failed.reason;
 }
 
-const haveSettled = (
-  { system, topology: { nodes } }: ClusterSpec,
-  answers: readonly (NodeStatus | undefined)[],
-): boolean =>
-  system.settled(
-    answers.filter((each) => each !== undefined),
-    nodes.length,
-  );
-
 /** The request that decides whether a node is ready; undefined means that there was no answer. */
 type Question = (node: NodeId) => Promise<unknown>;
 
@@ -273,14 +277,20 @@ const orEnd =
     Promise.race([question(node), end]);
 
 /** Requests the status at the nodes' addresses, with timeouts in the host's time. */
-export const atTheirAddresses = ({ system, options }: ClusterSpec): HealthChecks => ({
-  clock: hostClock,
-  status: ({ address }, timeoutMs, node) => system.status(address, timeoutMs, node, options),
-  ...(system.canBeSetUp && {
-    canBeSetUp: ({ address }, timeoutMs, node) =>
-      system.canBeSetUp!(address, timeoutMs, node, options),
-  }),
-});
+export function atTheirAddresses(
+  spec: ClusterSpec,
+  addressOf?: (node: NodeId) => NodeAddress,
+): HealthChecks {
+  const ask =
+    <Answer>(requestOf: (role: Role) => HealthRequest<Answer>): Ask<Answer> =>
+    ({ address }, timeoutMs, node) =>
+      requestOf(roleAt(spec, node))(addressOf?.(node) ?? address, timeoutMs, node, spec.options);
+  return {
+    clock: hostClock,
+    status: ask(({ status }) => status),
+    ...(spec.system.setUp && { canBeSetUp: ask(({ canBeSetUp, status }) => canBeSetUp ?? status) }),
+  };
+}
 
 const outputsOf = (
   started: RunningNode,

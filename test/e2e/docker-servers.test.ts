@@ -15,6 +15,7 @@ import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.
 import { freshFolder } from '../support/dsp.ts';
 import { hasNetworks } from '../support/networks.ts';
 import { askServer, namedPeers, type PeerView } from '../support/named-peers.ts';
+import { roleIn, withRole } from '../support/sole-role.ts';
 
 const docker = await dockerForTests();
 const nodes = nodeIds(2);
@@ -22,14 +23,11 @@ const [n1, n2] = nodes as [NodeId, NodeId];
 const never = new AbortController().signal;
 
 /** The image has Node.js and nothing of the tests, so the program comes with the command. */
-const inContainers = (peers: readonly number[]): System => ({
-  ...namedPeers,
-  node: {
-    kind: 'server',
+const inContainers = (peers: readonly number[]): System =>
+  withRole(namedPeers, {
     image: imagesForTests['base'] ?? publicImages.base,
     command: (told) => {
-      if (namedPeers.node.kind !== 'server') throw new Error('its nodes are servers');
-      const [, file, ...options] = namedPeers.node.command!({
+      const [, file, ...options] = roleIn(namedPeers).command!({
         ...told,
         dataFolder: told.temporaryFolder,
       });
@@ -37,8 +35,7 @@ const inContainers = (peers: readonly number[]): System => ({
       return ['node', '--input-type=module-typescript', '--eval', program, '--', ...options];
     },
     ports: { client: 4701, peers, others: { questions: 4703 } },
-  },
-});
+  });
 
 describe.runIf(docker !== undefined && hasNetworks)(
   'servers in containers with networks of their own',

@@ -7,6 +7,7 @@ import type { System } from '../../src/core/seams/system.ts';
 import { clusterSpec, type SpecChanges } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { withServer } from '../support/sole-role.ts';
 
 const docker = await dockerForTests();
 const never = new AbortController().signal;
@@ -16,17 +17,16 @@ beforeEach(() => void (folder = freshFolder()));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A server of the base image that runs the given command, and never answers anybody. */
-const server = (...command: readonly string[]): System => ({
-  ...replicatedLog,
-  name: 'mute',
-  node: {
-    kind: 'server',
-    image: imagesForTests['base'] ?? publicImages.base,
-    command: () => command,
-    ports: { client: 80, peers: [81] },
-  },
-  status: () => Promise.reject(new Error('it never answers')),
-});
+const server = (...command: readonly string[]): System =>
+  withServer(
+    { ...replicatedLog, name: 'mute' },
+    {
+      image: imagesForTests['base'] ?? publicImages.base,
+      command: () => command,
+      ports: { client: 80, peers: [81] },
+      status: () => Promise.reject(new Error('it never answers')),
+    },
+  );
 
 const start = (system: System, more: SpecChanges = {}) =>
   dockerRuntime({ network: 'host' }).start(

@@ -5,15 +5,14 @@ import type { System } from '../../src/core/seams/system.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { freshFolder, recordOf } from '../support/dsp.ts';
+import { withRole } from '../support/sole-role.ts';
 
 let folder: string;
 beforeEach(() => void (folder = freshFolder()));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const running = (name: string): System => ({
-  ...replicatedLog,
-  node: { kind: 'program', module: new URL(`../fixtures/programs/${name}.ts`, import.meta.url) },
-});
+const running = (name: string): System =>
+  withRole(replicatedLog, { module: new URL(`../fixtures/programs/${name}.ts`, import.meta.url) });
 
 const start = (system: System, toxiproxy = 'embedded', signal = new AbortController().signal) =>
   processRuntime({ toxiproxy }).start(

@@ -8,8 +8,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import type { RoleNode } from '../../src/core/seams/role.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
-import type { ServerNode, System } from '../../src/core/seams/system.ts';
+import type { System } from '../../src/core/seams/system.ts';
 import { linksOpen } from '../../src/run/open-links.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { readHistory } from '../../src/store/read-history.ts';
@@ -17,6 +18,7 @@ import { clusterSpec } from '../support/cluster-spec.ts';
 import { dsp, freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
 import { askServer, namedPeers, type PeerView } from '../support/named-peers.ts';
 import { hasNetworks } from '../support/networks.ts';
+import { roleIn, withRole } from '../support/sole-role.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];
@@ -26,13 +28,12 @@ let runFolder: string;
 beforeEach(() => void (runFolder = freshFolder()));
 afterEach(() => rmSync(runFolder, { recursive: true, force: true }));
 
-const { node: server } = namedPeers;
-if (server.kind !== 'server') throw new Error('its nodes are servers');
+const server = roleIn(namedPeers);
 
 /** The server's port 4703 is not declared. */
 const start = (change: Partial<typeof server> = {}, network: 'auto' | 'own' = 'own') => {
   const node = { ...server, ports: { client: 4701, peers: [4702] }, ...change };
-  const system: System = { ...namedPeers, node };
+  const system: System = withRole(namedPeers, node);
   const spec = clusterSpec({ system, nodes, runFolder });
   return processRuntime({ toxiproxy: 'embedded', network }).start(spec, never);
 };
@@ -61,7 +62,7 @@ const neither = [false, false];
 
 describe.runIf(hasNetworks)('servers with networks of their own', () => {
   test('listen at any address, have one each, and are cut off at all ports', async () => {
-    const everywhere = (told: ServerNode) => server.command!({ ...told, listenHost: '0.0.0.0' });
+    const everywhere = (told: RoleNode) => server.command!({ ...told, listenHost: '0.0.0.0' });
     const cluster = await start({ command: everywhere });
     const record = recordOf(runFolder)!;
     {
@@ -116,7 +117,7 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     const database = createServer((_, response) => response.end()).listen(0, '127.0.0.1');
     await once(database, 'listening');
     const { port } = database.address() as AddressInfo;
-    const command = (told: ServerNode) => {
+    const command = (told: RoleNode) => {
       const [node, program, ...args] = server.command!(told);
       const script = `fetch('http://localhost:${port}').then(() => import('${program}'))`;
       return [node!, '-e', script, '--', ...args];

@@ -5,8 +5,8 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/ids.ts';
+import type { RoleNode } from '../../src/core/seams/role.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
-import type { ServerNode } from '../../src/core/seams/system.ts';
 import { topologyOf } from '../../src/core/topology.ts';
 import { linksOpen } from '../../src/run/open-links.ts';
 import type { RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
@@ -14,6 +14,7 @@ import { notAProcess, processRuntime } from '../../src/runtimes/process/runtime.
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
 import { askServer, namedPeers, type PeerView } from '../support/named-peers.ts';
+import { roleIn, withRole } from '../support/sole-role.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];
@@ -28,7 +29,7 @@ beforeAll(async () => {
   expect(notAProcess(namedPeers)).toBeUndefined();
   folder = freshFolder();
   const ports = { client: 4701, peers: [4702, 4703], others: { questions: 4703 } };
-  const system = { ...namedPeers, node: { ...namedPeers.node, ports } };
+  const system = withRole(namedPeers, { ports });
   const spec = clusterSpec({ system, nodes, runFolder: folder });
   cluster = await processRuntime({ toxiproxy: 'embedded', network: 'host' }).start(spec, never);
   record = recordOf(folder)!;
@@ -192,7 +193,7 @@ describe('before the load begins', () => {
     ],
   ])('a port %s at which nobody listens is named', async (_, ports, message) => {
     const runFolder = freshFolder();
-    const system = { ...namedPeers, node: { ...namedPeers.node, ports } };
+    const system = withRole(namedPeers, { ports });
     const spec = clusterSpec({ system, runFolder });
     {
       await using more = await processRuntime({ toxiproxy: 'embedded', network: 'host' }).start(
@@ -219,9 +220,8 @@ const untilAnswers = (node: NodeId, peer: NodeId) =>
   );
 
 describe('a server that does not start is an error that says why, and leaves nothing', () => {
-  const { node } = namedPeers;
-  if (node.kind !== 'server') throw new Error('its nodes are servers');
-  const listeningAt = (listenHost: string) => (told: ServerNode) =>
+  const node = roleIn(namedPeers);
+  const listeningAt = (listenHost: string) => (told: RoleNode) =>
     node.command!({ ...told, listenHost });
 
   test.each([
@@ -245,7 +245,7 @@ describe('a server that does not start is an error that says why, and leaves not
     ],
   ])('%s', async (_, command, message, hint) => {
     const runFolder = freshFolder();
-    const system = { ...namedPeers, node: { ...node, command } };
+    const system = withRole(namedPeers, { command });
     const starting = processRuntime({ toxiproxy: 'embedded', network: 'host' }).start(
       clusterSpec({ system, runFolder }),
       never,

@@ -5,6 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Address, System } from '../../src/core/seams/system.ts';
+import { soleRole } from '../../src/core/topology.ts';
 
 const program = fileURLToPath(new URL('../fixtures/programs/named-peers.ts', import.meta.url));
 
@@ -37,27 +38,29 @@ export const namedPeers: System = {
   bugs: [],
   patterns: [],
   options: {},
-  node: {
-    kind: 'server',
-    command: ({ id, listenHost, members, dataFolder }) => [
-      process.execPath,
-      program,
-      `--name=${id}`,
-      `--listen=${listenHost}`,
-      `--members=${members.join(',')}`,
-      `--data=${dataFolder}`,
-    ],
-    ports: { client: 4701, peers: [4702, 4703] },
-  },
   connect: () => Promise.reject(new Error('its clients ask it themselves')),
-  settled: (statuses, nodes) => statuses.length === nodes,
-  probe: {
-    greets: false,
-    ask: new TextEncoder().encode('GET /?from=probe HTTP/1.1\r\nHost: peer\r\n\r\n'),
-  },
-  async status(address, timeoutMs, node) {
-    const { name } = await askServer<{ name: string }>(address, '/', { timeoutMs });
-    if (name !== node) throw new Error(`${name} answers where ${node} should`);
-    return { node, role: 'member', leader: undefined, generation: 0 };
+  sessions: { followLeader: true, pooled: true },
+  roles: {
+    [soleRole]: {
+      command: ({ id, listenHost, members, dataFolder }) => [
+        process.execPath,
+        program,
+        `--name=${id}`,
+        `--listen=${listenHost}`,
+        `--members=${members.join(',')}`,
+        `--data=${dataFolder}`,
+      ],
+      ports: { client: 4701, peers: [4702, 4703] },
+      settled: (statuses, nodes) => statuses.length === nodes,
+      probe: {
+        greets: false,
+        ask: new TextEncoder().encode('GET /?from=probe HTTP/1.1\r\nHost: peer\r\n\r\n'),
+      },
+      async status(address, timeoutMs, node) {
+        const { name } = await askServer<{ name: string }>(address, '/', { timeoutMs });
+        if (name !== node) throw new Error(`${name} answers where ${node} should`);
+        return { node, role: 'member', leader: undefined, generation: 0 };
+      },
+    },
   },
 };

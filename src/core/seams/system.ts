@@ -4,6 +4,8 @@
  * such as addresses and folders, and the runtime supplies them.
  */
 import type { NodeId } from '../ids.ts';
+import type { PlannedRole } from '../topology.ts';
+import type { Role } from './role.ts';
 
 export interface Address {
   readonly host: string;
@@ -14,6 +16,8 @@ export interface Address {
 export interface NodeAddress<Port extends string = string> extends Address {
   /** Named as in `ports.others`. */
   readonly others: { readonly [Name in Port]: Address };
+  /** For a role that defines one, such as a ready-made database. */
+  readonly url?: string;
 }
 
 /** The values of `--option`, by name; `Option` is the union of the known names. */
@@ -127,74 +131,6 @@ export interface ProbeScript {
   readonly ask: Uint8Array;
 }
 
-/**
- * One of dsp's own node programs: a module that reads its NodeConfig from the `DSP_NODE`
- * environment variable.
- */
-export interface NodeProgram {
-  readonly kind: 'program';
-  readonly module: URL;
-}
-
-/**
- * Any unmodified server. It knows its peers only by host name and port. On each node a peer's name
- * resolves to the link to that peer, so every member can be configured with the same names and
- * ports.
- */
-export interface Server {
-  readonly kind: 'server';
-  /**
-   * The image of its containers; absent for one that runs on this host only. `--image` overrides
-   * it.
-   */
-  readonly image?: string;
-  /**
-   * Program and arguments; absent to use the image's own command. Without it, the server cannot run
-   * on this host.
-   */
-  command?(node: ServerNode): readonly string[];
-  environment?(node: ServerNode): Readonly<Record<string, string>>;
-  /** Another version: what differs from this one. Its environment is added to this one's. */
-  readonly next?: Pick<Server, 'image' | 'command' | 'environment'>;
-  readonly ports: ServerPorts;
-  /** The folder in its container that is stored on its disk [/data]. */
-  readonly dataFolder?: string;
-}
-
-export interface ServerPorts {
-  /** Where clients connect. */
-  readonly client: number;
-  /** Other ports that clients use, by name, such as that of a monitor beside the server. */
-  readonly others?: Readonly<Record<string, number>>;
-  /** Where its peers connect; the client port is listed here too if they use it. */
-  readonly peers: readonly number[];
-}
-
-/** The inputs for a server's command and environment. */
-export interface ServerNode<Option extends string = string> {
-  readonly id: NodeId;
-  /**
-   * The address to listen at: the wildcard in a container, a loopback address of the node's own on
-   * this host.
-   */
-  readonly listenHost: string;
-  /** The host names of all members, including this one: the nodes' ids, in their order. */
-  readonly members: readonly NodeId[];
-  /**
-   * Where clients reach it through their link, for a server that advertises its address to clients.
-   */
-  readonly clientAddress: NodeAddress;
-  /** The absolute path of its disk, which is kept when the node is killed. */
-  readonly dataFolder: string;
-  /**
-   * Empty at each start, and removed with the run. The path is absolute and short enough for Unix
-   * sockets, which may have 107 bytes.
-   */
-  readonly temporaryFolder: string;
-  readonly seed: string;
-  readonly options: OptionValues<Option>;
-}
-
 /** `Opened` is the type of its sessions, if known. */
 export interface System<Opened extends Session = Session> {
   readonly name: string;
@@ -227,7 +163,11 @@ export interface System<Opened extends Session = Session> {
   readonly samples?: readonly Readonly<Record<string, string>>[];
   /** Throws a usage error for invalid values of its options; called before anything starts. */
   checkOptions?(options: Readonly<Record<string, string>>, nodes: number): unknown;
-  readonly node: NodeProgram | Server;
+  /** By name. A system that declares none has one, `soleRole`. */
+  readonly roles: Readonly<Record<string, Role>>;
+  /** What a plan records of the roles; absent for a system that declares none. */
+  readonly plannedRoles?: readonly PlannedRole[];
+  readonly sessions: SessionProperties;
   /**
    * The longest time without any successful operation while a majority of the nodes is up and
    * connected, whatever faults the others have, with these options. Not judged where it is absent
@@ -243,40 +183,18 @@ export interface System<Opened extends Session = Session> {
   setUp?(nodes: NodeAddresses, context: SetUpContext): Promise<void>;
   /** Nodes that serve no clients. Their clients use other nodes. */
   readonly withoutClients?: readonly NodeId[];
-  /**
-   * Checks whether `setUp` can begin on a new node, for systems whose `status` only works after
-   * `setUp`. Rejects until it can.
-   */
-  canBeSetUp?(
-    address: NodeAddress,
-    timeoutMs: number,
-    node: NodeId,
-    options: OptionValues,
-  ): Promise<unknown>;
   /** The system has no leader that a fault could target. */
   readonly leaderless?: true;
+}
+
+export interface SessionProperties {
+  /** A client moves to the next node when its own refuses it for not being the leader. */
+  readonly followLeader: boolean;
   /**
-   * Whether the cluster is ready for clients, judged by the statuses of the nodes that answer: for
-   * example, whether all know a leader.
+   * A session may behave differently from a new one, as in a driver's pool. So sessions are
+   * replaced during the load, and the final reads are repeated on new ones.
    */
-  settled(statuses: readonly NodeStatus[], nodes: number): boolean;
-  /** How a probe through a link gets an answer from a node; see `LinkProbe`. */
-  readonly probe: ProbeScript;
-  /**
-   * The same for the clients' links, where a server's client port uses another protocol than its
-   * peers' port.
-   */
-  readonly clientProbe?: ProbeScript;
-  /**
-   * Requests a node's status at its own address for clients; rejects when it has not answered in
-   * time.
-   */
-  status(
-    address: NodeAddress,
-    timeoutMs: number,
-    node: NodeId,
-    options: OptionValues,
-  ): Promise<NodeStatus>;
+  readonly pooled: boolean;
 }
 
 /** The address of every node, by the name that its peers use. */

@@ -7,6 +7,7 @@
  */
 import { correctClock, NodeClock, type ClockState } from '../../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { usesEnv } from '../../core/roles.ts';
 import type { ClockReading, Clocks, ClusterSpec } from '../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { clockCapabilities } from '../capabilities.ts';
@@ -37,7 +38,7 @@ export const clocksOfServers = ({
   needs,
   topology,
 }: ClusterSpec): ProcessClocks | undefined =>
-  system.node.kind === 'server' && needs.some((need) => clockCapabilities.includes(need))
+  !usesEnv(system) && needs.some((need) => clockCapabilities.includes(need))
     ? processClocks(topology.nodes)
     : undefined;
 

@@ -42,7 +42,7 @@ afterEach(async () => {
 
 test('the agent sees what a probe from here would see', async () => {
   const link = { from: n1, to: n2 } satisfies Link;
-  const prober = proberBy(agent, { probe });
+  const prober = proberBy(agent, () => probe);
   await using node = await startNode();
   expect(await prober.probe(link, node.address, 5000)).toMatchObject({
     link,

@@ -18,12 +18,18 @@ export interface ContainerSpec {
   readonly labels: Labels;
   /** The network's name, or `container:ID` to share another container's. */
   readonly network: string;
-  /** By default the image's own. */
+  /** Program and arguments, in place of the image's entrypoint and command. */
   readonly command?: readonly string[];
+  /** Without `command`, these replace the image's own, each by itself. */
+  readonly entrypoint?: readonly string[];
+  readonly arguments?: readonly string[];
+  readonly workingFolder?: string;
+  /** Read-only files and folders of this host, by mount point. */
+  readonly files?: Readonly<Record<string, string>>;
   readonly environment?: Readonly<Record<string, string>>;
   readonly hostname?: string;
-  /** Additional entries of its hosts file: addresses by name. */
-  readonly hosts?: Readonly<Record<string, string>>;
+  /** Additional entries of its hosts file. */
+  readonly hosts?: readonly { readonly host: string; readonly ipAddress: string }[];
   /** Container ports that are published on loopback. */
   readonly ports?: readonly number[];
   /** Folders of this host or volumes, by mount point. */
@@ -32,7 +38,7 @@ export interface ContainerSpec {
   readonly temporaryFolder?: string;
   readonly user?: string;
   /** Names are resolved by Docker's own table only, never by an outside DNS server. */
-  readonly asksNobody?: boolean;
+  readonly noExternalDns?: boolean;
   readonly capabilities?: readonly string[];
   /** Called before each of its starts, when it exists. */
   readonly beforeStart?: () => Promise<void>;

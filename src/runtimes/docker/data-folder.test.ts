@@ -1,16 +1,25 @@
 import { expect, test } from 'vitest';
 import { clusterSpec, type SpecChanges } from '../../../test/support/cluster-spec.ts';
 import { namedPeers } from '../../../test/support/named-peers.ts';
+import { withServer } from '../../../test/support/sole-role.ts';
+import type { Role } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import type { Server } from '../../core/seams/system.ts';
+import { soleRole } from '../../core/topology.ts';
 import { dataFolderIn } from './data-folder.ts';
 
+const folderIn = (spec: ClusterSpec, volumes: readonly string[]) =>
+  dataFolderIn(spec, soleRole, volumes);
+
 const specOf = (
-  server: Pick<Server, 'command' | 'environment' | 'dataFolder'>,
+  server: Pick<Role, 'command' | 'environment' | 'dataFolder'>,
   more: SpecChanges = { needs: ['disks.slow'] },
 ): ClusterSpec => {
-  const node: Server = { kind: 'server', ports: { client: 1, peers: [] }, ...server };
-  return clusterSpec({ system: { ...namedPeers, name: 'kv', node }, runFolder: '.', ...more });
+  const node = { ports: { client: 1, peers: [] }, ...server };
+  return clusterSpec({
+    system: withServer({ ...namedPeers, name: 'kv' }, node),
+    runFolder: '.',
+    ...more,
+  });
 };
 
 test.each<[what: string, Parameters<typeof specOf>[0], volumes: readonly string[], string]>([
@@ -22,7 +31,7 @@ test.each<[what: string, Parameters<typeof specOf>[0], volumes: readonly string[
   ['of several VOLUMEs is in use', { command: () => ['kv', '/b/x'] }, ['/a', '/b'], '/b'],
   ['is in the default one', { command: () => ['kv', '/data/db'] }, ['/data/db', '/a'], '/data/db'],
 ])('a server keeps its data in the folder that %s', (_, server, volumes, expected) => {
-  expect(dataFolderIn(specOf(server), volumes)).toBe(expected);
+  expect(folderIn(specOf(server), volumes)).toBe(expected);
 });
 
 test.each([
@@ -30,8 +39,8 @@ test.each([
   [['/a', '/b'], 'declares several VOLUMEs, /a and /b'],
 ])('a folder that is not known, with VOLUMEs %j, has to be named', (volumes, why) => {
   const server = { command: () => ['kv', '/etc/kv.conf', '/database'] };
-  expect(() => dataFolderIn(specOf(server), volumes)).toThrow(why);
-  expect(dataFolderIn(specOf(server, {}), volumes)).toBe('/data');
+  expect(() => folderIn(specOf(server), volumes)).toThrow(why);
+  expect(folderIn(specOf(server, {}), volumes)).toBe('/data');
 });
 
 test.each<[string, SpecChanges]>([
@@ -39,6 +48,6 @@ test.each<[string, SpecChanges]>([
   ['moved to the container of the next version', { needs: ['nodes.upgrade'] }],
 ])('so has one that is to be %s', (_, more) => {
   const spec = specOf({}, more);
-  expect(() => dataFolderIn(spec, ['/a', '/b'])).toThrow('/a and /b');
-  expect(dataFolderIn(spec, [])).toBe('/data');
+  expect(() => folderIn(spec, ['/a', '/b'])).toThrow('/a and /b');
+  expect(folderIn(spec, [])).toBe('/data');
 });

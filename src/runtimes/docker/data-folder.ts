@@ -3,11 +3,11 @@
  * disk: it has the disk's faults, and `kill.disk=empty` empties it.
  */
 import { usageError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { nameOfRole } from '../../core/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import type { Server } from '../../core/seams/system.ts';
 import { needServedDisks } from '../disks/served/disks-of-servers.ts';
-import { serverNode } from '../server-node.ts';
-import { everyAddress, publishedAt } from './docker-run.ts';
+import { launchSpec, trialPlacement } from '../launch-spec.ts';
 
 /** What servers get as `dataFolder`; also the folder of dsp's own nodes. */
 export const defaultDataFolder = '/data';
@@ -19,11 +19,13 @@ export const temporaryFolder = '/tmp/dsp';
  * The folder that the definition gives, or the only one that the command and environment or the
  * image's VOLUMEs leave. Throws a usage error if the run depends on the folder and it is unknown.
  */
-export function dataFolderIn(spec: ClusterSpec, volumes: readonly string[]): string {
-  const { node: server, name } = spec.system;
-  if (server.kind === 'program') return defaultDataFolder;
-  if (server.dataFolder !== undefined) return server.dataFolder;
-  const paths = pathsGivenTo(server, spec);
+export function dataFolderIn(spec: ClusterSpec, role: string, volumes: readonly string[]): string {
+  const { module, dataFolder } = spec.system.roles[role]!;
+  if (module !== undefined || dataFolder !== undefined) return dataFolder ?? defaultDataFolder;
+  const paths = pathsGivenTo(
+    spec,
+    spec.topology.roles.find(({ name }) => name === role)!.nodes[0]!,
+  );
   const named = [defaultDataFolder, ...volumes].filter((folder) =>
     paths.some((path) => `${path}/`.startsWith(`${folder}/`)),
   );
@@ -36,9 +38,12 @@ export function dataFolderIn(spec: ClusterSpec, volumes: readonly string[]): str
   ];
   const [found] = choices.find((folders) => new Set(folders).size === 1) ?? [];
   if (found !== undefined) return found;
+  // Beside a database, most roles keep no data.
+  if (spec.system.plannedRoles !== undefined && volumes.length === 0) return defaultDataFolder;
   // A new container for the next version gets only the volume of the data folder.
   const isVital = spec.options['kill.disk'] === 'empty' || spec.needs.includes('nodes.upgrade');
   if (!needServedDisks(spec) && !(isVital && volumes.length > 0)) return defaultDataFolder;
+  const name = nameOfRole(spec.system, role);
   const why =
     volumes.length === 0
       ? 'its image declares no VOLUME'
@@ -50,14 +55,10 @@ export function dataFolderIn(spec: ClusterSpec, volumes: readonly string[]): str
 }
 
 /** The absolute paths in the command and environment of a node: `/data` in `--dir=/data`. */
-function pathsGivenTo(server: Server, spec: ClusterSpec): readonly string[] {
-  const node = serverNode(spec, spec.topology.nodes[0]!, {
-    listenHost: everyAddress,
-    clientAddress: publishedAt(server.ports, (port) => port),
-    dataFolder: defaultDataFolder,
-    temporaryFolder,
-  });
-  return [...(server.command?.(node) ?? []), ...Object.values(server.environment?.(node) ?? {})]
+function pathsGivenTo(spec: ClusterSpec, node: NodeId): readonly string[] {
+  const placement = { ...trialPlacement(spec, node, 'docker', defaultDataFolder), temporaryFolder };
+  const { command = [], environment, container } = launchSpec(spec, node, placement);
+  return [...command, ...(container.command ?? []), ...Object.values(environment)]
     .flatMap((text) => text.split(/[\s=:,;'"]+/))
     .map((word) => word.replace(/^-\w/, ''))
     .filter((word) => word.startsWith('/'));

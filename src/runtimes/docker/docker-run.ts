@@ -1,12 +1,17 @@
 /** Names, ports and settings that all parts of a run in Docker share. */
 import { resolve, join } from 'node:path';
+import type { NodeId } from '../../core/ids.ts';
+import { addressAt, hostNamesOf } from '../../core/roles.ts';
+import type { ServerPorts } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import type { Address, NodeAddress, ServerPorts } from '../../core/seams/system.ts';
+import type { Address, NodeAddress } from '../../core/seams/system.ts';
+import { roleOf } from '../../core/topology.ts';
 import type { ContainerSpec } from './container.ts';
 import type { Docker } from './daemon.ts';
 import type { RunImages } from './images.ts';
 import type { Labels } from './labels.ts';
 import type { RunNetwork } from './network.ts';
+import type { RoleImage } from './role-images.ts';
 
 export interface DockerRun {
   readonly docker: Docker;
@@ -14,8 +19,6 @@ export interface DockerRun {
   readonly labels: Labels;
   readonly images: RunImages;
   readonly spec: ClusterSpec;
-  /** The mount point of each node's disk. */
-  readonly dataFolder: string;
 }
 
 /** A run whose containers are in a network of Docker's. */
@@ -50,27 +53,30 @@ export const servantSpec = (
  */
 export const everyAddress = '0.0.0.0';
 
-/** The port of dsp's own nodes in their containers, for peers and clients alike. */
-const ownPorts: ServerPorts = { client: 7000, peers: [7000] };
-
-export const portsOf = ({ system }: ClusterSpec): ServerPorts =>
-  system.node.kind === 'program' ? ownPorts : system.node.ports;
-
-/** The ports of a node that clients use, the main one first. */
-export const clientPortsOf = ({ client, others = {} }: ServerPorts): readonly number[] => [
-  client,
-  ...Object.values(others),
-];
+export const imageAt = ({ spec, images }: DockerRun, node: NodeId): RoleImage =>
+  images.roles.get(roleOf(spec.topology, node)!.name)!;
 
 /**
  * The address of a node whose ports are published on loopback; `hostPort` maps its ports to the
  * host's.
  */
 export const publishedAt = (
-  { client, others = {} }: ServerPorts,
+  ports: ServerPorts | undefined,
   hostPort: (port: number) => number,
 ): NodeAddress => {
+  if (ports === undefined) return addressAt('127.0.0.1', ports);
+  const { client, others = {} } = ports;
   const at = (port: number): Address => ({ host: '127.0.0.1', port: hostPort(port) });
   const named = Object.entries(others).map(([name, port]) => [name, at(port)]);
   return { ...at(client), others: Object.fromEntries(named) as NodeAddress['others'] };
 };
+
+/** The entries of a hosts file for all names of these nodes. */
+export const hostEntries = (
+  spec: ClusterSpec,
+  nodes: readonly NodeId[],
+  ipAddressOf: (node: NodeId) => string,
+): NonNullable<ContainerSpec['hosts']> =>
+  nodes.flatMap((node) =>
+    hostNamesOf(spec, node).map((host) => ({ host, ipAddress: ipAddressOf(node) })),
+  );

@@ -8,7 +8,8 @@
 import { readFileSync } from 'node:fs';
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
 import { environmentError } from '../../core/errors.ts';
-import type { Address, NodeAddress } from '../../core/seams/system.ts';
+import { clientPortsOf, portsOfLink, probeScripts, roleAt, usesEnv } from '../../core/roles.ts';
+import type { NodeAddress } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import type { ProxyAddresses } from '../../links/links.ts';
 import type { Prober } from '../../links/probe.ts';
@@ -18,12 +19,10 @@ import { type Agent, agentAt, type AgentConfig } from './agent.ts';
 import { type RunningContainer, startContainer } from './container.ts';
 import { disksIn } from './disks.ts';
 import {
-  clientPortsOf,
   type DockerRun,
   type NetworkedRun,
   everyAddress,
   nameOf,
-  portsOf,
   publishedAt,
   runFile,
   servantSpec,
@@ -57,25 +56,20 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
     network.subnet,
     spec.topology.links.filter(({ from }) => from !== clientsHost),
   );
-  const ports = portsOf(spec);
-  const clientPorts = clientPortsOf(ports);
+  const published = spec.topology.nodes.flatMap((node) =>
+    clientPortsOf(roleAt(spec, node).ports).map((port) => `${node}:${port}`),
+  );
   /** The port at which Toxiproxy listens for clients of the node's port. */
   const gatePort = (node: NodeId, port: number) =>
-    clientPortFirst +
-    spec.topology.nodes.indexOf(node) * clientPorts.length +
-    clientPorts.indexOf(port);
+    clientPortFirst + published.indexOf(`${node}:${port}`);
   const log = runFile(spec, 'toxiproxy.log');
   const toxiproxy = await startContainer(docker, {
     ...servantSpec(run, 'toxiproxy'),
     image: images.toxiproxy,
     network: network.name,
     environment: { LOG_LEVEL: 'debug' },
-    ports: [
-      apiPort,
-      agentPort,
-      ...spec.topology.nodes.flatMap((node) => clientPorts.map((port) => gatePort(node, port))),
-    ],
-    asksNobody: true,
+    ports: [apiPort, agentPort, ...published.map((_, i) => clientPortFirst + i)],
+    noExternalDns: true,
     output: { stdout: log, stderr: log },
   });
   const urlOf = (port: number) => `http://127.0.0.1:${toxiproxy.hostPort(port)}`;
@@ -90,25 +84,22 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
     apiUrl: urlOf(apiPort),
     logFile: log,
     version,
-    prober: proberBy(agent, spec.system),
+    prober: proberBy(agent, probeScripts(spec)),
     agent,
     linkHost: (link) => addresses.get(linkName(link))!,
-    proxyAddresses({ from, to }) {
-      const upstream = nameOf(run.runId, to);
-      return from === clientsHost
-        ? clientPorts.map((port) =>
-            way({ host, port: gatePort(to, port) }, { host: upstream, port }),
-          )
-        : ports.peers.map((port) =>
-            way({ host: addresses.get(linkName({ from, to }))!, port }, { host: upstream, port }),
-          );
-    },
-    clientAddress: (node) => publishedAt(ports, (port) => toxiproxy.hostPort(gatePort(node, port))),
+    proxyAddresses: (link) =>
+      portsOfLink(spec, link).map((port) => ({
+        listen:
+          link.from === clientsHost
+            ? { host, port: gatePort(link.to, port) }
+            : { host: addresses.get(linkName(link))!, port },
+        upstream: { host: nameOf(run.runId, link.to), port },
+      })),
+    clientAddress: (node) =>
+      publishedAt(roleAt(spec, node).ports, (port) => toxiproxy.hostPort(gatePort(node, port))),
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
-
-const way = (listen: Address, upstream: Address): ProxyAddresses => ({ listen, upstream });
 
 async function ownAddress({ container }: RunningContainer, network: string): Promise<string> {
   const { NetworkSettings } = await container.inspect();
@@ -150,7 +141,7 @@ async function startAgent(
     topology: { nodes },
     seed,
   } = run.spec;
-  const isFaulty = run.spec.system.node.kind === 'program' && hasHostFaults(run.spec);
+  const isFaulty = usesEnv(run.spec.system) && hasHostFaults(run.spec);
   const program = new URL(`./agent-main${ownExtension}`, import.meta.url);
   const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;
   const config: AgentConfig = { host: everyAddress, port: agentPort, faulty };

@@ -2,6 +2,7 @@
  * Translates dsp's description of a container for testcontainers. Loaded only when a container is
  * created, because it loads testcontainers.
  */
+import { resolve } from 'node:path';
 import { GenericContainer, StartupCheckStrategy, type StartupStatus } from 'testcontainers';
 import type { ContainerSpec } from './container.ts';
 import { label } from './labels.ts';
@@ -30,22 +31,32 @@ export class DspContainer extends GenericContainer {
       .withLabels({ ...spec.labels, [label.role]: spec.role })
       .withNetworkMode(spec.network)
       .withEnvironment({ ...spec.environment })
-      .withExtraHosts(
-        Object.entries(spec.hosts ?? {}).map(([host, ipAddress]) => ({ host, ipAddress })),
-      )
+      .withExtraHosts([...(spec.hosts ?? [])])
       .withAddedCapabilities(...(spec.capabilities ?? []));
+    // Docker takes an empty list for the image's entrypoint, and an empty string for none.
+    if (spec.entrypoint !== undefined)
+      this.withEntrypoint(spec.entrypoint.length === 0 ? [''] : [...spec.entrypoint]);
+    if (spec.arguments?.length) this.withCommand([...spec.arguments]);
+    if (spec.workingFolder !== undefined) this.withWorkingDir(spec.workingFolder);
     if (spec.command !== undefined) {
       this.withEntrypoint(spec.command.slice(0, 1)).withCommand(spec.command.slice(1));
     }
     if (spec.hostname !== undefined) this.withHostname(spec.hostname);
     if (spec.temporaryFolder !== undefined) this.withTmpFs({ [spec.temporaryFolder]: 'mode=1777' });
     if (spec.user !== undefined) this.withUser(spec.user);
-    if (spec.asksNobody === true) {
+    if (spec.noExternalDns === true) {
       Object.assign(this.hostConfig, { Dns: ['127.0.0.1'], DnsSearch: ['.'] });
     }
     this.hostConfig.Binds = Object.entries(spec.mounts ?? {}).map(
       ([inside, outside]) => `${outside}:${inside}`,
     );
+    // Unlike a bind, a mount does not create a missing folder on the host.
+    this.hostConfig.Mounts = Object.entries(spec.files ?? {}).map(([Target, outside]) => ({
+      Type: 'bind',
+      Source: resolve(outside),
+      Target,
+      ReadOnly: true,
+    }));
     this.#publish(spec.ports ?? []);
   }
 

@@ -1,6 +1,7 @@
 /** Selects the container images of a run, and pulls them before anything starts. */
 import { environmentError } from '../../core/errors.ts';
 import { daemonSaid, type Docker, pullImage } from './daemon.ts';
+import type { RoleImage } from './role-images.ts';
 
 /** The public images that dsp uses by default, pinned. */
 export const publicImages = {
@@ -71,8 +72,5 @@ export interface RunImages {
    */
   readonly node: string;
   readonly toxiproxy: string;
-  /** The image of the server under test; undefined for dsp's own nodes. */
-  readonly server: string | undefined;
-  /** That of its next version. */
-  readonly next: string | undefined;
+  readonly roles: ReadonlyMap<string, RoleImage>;
 }

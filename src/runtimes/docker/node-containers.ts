@@ -4,15 +4,16 @@
  */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import type { NodeId } from '../../core/ids.ts';
-import type { NodeAddress, NodeConfig, NodeProgram, Server } from '../../core/seams/system.ts';
+import type { NodeId, Link } from '../../core/ids.ts';
+import { present } from '../../core/present.ts';
+import { clientPortsOf, roleAt } from '../../core/roles.ts';
+import type { ContainerSettings } from '../../core/seams/role.ts';
+import type { NodeAddress } from '../../core/seams/system.ts';
 import { receiversOf } from '../../core/topology.ts';
-import { hasHostFaults } from '../capabilities.ts';
-import type { Version } from '../../core/seams/runtime.ts';
+import type { Version, Versions } from '../../core/seams/runtime.ts';
+import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { type Launch, nodeFolder, type RunningNode } from '../nodes.ts';
-import type { NodeVersions } from '../versions.ts';
-import { serverNode } from '../server-node.ts';
 import {
   type ContainerSpec,
   killContainer,
@@ -24,16 +25,17 @@ import {
 import { defaultDataFolder, temporaryFolder } from './data-folder.ts';
 import { diskName } from './disks.ts';
 import {
-  clientPortsOf,
   type DockerRun,
   type NetworkedRun,
   everyAddress,
   nameOf,
-  portsOf,
   publishedAt,
   runFile,
+  hostEntries,
+  imageAt,
 } from './docker-run.ts';
 import type { Gate } from './gate.ts';
+import { runHealthCheck } from './health-check.ts';
 import type { ContainerFaults } from './host-faults.ts';
 import { pathInImage, userOfNodes } from './node-image.ts';
 import type { DisksOfContainers } from './served-disks.ts';
@@ -49,6 +51,8 @@ export interface NodeContainers {
 /** How a node's container is connected with its peers, its clients and the controller. */
 export interface ContainerPlaces {
   in(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
+  /** The address at which a link's sender reaches its receiver, which may be itself. */
+  ipAddress(link: Link): string;
   /** The address at which the running node answers the controller, without a link. */
   address(node: NodeId, running: RunningContainer): NodeAddress;
   /** The address of the clients' link to the node. */
@@ -56,21 +60,24 @@ export interface ContainerPlaces {
 }
 
 /** In the run's network, where the gate has an address for each link. */
-export const placesBehind = (gate: Gate, run: NetworkedRun): ContainerPlaces => {
-  const ports = portsOf(run.spec);
+export function placesBehind(gate: Gate, { spec, network }: NetworkedRun): ContainerPlaces {
+  const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : gate.linkHost(link));
   return {
     in: (node) => ({
-      network: run.network.name,
+      network: network.name,
       hostname: node,
-      hosts: Object.fromEntries(
-        receiversOf(run.spec.topology, node).map((to) => [to, gate.linkHost({ from: node, to })]),
-      ),
-      ports: clientPortsOf(ports),
+      // Docker adds the container's own name.
+      hosts: hostEntries(spec, [node, ...receiversOf(spec.topology, node)], (to) =>
+        ipAddress({ from: node, to }),
+      ).filter(({ host }) => host !== node),
+      ports: clientPortsOf(roleAt(spec, node).ports),
     }),
-    address: (_, running) => publishedAt(ports, (port) => running.hostPort(port)),
+    ipAddress,
+    address: (node, running) =>
+      publishedAt(roleAt(spec, node).ports, (port) => running.hostPort(port)),
     client: (node) => gate.clientAddress(node),
   };
-};
+}
 
 /** What the nodes of a run have besides their containers. */
 export interface Equipment {
@@ -78,7 +85,7 @@ export interface Equipment {
   readonly faults: ContainerFaults | undefined;
   /** For servers. */
   readonly disks: DisksOfContainers | undefined;
-  readonly versions: NodeVersions;
+  readonly versions: Versions;
 }
 
 /** The run's nodes. Each container is created at the first launch of its node and reused later. */
@@ -103,12 +110,8 @@ export function nodeContainers(
       const isOther = created.has(node) && created.get(node) !== version;
       if (isOther) await containers.get(node)!.container.remove({ force: true, v: true });
       const before = isOther ? undefined : containers.get(node);
-      const { server, next } = run.images;
-      const images = { ...run.images, server: version === 'next' ? next : server };
-      const wanted: ContainerSpec = {
-        ...containerOf({ ...run, images, spec: versions.specOf(node) }, places, node),
-        beforeStart: async () => disks?.show(node),
-      };
+      const { healthCheck, ...container } = containerOf(run, places, node, version);
+      const wanted: ContainerSpec = { ...container, beforeStart: async () => disks?.show(node) };
       created.set(node, version);
       const started = await startOnDisk(node, () =>
         before === undefined ? startContainer(docker, wanted) : startAgain(before, wanted),
@@ -119,12 +122,17 @@ export function nodeContainers(
         await faults?.examine(node).catch(() => {});
         return how;
       });
-      return { ...nodeIn(started, places.address(node, started)), ended };
+      const checkHealth = healthCheck && (() => runHealthCheck(started.container, healthCheck));
+      return {
+        ...nodeIn(started, places.address(node, started)),
+        ended,
+        ...present({ checkHealth }),
+      };
     },
     all: containers,
     async keepDisks() {
       for (const [node, { container }] of containers) {
-        const disk = await container.getArchive({ path: run.dataFolder });
+        const disk = await container.getArchive({ path: imageAt(run, node).dataFolder });
         const path = `${nodeFolder(spec.runFolder, node)}/data.tar`;
         await pipeline(disk, createWriteStream(path));
       }
@@ -147,55 +155,46 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
   };
 }
 
-function containerOf(run: DockerRun, places: ContainerPlaces, node: NodeId): ContainerSpec {
+type NodeContainer = ContainerSpec & Pick<ContainerSettings, 'healthCheck'>;
+
+function containerOf(
+  run: DockerRun,
+  places: ContainerPlaces,
+  node: NodeId,
+  version: Version,
+): NodeContainer {
   const { spec, runId } = run;
-  const kind = spec.system.node;
+  const { module } = roleAt(spec, node);
   const log = (name: string) => runFile(spec, 'nodes', node, name);
   return {
     name: nameOf(runId, node),
     role: `node ${node}`,
     labels: run.labels,
+    image: imageAt(run, node)[version],
     ...places.in(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
-    ...(kind.kind === 'program'
-      ? programContainer(kind, run, node)
-      : serverContainer(kind, run, places.client(node), node)),
+    ...(module ? demoContainer(module, run, node) : serverContainer(run, places, node, version)),
   };
 }
-
-type Contents = Pick<
-  ContainerSpec,
-  'image' | 'command' | 'environment' | 'mounts' | 'temporaryFolder' | 'user'
->;
 
 /**
  * The mount point of the node's folder in the run's folder, so that traces outlive the container.
  */
 const traceFolder = '/run/dsp';
 
-function programContainer({ module }: NodeProgram, run: DockerRun, node: NodeId): Contents {
-  const { spec, images } = run;
-  const ports = portsOf(spec);
-  const peers = receiversOf(spec.topology, node).map((peer) => [
-    peer,
-    { host: peer, port: ports.client },
-  ]);
-  const config: NodeConfig = {
-    id: node,
-    listen: { host: everyAddress, port: ports.client },
-    peers: Object.fromEntries(peers),
-    endsWithStdin: false,
-    dataFolder: defaultDataFolder,
-    hasHostFaults: hasHostFaults(spec),
-    traceFile: `${traceFolder}/trace.jsonl`,
-    seed: `${spec.seed}/node/${node}`,
-    bugs: spec.bugs,
-    options: spec.options,
-  };
+function demoContainer(module: URL, run: DockerRun, node: NodeId): Partial<ContainerSpec> {
+  const { spec } = run;
+  const port = roleAt(spec, node).ports!.client;
+  const peers = receiversOf(spec.topology, node).map((host) => [host, { host, port }]);
   return {
-    image: images.node,
     command: ['node', ...nodeFlags, pathInImage(module)],
-    environment: { DSP_NODE: JSON.stringify(config) },
+    environment: demoEnvironment(spec, node, {
+      listen: { host: everyAddress, port },
+      peers: Object.fromEntries(peers),
+      endsWithStdin: false,
+      dataFolder: defaultDataFolder,
+      traceFile: `${traceFolder}/trace.jsonl`,
+    }),
     mounts: {
       [defaultDataFolder]: diskName(run, node),
       [traceFolder]: runFile(spec, 'nodes', node),
@@ -205,23 +204,26 @@ function programContainer({ module }: NodeProgram, run: DockerRun, node: NodeId)
 }
 
 function serverContainer(
-  server: Server,
   run: DockerRun,
-  clientAddress: NodeAddress,
+  places: ContainerPlaces,
   node: NodeId,
-): Contents {
-  const { dataFolder } = run;
-  const told = serverNode(run.spec, node, {
+  version: Version,
+): Partial<NodeContainer> {
+  const { dataFolder } = imageAt(run, node);
+  const placement: NodePlacement = {
+    runtime: 'docker',
     listenHost: everyAddress,
-    clientAddress,
+    clientAddress: places.client(node),
     dataFolder,
     temporaryFolder,
-  });
-  const command = server.command?.(told);
+    ipAddressOf: (to) => places.ipAddress({ from: node, to }),
+  };
+  const { command, environment, container } = launchSpec(run.spec, node, placement, version);
+  const { command: given, ...settings } = container;
   return {
-    image: run.images.server!,
-    ...(command === undefined ? {} : { command }),
-    environment: server.environment?.(told) ?? {},
+    ...settings,
+    ...present({ command, arguments: given }),
+    environment,
     mounts: { [dataFolder]: diskName(run, node) },
     temporaryFolder,
   };

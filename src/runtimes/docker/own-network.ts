@@ -11,7 +11,7 @@ import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { Connected } from './connected.ts';
 import { type RunningContainer, startContainer } from './container.ts';
-import { type DockerRun, nameOf, portsOf, servantSpec } from './docker-run.ts';
+import { type DockerRun, nameOf, servantSpec, hostEntries } from './docker-run.ts';
 import { pidOf } from './pid.ts';
 
 export async function connectDirectly(
@@ -34,7 +34,7 @@ export async function connectDirectly(
   const network = starting.use(
     await openNetwork({
       topology: spec.topology,
-      ports: portsOf(spec),
+      system: spec.system,
       asLocalhost: false,
       onSpawn,
       openNodes,
@@ -49,6 +49,7 @@ export async function connectDirectly(
     links,
     places: {
       in: (node) => ({ network: `container:${keepers.get(node)!.container.id}` }),
+      ipAddress: ({ to }) => network.addresses.of(to),
       address: (node) => places.node(node),
       client: (node) => places.client(node),
     },
@@ -71,5 +72,5 @@ const startKeeper = (
     command: ['sleep', 'infinity'],
     network: 'none',
     hostname: node,
-    hosts: Object.fromEntries(run.spec.topology.nodes.map((each) => [each, addresses.of(each)])),
+    hosts: hostEntries(run.spec, run.spec.topology.nodes, (each) => addresses.of(each)),
   });

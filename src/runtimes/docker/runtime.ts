@@ -7,11 +7,12 @@
 import { mkdirSync } from 'node:fs';
 import { environmentError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
+import { usesEnv, nameOfRole } from '../../core/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
-import { clientsBy } from '../clients-by.ts';
+import { clientsBy } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
@@ -26,29 +27,30 @@ import type { Agent } from './agent.ts';
 import { connectByGate } from './connected.ts';
 import { connectDocker, daemonSaid, type Docker } from './daemon.ts';
 import { watchDaemon } from './daemon-watch.ts';
-import { dataFolderIn } from './data-folder.ts';
 import { createDisks, emptyDiskOf } from './disks.ts';
 import type { DockerRun } from './docker-run.ts';
 import { nodeVersions } from '../versions.ts';
 import { type ContainerFaults, containerFaults } from './host-faults.ts';
 import { pidOf } from './pid.ts';
-import { presentImage, publicImages, type RunImages, volumesOf } from './images.ts';
+import { presentImage, publicImages, type RunImages } from './images.ts';
 import { freshRunId, runLabels } from './labels.ts';
 import { connectDirectly } from './own-network.ts';
 import { nodeContainers } from './node-containers.ts';
 import { nodeImage } from './node-image.ts';
+import { namedImageOf, roleImages } from './role-images.ts';
 import { disksOfContainers } from './served-disks.ts';
 
 /** Why this system's nodes cannot run in containers; undefined if they can. */
-export function notAContainer({ name, node }: System, plan: Plan): string | undefined {
+export function notAContainer(system: System, plan: Plan): string | undefined {
   if (plan.toxiproxy !== 'auto')
     return `--toxiproxy ${plan.toxiproxy} is for nodes of this host; in containers, --image toxiproxy=IMAGE says which`;
-  if (node.kind === 'server' && imageOf(node.image, plan.images[name]) === undefined)
-    return `${name} has no image; --image ${name}=IMAGE names one`;
-  return undefined;
+  const [missing] = Object.entries(system.roles)
+    .filter(
+      ([role, { module, build }]) => !(module ?? build ?? namedImageOf(system, role, plan.images)),
+    )
+    .map(([role]) => nameOfRole(system, role));
+  return missing && `${missing} has no image; --image ${missing}=IMAGE names one`;
 }
-
-const imageOf = (own: string | undefined, given: string | undefined) => given ?? own;
 
 type Planned = Partial<Pick<Plan, 'network'>>;
 
@@ -82,9 +84,7 @@ async function openBackend(
     const why = noDisksInContainers();
     refuseWithoutDisks(why && `the disks of containers cannot have faults here: ${why}`);
   }
-  const images = await presentImages(docker, spec, choice);
-  const volumes = images.server === undefined ? [] : await volumesOf(docker, images.server);
-  const dataFolder = dataFolderIn(spec, volumes);
+  const images = await presentImages(docker, spec, choice, signal);
   signal.throwIfAborted();
   const runId = freshRunId();
   const record = recordRun('docker', runId, spec.runFolder);
@@ -92,7 +92,7 @@ async function openBackend(
   resources.defer(() => removeAll(record, reaper));
   const watch = resources.use(await watchDaemon(docker));
   const labels = runLabels(runId, spec.runFolder);
-  const run: DockerRun = { docker, runId, labels, images, spec, dataFolder };
+  const run: DockerRun = { docker, runId, labels, images, spec };
   await createDisks(run);
   const supervisor =
     choice === 'own' || needServedDisks(spec)
@@ -104,7 +104,7 @@ async function openBackend(
       : await connectByGate(run, signal),
   );
   const host = hostFaultsOfPrograms(spec, agent);
-  const versions = nodeVersions(spec);
+  const versions = nodeVersions();
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
   const containers = nodeContainers(run, places, { faults: host, disks, versions });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
@@ -124,10 +124,10 @@ async function openBackend(
       clock: hostClock,
       links,
       versions,
-      hasOtherStorage: spec.system.node.kind === 'server',
+      hasOtherStorage: !usesEnv(spec.system),
       ...connected.members(containers),
       toxiproxy: connected.toxiproxy,
-      ...clientsBy(spec.system, spec.topology.nodes, (node) => places.client(node)),
+      ...clientsBy(spec, (node) => places.client(node)),
       lost: watch.lost,
     },
   };
@@ -137,7 +137,7 @@ const hostFaultsOfPrograms = (
   spec: ClusterSpec,
   agent: Agent | undefined,
 ): ContainerFaults | undefined =>
-  spec.system.node.kind === 'program' && agent !== undefined && hasHostFaults(spec)
+  usesEnv(spec.system) && agent !== undefined && hasHostFaults(spec)
     ? containerFaults(agent)
     : undefined;
 
@@ -158,22 +158,16 @@ async function removeAll(record: RunRecord, reaper: Reaper): Promise<void> {
 
 async function presentImages(
   docker: Docker,
-  { system, images, needs }: ClusterSpec,
+  spec: ClusterSpec,
   choice: 'own' | 'host',
+  signal: AbortSignal,
 ): Promise<RunImages> {
-  const toxiproxy = images['toxiproxy'] ?? publicImages.toxiproxy;
-  const server =
-    system.node.kind === 'server' ? imageOf(system.node.image, images[system.name]) : undefined;
-  const next = system.node.kind === 'server' ? (system.node.next?.image ?? server) : undefined;
-  const [node] = await Promise.all([
-    choice === 'own'
-      ? presentImage(docker, 'base', images['base'] ?? publicImages.base)
-      : nodeImage(docker, images['base']),
-    ...(choice === 'own' ? [] : [presentImage(docker, 'toxiproxy', toxiproxy)]),
-    ...(server === undefined ? [] : [presentImage(docker, system.name, server)]),
-    ...(needs.includes('nodes.upgrade') && next !== undefined
-      ? [presentImage(docker, `${system.name}, next version`, next)]
-      : []),
+  const { base = publicImages.base, toxiproxy = publicImages.toxiproxy } = spec.images;
+  const own = choice === 'own' ? presentImage(docker, 'base', base) : nodeImage(docker, base);
+  const [node, roles] = await Promise.all([
+    own,
+    roleImages(docker, spec, own, signal),
+    choice === 'own' || presentImage(docker, 'toxiproxy', toxiproxy),
   ]);
-  return { node, toxiproxy, server, next };
+  return { node, toxiproxy, roles };
 }

@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { namedPeers } from '../../../test/support/named-peers.ts';
+import { withRole } from '../../../test/support/sole-role.ts';
 import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/ids.ts';
+import type { ServerPorts } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
-import { topologyOf } from '../../core/topology.ts';
-import { hostsOfTheirOwn, portsOfOneHost, type Places } from './places.ts';
+import { topologyOf, type Topology } from '../../core/topology.ts';
+import { loopbackPerNode, portsOfOneHost, type Places } from './places.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];
@@ -13,6 +16,9 @@ const everywhere = (places: Places) => [
   ...links.map((link) => places.link(link)),
 ];
 const text = ({ host, port }: Address) => `${host}:${port}`;
+
+const placesOf = (topology: Topology, ports: ServerPorts) =>
+  loopbackPerNode({ topology, system: withRole(namedPeers, { ports }) });
 
 describe('places on one host', () => {
   test('differ by port, and each link is one way to its receiver', async () => {
@@ -33,7 +39,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   const ports = { client: 2379, peers: [2380, 2381] };
 
   test('differ by host: a server keeps its ports, and a link has those of its receiver', async () => {
-    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
+    const places = await placesOf(topologyOf({ nodes: nodes.length }), ports);
     const hosts = everywhere(places);
     expect(new Set(hosts.map(({ host }) => host)).size).toBe(1 + 3 + 9);
     expect(places.node(n1).port).toBe(2379);
@@ -42,7 +48,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   });
 
   test('lead a peer to every port of its peers, and clients to that of clients alone', async () => {
-    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
+    const places = await placesOf(topologyOf({ nodes: nodes.length }), ports);
     const proxyAddresses = (from: NodeId | typeof clientsHost) =>
       places
         .proxyAddresses({ from, to: n2 })
@@ -59,7 +65,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
 
   test('lead clients to all the ports that are theirs, by name', async () => {
     const others = { sentinel: 2400, metrics: 2401 };
-    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), { ...ports, others });
+    const places = await placesOf(topologyOf({ nodes: nodes.length }), { ...ports, others });
     const at = (host: string) => ({
       host,
       port: 2379,
@@ -78,13 +84,13 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
   });
 
   test('begin every link where the first of its proxies does', async () => {
-    const places = await hostsOfTheirOwn(topologyOf({ nodes: nodes.length }), ports);
+    const places = await placesOf(topologyOf({ nodes: nodes.length }), ports);
     const first = links.map((link) => [linkName(link), places.proxyAddresses(link)[0]!.listen]);
     expect(first).toEqual(links.map((link) => [linkName(link), places.link(link)]));
   });
 
   test('of a node alone need no port of peers', async () => {
-    const places = await hostsOfTheirOwn(topologyOf({ nodes: [n1].length }), {
+    const places = await placesOf(topologyOf({ nodes: 1 }), {
       client: 2379,
       peers: [],
     });

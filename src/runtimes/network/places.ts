@@ -7,7 +7,8 @@
  * that maps a peer's name to the link to that peer.
  */
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
-import type { Address, NodeAddress, ServerPorts } from '../../core/seams/system.ts';
+import { addressAt, type Deployment, portsOfLink, roleAt } from '../../core/roles.ts';
+import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import type { Topology } from '../../core/topology.ts';
 import type { ProxyAddresses } from '../../links/links.ts';
 import { freeAddresses, freeHosts } from './loopback.ts';
@@ -54,44 +55,30 @@ export async function portsOfOneHost({ nodes, links }: Topology): Promise<Places
 
 export const toxiproxyPort = 8474;
 
+/** Differs from the name of every node and link. */
+const proxyName = 'the proxy';
+
 /** Addresses for servers that keep their own ports. */
-export async function hostsOfTheirOwn(
-  { nodes, links }: Topology,
-  ports: ServerPorts,
-): Promise<Places> {
-  const names = ['toxiproxy', ...nodes, ...links.map(linkName)];
-  const all = [...clientPortsOf(ports), ...ports.peers, toxiproxyPort];
+export async function loopbackPerNode(deployment: Deployment): Promise<Places> {
+  const { nodes, links } = deployment.topology;
+  const names = [proxyName, ...nodes, ...links.map(linkName)];
+  const all = [...links.flatMap((link) => portsOfLink(deployment, link)), toxiproxyPort];
   const at = tableOf(names, await freeHosts(names.length, [...new Set(all)]));
+  const portsOf = (node: NodeId) => roleAt(deployment, node).ports;
   return {
-    toxiproxy: { host: at('toxiproxy'), port: toxiproxyPort },
+    toxiproxy: { host: at(proxyName), port: toxiproxyPort },
     toxiproxyIn: [],
-    node: (node) => addressAt(at(node), ports),
+    node: (node) => addressAt(at(node), portsOf(node)),
     nodeIn: (node) => ({ listenHost: at(node), prefix: [], clientHosts: [] }),
-    client: (to) => addressAt(at(linkName({ from: clientsHost, to })), ports),
-    link: (link) => ({ host: at(linkName(link)), port: portsOfLink(link, ports)[0]! }),
+    client: (to) => addressAt(at(linkName({ from: clientsHost, to })) ?? at(to), portsOf(to)),
+    link: (link) => ({ host: at(linkName(link)), port: portsOfLink(deployment, link)[0]! }),
     proxyAddresses: (link) =>
-      portsOfLink(link, ports).map((port) => ({
+      portsOfLink(deployment, link).map((port) => ({
         listen: { host: at(linkName(link)), port },
         upstream: { host: at(link.to), port },
       })),
   };
 }
-
-const clientPortsOf = ({ client, others = {} }: ServerPorts): readonly number[] => [
-  client,
-  ...Object.values(others),
-];
-
-/** The ports at which the link's sender connects to a server. */
-export const portsOfLink = ({ from }: Link, ports: ServerPorts): readonly number[] =>
-  from === clientsHost ? clientPortsOf(ports) : ports.peers;
-
-/** The address of a server on the given host, at the server's own ports. */
-export const addressAt = (host: string, { client, others = {} }: ServerPorts): NodeAddress => ({
-  host,
-  port: client,
-  others: Object.fromEntries(Object.entries(others).map(([name, port]) => [name, { host, port }])),
-});
 
 function tableOf<T>(names: readonly string[], places: readonly T[]): (name: string) => T {
   const table = new Map(names.map((name, i) => [name, places[i]!]));

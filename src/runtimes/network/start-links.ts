@@ -1,5 +1,6 @@
 /** Starts a run's Toxiproxy and opens all links through it. */
 import { join } from 'node:path';
+import { probeScripts } from '../../core/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { proberFor } from '../../links/probe.ts';
@@ -24,10 +25,12 @@ interface StartedLinks extends AsyncDisposable {
 }
 
 export async function startLinks(
-  { topology, system, seed, runFolder }: ClusterSpec,
+  spec: ClusterSpec,
   { toxiproxy, places, network, onSpawn }: LinksIn,
   signal: AbortSignal,
 ): Promise<StartedLinks> {
+  const { topology, seed, runFolder } = spec;
+  const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
   const server = starting.use(
     await startToxiproxy(
@@ -46,7 +49,7 @@ export async function startLinks(
     server,
     links: topology.links,
     proxyAddresses: (link) => places.proxyAddresses(link),
-    prober: network ? proberIn(network, system, onSpawn) : proberFor(system),
+    prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
     // In separate networks the firewall sees them.
     countsRefusals: network === undefined,
   });

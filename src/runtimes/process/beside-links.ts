@@ -1,6 +1,8 @@
 /** Finds what servers in the host's network have beside their links, or miss there. */
-import { clientsHost, type NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { isBetweenPeers, usesEnv } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
+import type { RoleNodes } from '../../core/topology.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';
@@ -8,24 +10,26 @@ import type { Places } from '../network/places.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
 /** `processes` has those that run at the time of a call. Empty for dsp's own nodes. */
-export const besideLinks = (
-  { system: { node }, topology }: ClusterSpec,
+export function besideLinks(
+  { system, topology }: ClusterSpec,
   places: Places,
   processes: ReadonlyMap<NodeId, NodeProcess>,
-): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts'> =>
-  node.kind === 'program'
-    ? {}
-    : {
-        directlyConnected: () => directlyConnected(hostedNodes(processes)),
-        undeclaredPorts: () =>
-          undeclaredPorts({
-            listening: Array.from(processes.values(), ({ pid }) => listeningPorts(pid)),
-            declared: node.ports.peers,
-            links: topology.links
-              .filter(({ from }) => from !== clientsHost)
-              .map((link) => ({ link, address: places.link(link) })),
-          }),
-      };
+): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts'> {
+  if (usesEnv(system)) return {};
+  const ofRole = ({ name, nodes }: RoleNodes) =>
+    undeclaredPorts({
+      listening: nodes.map((node) => listeningPorts(processes.get(node)!.pid)),
+      declared: system.roles[name]!.ports!.peers,
+      links: topology.links
+        .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
+        .map((link) => ({ link, address: places.link(link) })),
+    });
+  const listening = topology.roles.filter(({ listens, job }) => listens && !job);
+  return {
+    directlyConnected: () => directlyConnected(hostedNodes(processes)),
+    undeclaredPorts: async () => (await Promise.all(listening.map(ofRole))).flat(),
+  };
+}
 
 /** Every server has its own loopback address. */
 const hostedNodes = (

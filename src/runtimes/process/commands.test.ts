@@ -4,8 +4,10 @@ import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../../../nodes/replicated-log/system.ts';
 import { clusterSpec } from '../../../test/support/cluster-spec.ts';
+import { withServer } from '../../../test/support/sole-role.ts';
 import { nodeIds, type NodeId } from '../../core/ids.ts';
-import type { NodeConfig, Server, ServerNode } from '../../core/seams/system.ts';
+import type { ServerNode, Role } from '../../core/seams/role.ts';
+import type { NodeConfig } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';
 import { commandOf, dataFolderOf, withoutNames } from './commands.ts';
 import type { Places } from '../network/places.ts';
@@ -45,9 +47,9 @@ describe('the command of a server', () => {
   ];
   const ports = { client: 2379, peers: [2380] };
 
-  const of = (server: Partial<Server> = {}) => {
-    const node: Server = { kind: 'server', ports, command, ...server };
-    const system = { ...replicatedLog, node };
+  const of = (server: Partial<Role> = {}) => {
+    const node = { ports, command, ...server };
+    const system = withServer(replicatedLog, node);
     return commandOf(
       clusterSpec({ system, runFolder: folder, options: { fast: 'true' } }),
       places,
@@ -115,8 +117,8 @@ test('a server gets the absolute path of its disk where that of the run is relat
 });
 
 test('a server finds its temporary folder empty at each start', () => {
-  const node: Server = { kind: 'server', ports: { client: 1, peers: [] }, command: () => ['true'] };
-  const spec = clusterSpec({ system: { ...replicatedLog, node }, runFolder: folder });
+  const node = { ports: { client: 1, peers: [] }, command: () => ['true'] };
+  const spec = clusterSpec({ system: withServer(replicatedLog, node), runFolder: folder });
   const temporary = join(folder, 'tmp');
   commandOf(spec, places, n1, temporary);
   writeFileSync(join(temporary, 'n1', 'server.sock'), '');

@@ -3,13 +3,13 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clientsHost, type NodeId } from '../../core/ids.ts';
-import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import type { NodeConfig, NodeProgram, Server, ServerNode } from '../../core/seams/system.ts';
+import { present } from '../../core/present.ts';
+import { hostNamesOf, roleAt } from '../../core/roles.ts';
+import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { receiversOf } from '../../core/topology.ts';
-import { hasHostFaults } from '../capabilities.ts';
+import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
-import { serverNode } from '../server-node.ts';
 import { refuseMissingProgram } from './find-program.ts';
 import { underHostsFile } from './hosts-file.ts';
 import type { NodeCommand } from './node-process.ts';
@@ -28,94 +28,81 @@ export function commandOf(
   places: Places,
   node: NodeId,
   temporaryFolder: string,
+  version?: Version,
 ): NodeCommand {
   const folder = nodeFolder(spec.runFolder, node);
   const common = { node, folder, dataFolder: dataFolderOf(spec, node), address: places.node(node) };
-  const kind = spec.system.node;
-  return kind.kind === 'program'
-    ? { ...common, ...programCommand(kind, spec, places, common) }
-    : {
-        ...common,
-        ...serverCommand(kind, spec, places, {
-          ...common,
-          temporaryFolder: join(temporaryFolder, node),
-        }),
-      };
+  const { module } = roleAt(spec, node);
+  const command =
+    module === undefined
+      ? serverCommand(spec, places, common, join(temporaryFolder, node), version)
+      : demoCommand(module, spec, places, common);
+  return { ...common, ...command };
 }
 
 type Common = Pick<NodeCommand, 'node' | 'folder' | 'dataFolder' | 'address'>;
-type Command = Pick<NodeCommand, 'file' | 'arguments' | 'environment'>;
+type Command = Omit<NodeCommand, keyof Common>;
 
-function programCommand(
-  { module }: NodeProgram,
+function demoCommand(
+  module: URL,
   spec: ClusterSpec,
   places: Places,
   { node, folder, dataFolder, address }: Common,
 ): Command {
-  const peers = receiversOf(spec.topology, node).map((peer) => [
-    peer,
-    places.link({ from: node, to: peer }),
-  ]);
-  const config: NodeConfig = {
-    id: node,
-    listen: address,
-    peers: Object.fromEntries(peers),
-    endsWithStdin: true,
-    dataFolder,
-    hasHostFaults: hasHostFaults(spec),
-    traceFile: join(folder, 'trace.jsonl'),
-    seed: `${spec.seed}/node/${node}`,
-    bugs: spec.bugs,
-    options: spec.options,
-  };
+  const peers = receiversOf(spec.topology, node).map((to) => [to, places.link({ from: node, to })]);
   return {
     file: process.execPath,
     arguments: [...nodeFlags, fileURLToPath(module)],
-    environment: { DSP_NODE: JSON.stringify(config) },
+    environment: demoEnvironment(spec, node, {
+      listen: address,
+      peers: Object.fromEntries(peers),
+      endsWithStdin: true,
+      dataFolder,
+      traceFile: join(folder, 'trace.jsonl'),
+    }),
   };
 }
 
 function serverCommand(
-  server: Server,
   spec: ClusterSpec,
   places: Places,
-  { node, folder, dataFolder, temporaryFolder }: Common & Pick<ServerNode, 'temporaryFolder'>,
+  { node, folder, dataFolder }: Common,
+  temporaryFolder: string,
+  version: Version | undefined,
 ): Command {
   rmSync(temporaryFolder, { recursive: true, force: true });
   mkdirSync(temporaryFolder, { recursive: true });
   const { listenHost, prefix, clientHosts } = places.nodeIn(node);
-  const told = serverNode(spec, node, {
-    listenHost,
-    clientAddress: places.client(node),
-    dataFolder,
-    temporaryFolder,
-  });
-  const command = server.command?.(told) ?? [];
+  const ipAddressOf = (to: NodeId) =>
+    to === node ? listenHost : places.link({ from: node, to }).host;
+  const clientAddress = places.client(node);
+  const placement = { listenHost, clientAddress, dataFolder, temporaryFolder, ipAddressOf };
+  const launched = launchSpec(spec, node, { runtime: 'process', ...placement }, version);
+  const { command = [] } = launched;
+  const { workingFolder } = roleAt(spec, node);
   // MariaDB removes the temporary files of all servers that share a folder with it.
-  const environment: Readonly<Record<string, string>> = {
-    TMPDIR: temporaryFolder,
-    ...server.environment?.(told),
-  };
-  if (command[0] !== undefined) refuseMissingProgram(command[0], environment['PATH']);
-  const hostsFile = join(folder, 'hosts');
-  const peers = receiversOf(spec.topology, node).map(
-    (to) => `${places.link({ from: node, to }).host} ${to}`,
-  );
-  const others = withoutNames(readFileSync('/etc/hosts', 'utf8'), spec.topology.nodes);
+  const environment: Command['environment'] = { TMPDIR: temporaryFolder, ...launched.environment };
+  if (command[0] !== undefined)
+    refuseMissingProgram(command[0], environment['PATH'], workingFolder);
+  const hostsFile = resolve(folder, 'hosts');
+  const names = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
+  const others = withoutNames(readFileSync('/etc/hosts', 'utf8'), names);
   // MySQL and others look up the name of each client, and would wait for a name server.
   const clients = clientHosts.map((host) => `${host} ${clientsHost}`);
-  const lines = [...others, ...clients, `${listenHost} ${node}`, ...peers];
-  writeFileSync(hostsFile, `${lines.join('\n')}\n`);
+  const nodes = [node, ...receiversOf(spec.topology, node)].map((to) =>
+    [ipAddressOf(to), ...hostNamesOf(spec, to)].join(' '),
+  );
+  writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
   const [file, ...args] = [...prefix, ...underHostsFile(hostsFile, command)];
-  return { file: file!, arguments: args, environment };
+  return { file: file!, arguments: args, environment, ...present({ workingFolder }) };
 }
 
 /**
  * The lines of a hosts file that do not name a node. A resolver that finds two addresses for a name
  * may use either one, so the nodes' old entries must go.
  */
-export function withoutNames(hostsFile: string, nodes: readonly NodeId[]): string[] {
-  const known = new Set<string>(nodes);
+export function withoutNames(hostsFile: string, nodes: readonly string[]): string[] {
+  const known = new Set(nodes.map((name) => name.toLowerCase()));
   return hostsFile.split('\n').flatMap((line) => {
     const [address, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
     const others = names.filter((name) => !known.has(name.toLowerCase()));

@@ -1,13 +1,19 @@
 /** Checks that a server's program exists before starting it. */
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 
 /** Throws an environment error if a shell would not find the program. */
-export function refuseMissingProgram(program: string, searched = process.env['PATH'] ?? ''): void {
+export function refuseMissingProgram(
+  program: string,
+  searched = process.env['PATH'] ?? '',
+  workingFolder = '.',
+): void {
   if (program.includes('/')) {
-    if (isProgram(program)) return;
-    const reason = existsSync(program) ? 'not an executable file' : 'no such program';
+    if (isProgram(resolve(workingFolder, program))) return;
+    const reason = existsSync(resolve(workingFolder, program))
+      ? 'not an executable file'
+      : 'no such program';
     throw environmentError(`${program}: ${reason}`, 'it is the first text of `command`');
   }
   const folders = searched.split(delimiter);

@@ -19,6 +19,7 @@ export interface NodeCommand {
   readonly file: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
+  readonly workingFolder?: string;
   /** The address at which it will answer the controller. */
   readonly address: NodeAddress;
   /** Created before the node starts. */
@@ -40,6 +41,7 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
   const errors = openSync(join(folder, 'stderr.log'), 'a');
   const subprocess = execa(command.file, command.arguments, {
     env: command.environment,
+    cwd: command.workingFolder ?? process.cwd(),
     stdin: 'pipe',
     stdout: createWriteStream('', { fd: output, autoClose: false }),
     stderr: createWriteStream('', { fd: errors, autoClose: false }),

@@ -6,11 +6,12 @@
 import { mkdirSync } from 'node:fs';
 import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
+import { usesEnv, nameOfRole } from '../../core/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
-import { clientsBy } from '../clients-by.ts';
+import { clientsBy } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
@@ -26,22 +27,25 @@ import { noHostsFile } from './hosts-file.ts';
 import { startNode, type NodeProcess } from './node-process.ts';
 import { inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
-import { hostsOfTheirOwn, type Places, portsOfOneHost } from '../network/places.ts';
+import { loopbackPerNode, type Places, portsOfOneHost } from '../network/places.ts';
 import { startLinks } from '../network/start-links.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
 
 /** Why this system's nodes cannot run as processes on this host; undefined if they can. */
 export function notAProcess(
-  { name, node }: System,
+  system: System,
   { nemeses }: Pick<Plan, 'nemeses'> = { nemeses: [] },
 ): string | undefined {
-  if (node.kind === 'program') return undefined;
-  if (nemeses.includes('upgrade') && !node.next?.command && !node.next?.environment)
-    return `the next version of ${name} has no command or environment, so it runs in containers only`;
-  if (node.command === undefined)
-    return `${name} has an image and no command, so it runs in containers only`;
+  if (usesEnv(system)) return undefined;
+  for (const [role, { command, next }] of Object.entries(system.roles)) {
+    const name = nameOfRole(system, role);
+    if (nemeses.includes('upgrade') && next && !next.command && !next.environment)
+      return `the next version of ${name} has no command or environment, so it runs in containers only`;
+    if (command === undefined)
+      return `${name} has an image and no command, so it runs in containers only`;
+  }
   const why = noHostsFile();
-  return why === undefined ? undefined : `the links of ${name} cannot be separated: ${why}`;
+  return why === undefined ? undefined : `the links of ${system.name} cannot be separated: ${why}`;
 }
 
 type Planned = Pick<Plan, 'toxiproxy'> & Partial<Pick<Plan, 'concurrency' | 'network'>>;
@@ -76,17 +80,16 @@ async function openBackend(
   resources: AsyncDisposableStack,
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
-  const { topology, runFolder } = spec;
+  const { system, topology, runFolder } = spec;
   for (const node of topology.nodes) mkdirSync(nodeFolder(runFolder, node), { recursive: true });
-  const { node: kind } = spec.system;
   if (!spec.keepDisks) markDisks(runFolder);
   const supervisor = resources.use(superviseRun(runFolder));
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
   // Configurations that work in the host's network also work in this one.
   const asLocalhost = asked !== 'own';
   const network =
-    kind.kind === 'server' && choice === 'own'
-      ? resources.use(await openNetwork({ topology, ports: kind.ports, asLocalhost, onSpawn }))
+    choice === 'own'
+      ? resources.use(await openNetwork({ system, topology, asLocalhost, onSpawn }))
       : undefined;
   const places = network?.places ?? (await placesOnHost(spec));
   const { links, toxiproxy: proxy } = resources.use(
@@ -96,10 +99,10 @@ async function openBackend(
   const host = hostFaultsOfPrograms(spec);
   const clocks = resources.use(clocksOfServers(spec));
   const disks = resources.use(disksOfServers(spec, supervisor));
-  const versions = nodeVersions(spec);
+  const versions = nodeVersions();
   return {
     async launch(node) {
-      const command = commandOf(versions.specOf(node), places, node, supervisor.temporaryFolder);
+      const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
       const started = startNode((await disks?.mounted(command)) ?? command, supervisor);
       processes.set(node, started);
       clocks?.started(node, started.pid);
@@ -113,18 +116,18 @@ async function openBackend(
       clock: hostClock,
       links,
       versions,
-      hasOtherStorage: kind.kind === 'server',
+      hasOtherStorage: !usesEnv(system),
       // In a separate network, a node has no way around the links.
       ...(network ? inOwnNetwork(network) : besideLinks(spec, places, processes)),
       toxiproxy: proxy,
-      ...clientsBy(spec.system, topology.nodes, (node) => places.client(node)),
+      ...clientsBy(spec, (node) => places.client(node)),
       lost: neverLost,
     },
   };
 }
 
 const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined =>
-  spec.system.node.kind === 'program' && hasHostFaults(spec)
+  usesEnv(spec.system) && hasHostFaults(spec)
     ? injectHostFaults({ ...spec.topology, seed: spec.seed }, (node) => dataFolderOf(spec, node))
     : undefined;
 
@@ -135,5 +138,5 @@ function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolea
   return hasData;
 }
 
-const placesOnHost = ({ system: { node }, topology }: ClusterSpec): Promise<Places> =>
-  node.kind === 'program' ? portsOfOneHost(topology) : hostsOfTheirOwn(topology, node.ports);
+const placesOnHost = (spec: ClusterSpec): Promise<Places> =>
+  usesEnv(spec.system) ? portsOfOneHost(spec.topology) : loopbackPerNode(spec);

@@ -7,6 +7,7 @@ import { systems } from '../../../nodes/systems.ts';
 import { clusterSpec } from '../../../test/support/cluster-spec.ts';
 import { simulatedCluster } from '../../../test/support/simulated-cluster.ts';
 import { nodeId } from '../../core/ids.ts';
+import { usesEnv } from '../../core/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
 import { outputInMemory } from './output.ts';
@@ -138,7 +139,7 @@ describe('an unhandled rejection', () => {
 
 describe('which systems can be simulated', () => {
   test('all whose nodes are programs of ours', () => {
-    const programs = Object.values(systems).filter(({ node }) => node.kind === 'program');
+    const programs = Object.values(systems).filter(usesEnv);
     expect(programs).not.toEqual([]);
     expect(programs.flatMap((system) => notSimulated(system) ?? [])).toEqual([]);
   });

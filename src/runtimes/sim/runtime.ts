@@ -10,8 +10,10 @@ import { simulatedSystems, type SimulatedSystem } from '../../../nodes/simulated
 import { nodesAfter } from '../../../nodes/kit/retries.ts';
 import { askStatus } from '../../../nodes/kit/ask-status.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { usesEnv, nameOfRole } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
+import { topologyOf } from '../../core/topology.ts';
 import { runtimeTraits } from '../capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import type { HealthChecks, Launch } from '../nodes.ts';
@@ -29,12 +31,16 @@ import type { ClientsHost } from './nodejs/clients.ts';
 import { Simulation, type SimulatedProgram } from './simulation.ts';
 
 /** Why this system's nodes cannot be simulated; undefined if they can. */
-export function notSimulated({ name, node }: System): string | undefined {
-  if (node.kind === 'program' && Object.hasOwn(simulatedSystems, name)) return undefined;
-  const program = node.kind === 'server' ? programOf(node) : undefined;
-  if (isNodeJs(program)) return undefined;
-  const how = program === undefined ? 'has no command' : `is started by ${program}`;
-  return `${name} ${how}, and only a command that begins with node can be simulated; --runtime process or docker runs it`;
+export function notSimulated(system: System): string | undefined {
+  if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
+  const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
+  for (const { name, nodes } of topology.roles) {
+    const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
+    if (isNodeJs(program)) continue;
+    const how = program === undefined ? 'has no command' : `is started by ${program}`;
+    return `${nameOfRole(system, name)} ${how}, and only a command that begins with node can be simulated; --runtime process or docker runs it`;
+  }
+  return undefined;
 }
 
 /** The programs of a cluster's nodes, and how others talk to them. */
@@ -70,11 +76,9 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     date: () => new Date(virtualEpochMs + time.nowMs),
     simulated,
     async start(spec, signal) {
-      const { node } = spec.system;
-      const programs =
-        node.kind === 'server'
-          ? await (await import('./servers.ts')).servers(spec, node, await simulated())
-          : ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
+      const programs = usesEnv(spec.system)
+        ? ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!)
+        : await (await import('./servers.ts')).servers(spec, await simulated());
       const open = async (resources: AsyncDisposableStack) =>
         openBackend(time, spec, programs, options, resources);
       return startCluster(spec, open, signal);
@@ -120,7 +124,7 @@ function openBackend(
   const emptyDisk = async (node: NodeId) => simulation.replaceDisk(node);
   return {
     launch: launchIn(simulation, onExit, logs),
-    health: { clock, ...programs.health },
+    health: { ...programs.health, clock },
     emptyDisk,
     clocks: simulatedClocks(simulation),
     disks: {

@@ -5,39 +5,42 @@ import { existsSync, statSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { seededRandom } from '../../core/random.ts';
+import {
+  addressAt,
+  hostNamesOf,
+  portsOfLink,
+  probeScripts,
+  roleAt,
+  nameOfRole,
+} from '../../core/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
-import type { NodeAddress, Server, System } from '../../core/seams/system.ts';
+import { roleOf } from '../../core/topology.ts';
 import { probeLink, scriptFor } from '../../links/probe.ts';
-import { clientsBy } from '../clients-by.ts';
-import { serverNode } from '../server-node.ts';
+import { clientsBy } from '../addresses.ts';
+import { launchSpec } from '../launch-spec.ts';
+import { atTheirAddresses } from '../nodes.ts';
 import { bundleFor } from './nodejs/bundles.ts';
 import { type ClientsHost, directName, insteadHint, placeOf } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { isNodeJs } from './node-command.ts';
-import { simulatedHost, type SimulatedPlace } from './nodejs/simulated-host.ts';
+import { simulatedHost, type SimulatedPlace, ipAddressAt } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
 
 /** `clients` is the host of the code that talks to the servers. */
-export async function servers(
-  spec: ClusterSpec,
-  server: Server,
-  clients: ClientsHost,
-): Promise<SimulatedNodes> {
-  const {
-    system,
-    topology: { nodes },
-    options,
-  } = spec;
-  const commands = await commandsOf(spec, server);
+export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
+  const { nodes } = spec.topology;
+  const commands = await commandsOf(spec);
+  const nodeNamed = nameResolver(spec);
   const lost = new AbortController();
   let simulation: Simulation;
   const place = (): SimulatedPlace => ({
     network: simulation.network,
     members: nodes,
+    nodeNamed,
     refuse(what) {
       const error = usageError(
         `--runtime sim: ${what} is not simulated${placeOf(new Error(what))}`,
@@ -47,8 +50,7 @@ export async function servers(
       return error;
     },
   });
-  const addresses = clientsBy(system, nodes, (node) => addressOf(node, server));
-  const direct = (node: NodeId): NodeAddress => addressOf(directName(node), server);
+  const addresses = clientsBy(spec, (node) => addressAt(node, roleAt(spec, node).ports));
   return {
     program: nodeJsProgram(
       (node) => commands.get(node)!,
@@ -67,29 +69,33 @@ export async function servers(
       simulation.time.turnAfterEveryEvent();
       clients.join(simulation.network, nodes);
     },
-    health: {
-      status: (_, timeoutMs, node) => system.status(direct(node), timeoutMs, node, options),
-      ...(system.canBeSetUp && {
-        canBeSetUp: (_, timeoutMs, node) =>
-          system.canBeSetUp!(direct(node), timeoutMs, node, options),
-      }),
-    },
+    health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
     links: {
       probe(link, timeoutMs, bytesMin) {
-        const port = link.from === 'clients' ? server.ports.client : server.ports.peers[0]!;
+        const port = portsOfLink(spec, link)[0]!;
         return probeLink(
           link,
           { host: link.to, port },
-          scriptFor(system, link, bytesMin),
+          scriptFor(probeScripts(spec), link, bytesMin),
           timeoutMs,
           surroundingsAt(simulation, place(), link.from),
         );
       },
-      closedPorts: async ({ from, to }) => {
-        const ports = from === 'clients' ? [server.ports.client] : server.ports.peers;
-        return ports.filter((port) => !simulation.network.isListening(to, port));
-      },
+      closedPorts: async (link) =>
+        portsOfLink(spec, link).filter((port) => !simulation.network.isListening(link.to, port)),
     },
+  };
+}
+
+/** A name of several nodes resolves to each of them in turn, as with round-robin DNS. */
+function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
+  const named = new Map<string, NodeId[]>();
+  for (const node of spec.topology.nodes)
+    for (const name of hostNamesOf(spec, node)) named.set(name, [...(named.get(name) ?? []), node]);
+  return (name) => {
+    const nodes = named.get(name);
+    nodes?.push(nodes.shift()!);
+    return nodes?.at(-1);
   };
 }
 
@@ -101,47 +107,36 @@ interface Command {
 }
 
 /** The programs of the nodes. */
-export async function commandsOf(
-  spec: ClusterSpec,
-  server: Server,
-): Promise<ReadonlyMap<NodeId, NodeCommand>> {
-  const commands = spec.topology.nodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
-    const settings = settingsOf(id, server);
-    const { dataFolder, temporaryFolder } = settings;
-    const node = serverNode(spec, id, settings);
-    const { file, arguments: given } = parsed(spec.system, server.command!(node));
-    const env = { ...process.env, ...server.environment?.(node) };
+async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+  const { nodes } = spec.topology;
+  const commands = nodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
+    const { ports, workingFolder = '.' } = roleAt(spec, id);
+    const folders = { dataFolder: `/var/lib/${id}`, temporaryFolder: `/tmp/${id}` };
+    const { command, environment } = launchSpec(spec, id, {
+      runtime: 'sim',
+      listenHost: '0.0.0.0',
+      clientAddress: addressAt(id, ports),
+      ipAddressOf: (node) => ipAddressAt(nodes.indexOf(node)),
+      ...folders,
+    });
+    const cwd = resolve(workingFolder);
+    const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
+    const { file, arguments: given } = parsed(name, command!, cwd);
+    const env = { ...process.env, ...environment };
     const argv = [process.execPath, file, ...given];
-    const bundle = await bundleFor(file);
-    return [id, { bundle, argv, env, cwd: process.cwd(), dataFolder, temporaryFolder }];
+    return [id, { bundle: await bundleFor(file), argv, env, cwd, ...folders }];
   });
   return new Map(await Promise.all(commands));
 }
 
-const settingsOf = (id: NodeId, server: Server) => ({
-  listenHost: '0.0.0.0',
-  clientAddress: addressOf(id, server),
-  dataFolder: `/var/lib/${id}`,
-  temporaryFolder: `/tmp/${id}`,
-});
-
-/** The address of a node's ports for clients, under this host name. */
-export const addressOf = (host: string, { ports }: Server): NodeAddress => ({
-  host,
-  port: ports.client,
-  others: Object.fromEntries(
-    Object.entries(ports.others ?? {}).map(([name, port]) => [name, { host, port }]),
-  ),
-});
-
-function parsed({ name }: System, [program = '', ...given]: readonly string[]): Command {
+function parsed(name: string, [program = '', ...given]: readonly string[], cwd: string): Command {
   if (!isNodeJs(program))
     throw usageError(
       `--runtime sim: ${name} is started by ${program}, and only a command that begins with node can be simulated`,
       "command: ['node', 'server.js'], or --runtime process",
     );
   const first = given.findIndex((each) => !each.startsWith('-'));
-  const file = resolve(given[first] ?? '');
+  const file = resolve(cwd, given[first] ?? '');
   if (first === -1 || !existsSync(file) || !statSync(file).isFile())
     throw usageError(`--runtime sim: ${name} has no program: ${[program, ...given].join(' ')}`);
   return { file, arguments: given.slice(first + 1) };

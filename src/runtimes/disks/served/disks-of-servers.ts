@@ -6,6 +6,7 @@ import { mkdirSync } from 'node:fs';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/ids.ts';
+import { usesEnv } from '../../../core/roles.ts';
 import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { DiskInjector } from '../../cluster.ts';
 import { dataFolderOf } from '../../process/commands.ts';
@@ -27,7 +28,7 @@ export interface DisksOfServers extends ServedDisks {
 
 /** Whether the nodes need served disks: servers in runs with faults of disks do. */
 export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
-  system.node.kind === 'server' && needs.some((need) => need.startsWith('disks.'));
+  !usesEnv(system) && needs.some((need) => need.startsWith('disks.'));
 
 /** For servers that run as processes; undefined if they need no served disks. */
 export function disksOfServers(

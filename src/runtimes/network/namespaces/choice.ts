@@ -9,6 +9,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { NetworkChoice } from '../../../core/plan.ts';
+import { usesEnv } from '../../../core/roles.ts';
 import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { nodeFolder } from '../../nodes.ts';
 import { nodesMax } from './addresses.ts';
@@ -22,7 +23,7 @@ export async function inBestNetwork(
   start: Start,
   usual = "the host's network",
 ): Promise<AddressedCluster> {
-  if (spec.system.node.kind === 'program' || choice === 'host') return start('host');
+  if (usesEnv(spec.system) || choice === 'host') return start('host');
   const why = noNetworks(spec.topology.nodes.length);
   if (why !== undefined) {
     if (choice === 'own') throw environmentError(`no node can have a network of its own: ${why}`);

@@ -22,6 +22,8 @@ export const inNetworkOf = (pid: number): readonly string[] => [
   `--net=/proc/${pid}/ns/net`,
 ];
 
+/** Not a valid name for a node. */
+const hubName = ':hub';
 const keeper = 'echo "$0" $$; exec tail -f /dev/null';
 /** Waits until it has been recorded, and ends if the controller is killed before that. */
 const keepers = `echo; read recorded || exit; for node; do unshare --net sh -c '${keeper}' "$node" & done; ${keeper}`;
@@ -31,7 +33,7 @@ export async function openNamespaces(
   nodes: readonly NodeId[],
   onSpawn: (pid: number) => void,
 ): Promise<Namespaces> {
-  const started = execa('unshare', ['--net', 'sh', '-c', keepers, 'hub', ...nodes], {
+  const started = execa('unshare', ['--net', 'sh', '-c', keepers, hubName, ...nodes], {
     stdin: 'pipe',
     stderr: 'pipe',
     buffer: false,
@@ -52,7 +54,7 @@ export async function openNamespaces(
   });
   await Promise.race([once(lines, 'close'), started]);
   if (pids.size <= nodes.length) throw environmentError('the nodes got no networks of their own');
-  return { hub: pids.get('hub')!, nodes: new Map(nodes.map((node) => [node, pids.get(node)!])) };
+  return { hub: pids.get(hubName)!, nodes: new Map(nodes.map((node) => [node, pids.get(node)!])) };
 }
 
 /** Runs a command in the namespace of the process, with this input. Returns its output. */
@@ -106,10 +108,10 @@ export async function configure(
     `route add ${addresses.hub} dev ${own} src ${addresses.clients}`,
     `route add ${addresses.subnet} via ${addresses.hub} dev ${own} src ${addresses.clients}`,
   ]);
-  const ways = Array.from(nodes, ([node, pid]) => [
-    `link add ${node} type veth peer name eth0 netns ${pid}`,
-    `link set ${node} up`,
-    `route add ${addresses.of(node)} dev ${node} src ${addresses.hub}`,
+  const ways = Array.from(nodes, ([node, pid], i) => [
+    `link add node${i} type veth peer name eth0 netns ${pid}`,
+    `link set node${i} up`,
+    `route add ${addresses.of(node)} dev node${i} src ${addresses.hub}`,
   ]);
   await inNetwork(
     hub,

@@ -3,11 +3,11 @@
  * the nodes from this host; the links' proxies are in the middle.
  */
 import { type Link, linkName, type NodeId } from '../../../core/ids.ts';
-import type { Address, ServerPorts } from '../../../core/seams/system.ts';
-import type { Topology } from '../../../core/topology.ts';
+import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/roles.ts';
+import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
-import { addressAt, type Places, portsOfLink, toxiproxyPort } from '../places.ts';
+import { type Places, toxiproxyPort } from '../places.ts';
 import { addressesOf, type NetworkAddresses, networksMax } from './addresses.ts';
 import {
   configure,
@@ -29,9 +29,7 @@ export interface Network extends AsyncDisposable {
   outside(): Promise<readonly string[]>;
 }
 
-export interface NetworkSpec {
-  readonly topology: Topology;
-  readonly ports: ServerPorts;
+export interface NetworkSpec extends Deployment {
   /** Whether nodes see all connections as coming from localhost. */
   readonly asLocalhost: boolean;
   readonly onSpawn: (pid: number, what: string) => void;
@@ -44,14 +42,14 @@ export interface NetworkSpec {
 
 /** Disposal removes this host's interface; the rest ends with the process given to `onSpawn`. */
 export async function openNetwork(spec: NetworkSpec): Promise<Network> {
-  const { topology, ports, asLocalhost, onSpawn, openNodes } = spec;
+  const { topology, asLocalhost, onSpawn, openNodes } = spec;
   const { nodes } = topology;
   const kept = openNodes === undefined ? nodes : [];
   const opened = await openNamespaces(kept, (pid) => onSpawn(pid, keepersGroup));
   const network = await connectHost(opened.hub, process.pid % networksMax);
   const addresses = addressesOf(network, nodes);
   const namespaces = openNodes ? { ...opened, nodes: await openNodes(addresses) } : opened;
-  const proxies = proxiesIn(addresses, topology, ports);
+  const proxies = proxiesIn(addresses, spec);
   const links = topology.links.map((link) => ({ link, proxies: proxies(link) }));
   await inNetwork(namespaces.hub, ['nft', '-f', '-'], hubRules(addresses, nodes, links));
   await configure(namespaces, network, addresses);
@@ -66,14 +64,14 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     places: {
       toxiproxy: { host: addresses.hub, port: toxiproxyPort },
       toxiproxyIn: inNetworkOf(namespaces.hub),
-      node: (node) => addressAt(addresses.direct(node), ports),
+      node: (node) => addressAt(addresses.direct(node), roleAt(spec, node).ports),
       nodeIn: (node) => ({
         listenHost: addresses.of(node),
         prefix: inNetworkOf(namespaces.nodes.get(node)!),
         clientHosts: [addresses.clients, addresses.hub],
       }),
-      client: (node) => addressAt(addresses.of(node), ports),
-      link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(link, ports)[0]! }),
+      client: (node) => addressAt(addresses.of(node), roleAt(spec, node).ports),
+      link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
       proxyAddresses: proxies,
     },
     outside: () => outsideAttempts(namespaces),
@@ -86,14 +84,13 @@ const proxyPortFirst = 10_000;
 
 function proxiesIn(
   addresses: NetworkAddresses,
-  { links }: Topology,
-  ports: ServerPorts,
+  deployment: Deployment,
 ): (link: Link) => readonly ProxyAddresses[] {
   let next = proxyPortFirst;
   const proxies = new Map(
-    links.map((link) => {
+    deployment.topology.links.map((link) => {
       const behind = (port: number): Address => ({ host: addresses.behind(link), port });
-      const ofLink = portsOfLink(link, ports).map((port) => ({
+      const ofLink = portsOfLink(deployment, link).map((port) => ({
         listen: { host: addresses.hub, port: next++ },
         upstream: behind(port),
       }));

@@ -9,8 +9,14 @@ import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import { clientsHost, type Link, type NodeId } from '../../../core/ids.ts';
 import type { LinkProbe } from '../../../core/seams/runtime.ts';
-import type { Address, System } from '../../../core/seams/system.ts';
-import { acceptsConnection, type Prober, probeLink, scriptFor } from '../../../links/probe.ts';
+import type { Address } from '../../../core/seams/system.ts';
+import {
+  acceptsConnection,
+  type Prober,
+  probeLink,
+  scriptFor,
+  type ProbeScripts,
+} from '../../../links/probe.ts';
 import { nodeFlags } from '../../node-flags.ts';
 import type { Network } from './network.ts';
 
@@ -29,7 +35,7 @@ type Probes = (request: Omit<ProbeRequest, 'id'>) => Promise<LinkProbe>;
 /** `onSpawn` receives each program that it starts. */
 export function proberIn(
   { places, namespaces, addresses }: Network,
-  system: Pick<System, 'probe' | 'clientProbe'>,
+  scripts: ProbeScripts,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
   const started = new Map<NodeId, Probes>();
@@ -47,7 +53,7 @@ export function proberIn(
   );
   return {
     async probe(link, _, timeoutMs, bytesMin) {
-      const script = scriptFor(system, link, bytesMin);
+      const script = scriptFor(scripts, link, bytesMin);
       const address = places.link(link);
       if (link.from === clientsHost) return probeLink(link, address, script, timeoutMs);
       const ask = Buffer.from(script.ask).toString('base64');

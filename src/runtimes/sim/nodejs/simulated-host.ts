@@ -10,6 +10,8 @@ import type { HostNetwork, NodeJsHost } from './host.ts';
 export interface SimulatedPlace {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
+  /** Resolves the names of roles and their aliases too. */
+  readonly nodeNamed?: (name: string) => NodeId | undefined;
   /** Ends the run with this error. */
   readonly refuse: (what: string) => DspError;
 }
@@ -18,13 +20,13 @@ type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'd
 
 export function simulatedHost(
   process: NetworkProcess,
-  { network, members, refuse }: SimulatedPlace,
+  { network, members, nodeNamed, refuse }: SimulatedPlace,
   own: Own,
 ): NodeJsHost {
   return {
     ...own,
     id: process.host,
-    network: networkOf(process, network, members),
+    network: networkOf(process, network, members, nodeNamed),
     await: (work) => network.time.await(work),
     refuse(what) {
       throw refuse(what);
@@ -36,6 +38,7 @@ export function networkOf(
   process: NetworkProcess,
   network: SimulatedNetwork,
   members: readonly NodeId[],
+  nodeNamed?: SimulatedPlace['nodeNamed'],
 ): HostNetwork {
   const { host } = process;
   const { datagrams } = network;
@@ -58,10 +61,10 @@ export function networkOf(
     isListening: (port) => network.isListening(host, port),
     resolve(name) {
       if (isOwnName(name)) return host;
-      if (isIPv4(name)) return members.find((_, i) => addressAt(i) === name);
-      return members.find((member) => member === name);
+      if (isIPv4(name)) return members.find((_, i) => ipAddressAt(i) === name);
+      return members.find((member) => member === name) ?? nodeNamed?.(name);
     },
-    addressOf: (id) => (isMember(members, id) ? addressAt(members.indexOf(id)) : clientsAddress),
+    addressOf: (id) => (isMember(members, id) ? ipAddressAt(members.indexOf(id)) : clientsAddress),
   };
 }
 
@@ -71,6 +74,6 @@ const isMember = (members: readonly NodeId[], id: SimulatedHostId): id is NodeId
 const isOwnName = (name: string): boolean =>
   name === 'localhost' || name.startsWith('127.') || ['0.0.0.0', '::', '::1'].includes(name);
 
-const addressAt = (index: number): string => `10.0.0.${index + 1}`;
+export const ipAddressAt = (index: number): string => `10.0.0.${index + 1}`;
 
 const clientsAddress = '10.0.1.1';

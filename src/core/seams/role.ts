@@ -1,0 +1,152 @@
+/**
+ * A role of a system: one program, and how dsp starts its nodes and checks their health. It is
+ * independent of runtimes, which supply the addresses and folders.
+ */
+import type { NodeId } from '../ids.ts';
+import type {
+  Address,
+  NodeAddress,
+  NodeAddresses,
+  NodeStatus,
+  OptionValues,
+  ProbeScript,
+} from './system.ts';
+
+export type RuntimeName = 'process' | 'docker' | 'sim';
+
+export interface Role extends Program {
+  /**
+   * One of dsp's own programs, written against Env, in place of an image and a command. It reads
+   * its `NodeConfig` from the `DSP_NODE` environment variable.
+   */
+  readonly module?: URL;
+  /** Another version: what differs from this one. Its environment is added to this one's. */
+  readonly next?: Program;
+  /** Builds the image, in place of `image`. */
+  readonly build?: ImageBuild;
+  container?(node: RoleNode): ContainerSettings;
+  /** The working folder outside containers [that of dsp]. */
+  readonly workingFolder?: string;
+  /** The folder in its container that is stored on its disk [/data]. */
+  readonly dataFolder?: string;
+  /** Absent for a role that nothing connects to. */
+  readonly ports?: ServerPorts;
+  /** Roles that must be ready, or finished, before its first start. */
+  readonly dependsOn?: readonly string[];
+  /** More host names for its nodes. */
+  readonly aliases?: readonly string[];
+  url?(address: Address): string;
+  /** Called once, before any node starts. */
+  prepare?(context: PrepareContext): Promise<void>;
+  /** How a probe through a link gets an answer from a node; see `LinkProbe`. */
+  readonly probe: ProbeScript;
+  /** The same for its client port, if that uses another protocol than its peers' port. */
+  readonly clientProbe?: ProbeScript;
+  /** Requests a node's status without a link; rejects when it has not answered in time. */
+  readonly status: HealthRequest<NodeStatus>;
+  /** Replaces `status` on a new node, where that only works after the system's `setUp`. */
+  readonly canBeSetUp?: HealthRequest<unknown>;
+  /**
+   * Whether its nodes are ready for clients, judged by the statuses of those that answer: for
+   * example, whether all know a leader.
+   */
+  readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
+}
+
+export type HealthRequest<Answer> = (
+  address: NodeAddress,
+  timeoutMs: number,
+  node: NodeId,
+  options: OptionValues,
+) => Promise<Answer>;
+
+/**
+ * An unmodified server. It knows other nodes only by host name and port. On each node a name
+ * resolves to the link to that node, so every node can be configured with the same names and ports.
+ */
+export interface Program {
+  /** Absent for one that runs on this host only. `--image` overrides it. */
+  readonly image?: string;
+  /** Program and arguments; absent to use the image's own, and then it runs in containers only. */
+  command?(node: RoleNode): readonly string[];
+  environment?(node: RoleNode): Readonly<Record<string, string>>;
+}
+
+/** An image that is built from a Dockerfile. */
+export interface ImageBuild {
+  /** The folder whose files the build can use. */
+  readonly context: string;
+  /** Relative to `context` [Dockerfile]. */
+  readonly dockerfile?: string;
+  readonly args?: Readonly<Record<string, string>>;
+  /** The stage to build [the last]. */
+  readonly target?: string;
+}
+
+/** What applies to a node in a container only. */
+export interface ContainerSettings {
+  /** Arguments for the entrypoint, in place of the role's `command`. Empty for the image's own. */
+  readonly command?: readonly string[];
+  readonly entrypoint?: readonly string[];
+  /** Files and folders of this host, by their path in the container. They are read-only there. */
+  readonly files?: Readonly<Record<string, string>>;
+  readonly user?: string;
+  readonly workingFolder?: string;
+  /** A starting node is not ready until this command exits with 0 in its container. */
+  readonly healthCheck?: readonly string[];
+}
+
+export interface PrepareContext<Option extends string = string> {
+  readonly runtime: RuntimeName;
+  readonly role: string;
+  readonly options: OptionValues<Option>;
+  /** Aborts when the run is interrupted. */
+  readonly signal: AbortSignal;
+}
+
+export interface ServerPorts {
+  /** Where clients connect. */
+  readonly client: number;
+  /** Other ports that clients use, by name, such as that of a monitor beside the server. */
+  readonly others?: Readonly<Record<string, number>>;
+  /** Where its peers connect; the client port is listed here too if they use it. */
+  readonly peers: readonly number[];
+}
+
+/** The inputs for a server's command and environment. */
+export interface ServerNode<Option extends string = string> {
+  readonly id: NodeId;
+  /**
+   * The address to listen at: the wildcard in a container, a loopback address of the node's own on
+   * this host.
+   */
+  readonly listenHost: string;
+  /** The host names of all nodes of its role, including this one: their ids, in their order. */
+  readonly members: readonly NodeId[];
+  /**
+   * Where clients reach it through their link, for a server that advertises its address to clients.
+   */
+  readonly clientAddress: NodeAddress;
+  /** The absolute path of its disk, which is kept when the node is killed. */
+  readonly dataFolder: string;
+  /**
+   * Empty at each start, and removed with the run. The path is absolute and short enough for Unix
+   * sockets, which may have 107 bytes.
+   */
+  readonly temporaryFolder: string;
+  readonly seed: string;
+  readonly options: OptionValues<Option>;
+}
+
+/** A server's inputs, with its place among the roles. */
+export interface RoleNode<Option extends string = string> extends ServerNode<Option> {
+  readonly role: string;
+  readonly runtime: RuntimeName;
+  /** Every node and role that listens, by its host name. */
+  readonly nodes: NodeAddresses;
+  /**
+   * The IP address at which this node reaches itself and each node that listens, for servers that
+   * refuse names. All nodes see the same addresses only in separate networks and in the simulator.
+   */
+  readonly ipAddresses: Readonly<Record<string, string>>;
+}

@@ -1,0 +1,40 @@
+/** The addresses of a cluster's nodes as functions of the configuration get them. */
+import type { NodeId } from '../core/ids.ts';
+import type { Deployment } from '../core/roles.ts';
+import type { AddressedCluster, ClusterSpec } from '../core/seams/runtime.ts';
+import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
+
+/**
+ * The address of every node that listens. A role of several nodes is there too, under the address
+ * that `addressOf` gives for its first node and the role's name. It is not enumerable, so that a
+ * loop over the addresses meets each node once.
+ */
+export function addressesByName(
+  { system, topology }: Deployment,
+  addressOf: (node: NodeId, name: string) => NodeAddress,
+): NodeAddresses {
+  const addresses: Record<string, NodeAddress> = {};
+  for (const { name, nodes } of topology.roles.filter(({ listens }) => listens)) {
+    const withUrl = (address: NodeAddress): NodeAddress => {
+      const url = system.roles[name]!.url?.(address);
+      return url === undefined ? address : { ...address, url };
+    };
+    for (const node of nodes) addresses[node] = withUrl(addressOf(node, node));
+    if (system.plannedRoles !== undefined && !Object.hasOwn(addresses, name))
+      Object.defineProperty(addresses, name, { value: withUrl(addressOf(nodes[0]!, name)) });
+  }
+  return addresses;
+}
+
+/** The members of a cluster that connect clients, with the system's own `connect`. */
+export function clientsBy(
+  spec: Pick<ClusterSpec, 'system' | 'topology'>,
+  clientAddress: (node: NodeId) => NodeAddress,
+): Pick<AddressedCluster, 'clientAddress' | 'clientAddresses' | 'connect'> {
+  const nodes = addressesByName(spec, (node) => clientAddress(node));
+  return {
+    clientAddress,
+    clientAddresses: nodes,
+    connect: (identity) => spec.system.connect(nodes[identity.node]!, { ...identity, nodes }),
+  };
+}

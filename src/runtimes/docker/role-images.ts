@@ -1,0 +1,81 @@
+/** The image of each role: pulled or built before anything starts. */
+import { resolve } from 'node:path';
+import { execa } from 'execa';
+import { environmentError } from '../../core/errors.ts';
+import type { Plan } from '../../core/plan.ts';
+import { nameOfRole } from '../../core/roles.ts';
+import type { ImageBuild } from '../../core/seams/role.ts';
+import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Docker } from './daemon.ts';
+import { dataFolderIn } from './data-folder.ts';
+import { presentImage, volumesOf } from './images.ts';
+
+export interface RoleImage extends Readonly<Record<Version, string>> {
+  /** The mount point of each node's disk. */
+  readonly dataFolder: string;
+}
+
+/** The role's image, unless it is built. */
+export function namedImageOf(
+  system: System,
+  role: string,
+  images: Plan['images'],
+): string | undefined {
+  const { image, build } = system.roles[role]!;
+  return images[nameOfRole(system, role)] ?? (build === undefined ? image : undefined);
+}
+
+/** `ownImage` is that of dsp's own programs. */
+export async function roleImages(
+  docker: Docker,
+  spec: ClusterSpec,
+  ownImage: Promise<string>,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, RoleImage>> {
+  const { system, images, needs } = spec;
+  const imageOf = async (role: string): Promise<RoleImage> => {
+    const { module, build, next } = system.roles[role]!;
+    const [name, named] = [nameOfRole(system, role), namedImageOf(system, role, images)];
+    const current = named ?? (await (build ? builtImage(role, build, signal) : ownImage));
+    await presentImage(docker, name, current);
+    if (needs.includes('nodes.upgrade') && next?.image !== undefined)
+      await presentImage(docker, `${name}, next version`, next.image);
+    const dataFolder = dataFolderIn(spec, role, module ? [] : await volumesOf(docker, current));
+    return { current, next: next?.image ?? current, dataFolder };
+  };
+  const roles = Object.keys(system.roles).map(async (role) => [role, await imageOf(role)] as const);
+  return new Map(await Promise.all(roles));
+}
+
+/**
+ * Returns the image's id. It is built by Docker's command line, which applies `.dockerignore` and
+ * uses BuildKit and its cache as Compose does.
+ */
+async function builtImage(
+  role: string,
+  { context, dockerfile = 'Dockerfile', args = {}, target }: ImageBuild,
+  signal: AbortSignal,
+): Promise<string> {
+  const flags = [
+    `--file=${resolve(context, dockerfile)}`,
+    ...Object.entries(args).map(([name, value]) => `--build-arg=${name}=${value}`),
+    ...(target === undefined ? [] : [`--target=${target}`]),
+  ];
+  const built = await execa('docker', ['build', '--quiet', ...flags, resolve(context)], {
+    stdin: 'ignore',
+    reject: false,
+    cancelSignal: signal,
+  });
+  signal.throwIfAborted();
+  if (!built.failed) return built.stdout.trim().split('\n').at(-1)!;
+  const lines = built.stderr.trim().split('\n');
+  const cause =
+    built.code === 'ENOENT'
+      ? 'the docker command is not installed'
+      : (lines.findLast((line) => /^error\b/i.test(line)) ?? lines.at(-1));
+  throw environmentError(
+    `cannot build the image of ${role}: ${cause}`,
+    `docker build ${context} shows its output; --image ${role}=IMAGE uses an existing image`,
+  );
+}

@@ -1,0 +1,101 @@
+/** What starts one node: the same in every runtime, given the addresses and folders that it chose. */
+import type { NodeId } from '../core/ids.ts';
+import { addressAt, roleAt } from '../core/roles.ts';
+import type { ContainerSettings, Program, Role, RoleNode } from '../core/seams/role.ts';
+import type { ClusterSpec, Version } from '../core/seams/runtime.ts';
+import type { NodeConfig } from '../core/seams/system.ts';
+import { receiversOf, roleOf } from '../core/topology.ts';
+import { addressesByName } from './addresses.ts';
+import { hasHostFaults } from './capabilities.ts';
+
+export interface LaunchSpec {
+  /** Program and arguments; undefined for the image's own. */
+  readonly command: readonly string[] | undefined;
+  readonly environment: Readonly<Record<string, string>>;
+  /** Empty outside containers. */
+  readonly container: ContainerSettings;
+}
+
+/** What a runtime chooses for a node. */
+export interface NodePlacement extends Pick<
+  RoleNode,
+  'runtime' | 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder'
+> {
+  /** The IP address at which the node reaches this one, which may be itself. */
+  ipAddressOf(node: NodeId): string;
+}
+
+export type Launched = Pick<ClusterSpec, 'system' | 'topology' | 'seed' | 'options'>;
+
+export function launchSpec(
+  spec: Launched,
+  id: NodeId,
+  { ipAddressOf, ...placement }: NodePlacement,
+  version: Version = 'current',
+): LaunchSpec {
+  const { topology, seed, options } = spec;
+  const role = roleAt(spec, id);
+  const { name, nodes: members } = roleOf(topology, id)!;
+  const reached = [id, ...receiversOf(topology, id)];
+  const node: RoleNode = {
+    id,
+    role: name,
+    members,
+    nodes: addressesByName(spec, (each, host) => addressAt(host, roleAt(spec, each).ports)),
+    ipAddresses: Object.fromEntries(reached.map((each) => [each, ipAddressOf(each)])),
+    seed: `${seed}/node/${id}`,
+    options,
+    ...placement,
+  };
+  const program = version === 'next' ? nextOf(role) : role;
+  const container = (node.runtime === 'docker' && role.container?.(node)) || {};
+  return {
+    command: container.command === undefined ? program.command?.(node) : undefined,
+    environment: program.environment?.(node) ?? {},
+    container,
+  };
+}
+
+const nextOf = (role: Role): Program => ({
+  ...role,
+  ...role.next,
+  environment: (node) => ({ ...role.environment?.(node), ...role.next?.environment?.(node) }),
+});
+
+/** For a look at a node's command before the node exists. Both of its folders are `folder`. */
+export const trialPlacement = (
+  spec: Launched,
+  node: NodeId,
+  runtime: RoleNode['runtime'],
+  folder: string,
+): NodePlacement => ({
+  runtime,
+  listenHost: '127.0.0.1',
+  clientAddress: addressAt('127.0.0.1', roleAt(spec, node).ports),
+  dataFolder: folder,
+  temporaryFolder: folder,
+  ipAddressOf: () => '127.0.0.1',
+});
+
+type DemoPlacement = Pick<
+  NodeConfig,
+  'listen' | 'peers' | 'endsWithStdin' | 'dataFolder' | 'traceFile'
+>;
+
+/** The environment from which one of dsp's own programs reads its configuration. */
+export function demoEnvironment(
+  spec: ClusterSpec,
+  id: NodeId,
+  placement: DemoPlacement,
+): LaunchSpec['environment'] {
+  const { seed, bugs, options } = spec;
+  const config: NodeConfig = {
+    id,
+    ...placement,
+    hasHostFaults: hasHostFaults(spec),
+    seed: `${seed}/node/${id}`,
+    bugs,
+    options,
+  };
+  return { DSP_NODE: JSON.stringify(config) };
+}
