@@ -13,6 +13,7 @@ export type { OwnModel as Model } from '../checkers/linearizability/own-model.ts
 export { makeChecker } from '../checkers/registry.ts';
 export { configJsonSchema, defineConfig } from './definitions/define-config.ts';
 export type { Config } from './definitions/define-config.ts';
+export type { RoleDefinition, RolesDefinition } from './definitions/define-role.ts';
 export { defineSystem } from './definitions/define-system.ts';
 export type {
   Asked,
@@ -43,7 +44,7 @@ export type {
   SetUpContext,
   Value,
 } from './core/seams/system.ts';
-export type { ServerNode } from './core/seams/role.ts';
+export type { RoleNode, ServerNode } from './core/seams/role.ts';
 export { fail, info } from './core/seams/client.ts';
 export type { Step as TransactionStep } from '../workloads/transactions.ts';
 export type { CheckResult, Finding, Verdict } from './core/verdict.ts';

@@ -3,13 +3,14 @@
  * test that only checks histories does without it.
  */
 import type { SettingsInput } from '../config/schema.ts';
+import type { RolesDefinition } from './define-role.ts';
 import type { SystemDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 
 /** Every setting is optional. User-defined systems and workloads are listed by name. */
 export interface Config extends SettingsInput {
   /** Their names are valid values of `system`. */
-  readonly systems?: Readonly<Record<string, SystemDefinition>>;
+  readonly systems?: Readonly<Record<string, SystemDefinition | RolesDefinition>>;
   /** Their names are valid values of `workload`. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
 }

@@ -3,7 +3,6 @@
  * of the harness; there the file and the system's name are known for error messages.
  */
 import type { Described } from '../core/described.ts';
-import type { ServerNode } from '../core/seams/role.ts';
 import type {
   ConnectContext,
   NodeAddress,
@@ -13,8 +12,8 @@ import type {
   SessionFields,
   SetUpContext,
 } from '../core/seams/system.ts';
-import type { ProbeName } from '../links/probes-by-name.ts';
 import type { KnownCalls } from '../../workloads/registry.ts';
+import type { RolesDefinition, ServerDefinition } from './define-role.ts';
 
 /**
  * An unmodified server. Requires an image, a command, or both: without a command it runs in
@@ -25,17 +24,9 @@ export interface SystemDefinition<
   Session extends object = object,
   Option extends string = string,
   Port extends string = string,
-> extends Described {
-  /** The image of its containers. `--image NAME=IMAGE` overrides it. */
-  readonly image?: string;
-  /** Program and arguments; by default the image's own command. */
-  readonly command?: readonly string[] | ((node: ServerNode<Option>) => readonly string[]);
-  readonly environment?: Environment | ((node: ServerNode<Option>) => Environment);
-  /** Another version, for `--nemesis upgrade`: what differs from this one. */
-  readonly next?: NextVersion<Option>;
+>
+  extends Described, ServerDefinition<Option, Port> {
   readonly ports: Ports<Port>;
-  /** The folder in its container that is stored on its disk [/data]. */
-  readonly dataFolder?: string;
   /**
    * The options that `--option NAME=VALUE` accepts, with a description; with `values`, only these
    * are valid.
@@ -66,32 +57,7 @@ export interface SystemDefinition<
    * the names that members use for each other (`n1`). Not called again when members are restarted.
    */
   setUp?(nodes: NodeAddresses<Port>, context: SetUpContext<Option>): unknown;
-  /**
-   * The node is ready unless this returns false or throws. By default a node is ready when it
-   * answers `clientProbe`.
-   */
-  ready?(address: NodeAddress<Port>, asked: Asked<Option>): unknown;
-  /**
-   * The leader that the node knows, and its generation, for faults that target leaders and for the
-   * report. The cluster counts as settled when every node names the same leader.
-   */
-  status?(address: NodeAddress<Port>, asked: Asked<Option>): Awaitable<OwnStatus>;
-  /**
-   * Whether the cluster is ready for clients. By default every node must answer and name the same
-   * leader.
-   */
-  settled?(statuses: readonly NodeStatus[], nodes: number): boolean;
-  /** A request that a node answers at its first peers' port: a protocol's name, or bytes [http]. */
-  readonly probe?: ProbeName | Probe;
-  /** The same for its client port, if that uses another protocol [probe]. */
-  readonly clientProbe?: ProbeName | Probe;
 }
-
-/** What differs in another version of the system; its environment is added to the system's own. */
-export type NextVersion<Option extends string = string> = Pick<
-  SystemDefinition<object, Option>,
-  'image' | 'command' | 'environment'
->;
 
 /** The ports at which a member listens; the same on every member. */
 export interface Ports<Port extends string = string> {
@@ -142,13 +108,25 @@ export type Awaitable<T> = T | Promise<T>;
  * Adds types to a definition: its sessions must have the calls that it offers, and its functions
  * receive the options and ports that it declares. It is checked when the file is loaded.
  */
-export const defineSystem = <
+export function defineSystem<
+  const Offered extends keyof KnownCalls = never,
+  Session extends Pick<KnownCalls, Offered> = NodeAddress & Pick<KnownCalls, Offered>,
+  const Option extends string = never,
+>(
+  definition: Omit<RolesDefinition<Session, Option>, 'offers'> & Offering<Offered>,
+): RolesDefinition<Session>;
+export function defineSystem<
   Session extends Pick<KnownCalls, Offered> & SessionFields,
   const Offered extends keyof KnownCalls = never,
   const Option extends string = never,
   const Port extends string = never,
 >(
-  definition: Omit<SystemDefinition<Session, Option, Port>, 'offers'> & {
-    readonly offers?: readonly Offered[];
-  },
-): SystemDefinition<Session> => definition;
+  definition: Omit<SystemDefinition<Session, Option, Port>, 'offers'> & Offering<Offered>,
+): SystemDefinition<Session>;
+export function defineSystem(definition: object): object {
+  return definition;
+}
+
+interface Offering<Offered> {
+  readonly offers?: readonly Offered[];
+}

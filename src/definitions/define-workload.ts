@@ -7,6 +7,7 @@ import type { CheckerSpec, OwnChecker } from '../core/seams/checker.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { WorkloadContext } from '../core/seams/workload.ts';
 import type { Random } from '../core/random.ts';
+import type { RolesDefinition } from './define-role.ts';
 import type { Awaitable, SystemDefinition } from './define-system.ts';
 
 /** One operation: its function, with a name chosen by the user, and its argument. */
@@ -29,7 +30,7 @@ export interface WorkloadDefinition<
    * The only system that it runs on, which also gives `perform` the type of its sessions. By
    * default any system.
    */
-  readonly system?: SystemDefinition<Session>;
+  readonly system?: SystemDefinition<Session> | RolesDefinition<Session>;
   /** The options that `--option NAME=VALUE` accepts, with a description. */
   readonly options?: Readonly<Record<string, string>>;
   /**

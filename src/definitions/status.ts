@@ -15,7 +15,7 @@ type Told = {
 export const statusOf =
   (
     { ready, status }: Told,
-    clientProbe: ProbeScript,
+    clientProbe: ProbeScript | undefined,
     surroundings: Surroundings = realSurroundings,
   ): Role['status'] =>
   (address, timeoutMs, node, options) => {
@@ -24,7 +24,7 @@ export const statusOf =
     const answer = async (): Promise<NodeStatus> => {
       if (ready !== undefined) {
         if ((await ready(address, asked)) === false) throw new Error('not ready');
-      } else if (status === undefined)
+      } else if (status === undefined && clientProbe !== undefined)
         await answers(address, clientProbe, timeoutMs, node, surroundings);
       const { leader, generation = 0, held } = (await status?.(address, asked)) ?? {};
       return {

@@ -12,10 +12,14 @@ import {
   isTexts,
   text,
 } from './check-definition.ts';
+import type { RoleDefinition, RolesDefinition } from './define-role.ts';
 import type { SystemDefinition } from './define-system.ts';
 
 const isPort = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
+
+const isNodeCount = (value: unknown): boolean =>
+  Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100;
 
 /** Program and arguments. */
 export const isCommand = (value: unknown): value is readonly string[] =>
@@ -59,89 +63,163 @@ const version = {
   ).optional(),
 };
 
-const schema = z.strictObject(
+const ports = z.strictObject(
   {
-    description: text('a sentence'),
-    says: text('a sentence'),
-    ...version,
-    next: z
-      .strictObject(version, { error: "what differs in the next version: { image: 'my-kv:2' }" })
-      .optional(),
-    ports: z.strictObject(
-      {
-        client: is('a port number', isPort),
-        peers: is(
-          'a list of port numbers',
-          (value) => Array.isArray(value) && value.every(isPort),
-        ).optional(),
-        others: z
-          .record(z.string(), is('a port number', isPort), {
-            error: 'an object of port numbers by name: { sentinel: 26379 }',
-          })
-          .optional(),
-      },
-      { error: 'an object such as { client: 8080 }' },
-    ),
-    dataFolder: is(
-      'the absolute path of a folder',
-      (value) => isText(value) && value.startsWith('/'),
+    client: is('a port number', isPort),
+    peers: is(
+      'a list of port numbers',
+      (value) => Array.isArray(value) && value.every(isPort),
     ).optional(),
-    options: z
-      .record(
-        z.string(),
-        is('a text, or { description, values }', (value) => isText(value) || isChoice(value)),
-        { error: 'an object: what each option means' },
-      )
-      .optional(),
-    varied: z
-      .record(z.string(), z.array(z.string()), {
-        error: "an object of lists of texts: { 'cache-size': ['0', '1000'] }",
+    others: z
+      .record(z.string(), is('a port number', isPort), {
+        error: 'an object of port numbers by name: { sentinel: 26379 }',
       })
       .optional(),
-    nodesMin: is(
-      'a whole number from 1 to 100',
-      (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100,
-    ).optional(),
-    stallSecondsMax: is(
-      'a number of seconds above 0',
-      (value) => typeof value === 'number' && value > 0,
-    ).optional(),
-    offers: is(
-      `a list of calls (${callNames.join(', ')})`,
-      (value) => Array.isArray(value) && value.every((each) => callNames.includes(each as string)),
-    ).optional(),
-    connect: func('a function that returns a session'),
-    setUp: func('a function').optional(),
-    ready: func('a function').optional(),
-    status: func('a function that says who leads').optional(),
-    settled: func('a function that returns true or false').optional(),
-    probe,
-    clientProbe: probe,
   },
-  { error: 'a definition of a system: defineSystem({ … })' },
+  { error: 'an object such as { client: 8080 }' },
 );
+
+const server = {
+  ...version,
+  next: z
+    .strictObject(version, { error: "what differs in the next version: { image: 'my-kv:2' }" })
+    .optional(),
+  dataFolder: is(
+    'the absolute path of a folder',
+    (value) => isText(value) && value.startsWith('/'),
+  ).optional(),
+  ready: func('a function').optional(),
+  status: func('a function that says who leads').optional(),
+  settled: func('a function that returns true or false').optional(),
+  probe,
+  clientProbe: probe,
+};
+
+const system = {
+  description: text('a sentence'),
+  says: text('a sentence'),
+  options: z
+    .record(
+      z.string(),
+      is('a text, or { description, values }', (value) => isText(value) || isChoice(value)),
+      { error: 'an object: what each option means' },
+    )
+    .optional(),
+  varied: z
+    .record(z.string(), z.array(z.string()), {
+      error: "an object of lists of texts: { 'cache-size': ['0', '1000'] }",
+    })
+    .optional(),
+  nodesMin: is('a whole number from 1 to 100', isNodeCount).optional(),
+  stallSecondsMax: is(
+    'a number of seconds above 0',
+    (value) => typeof value === 'number' && value > 0,
+  ).optional(),
+  offers: is(
+    `a list of calls (${callNames.join(', ')})`,
+    (value) => Array.isArray(value) && value.every((each) => callNames.includes(each as string)),
+  ).optional(),
+  setUp: func('a function').optional(),
+};
+
+const connect = func('a function that returns a session');
+const notASystem = { error: 'a definition of a system: defineSystem({ … })' };
+const schema = z.strictObject({ ...system, ...server, ports, connect }, notASystem);
+
+const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const isSomeNames = (value: unknown): boolean => isNames(value) && (value as unknown[]).length > 0;
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const flag = is('true or false', (value) => typeof value === 'boolean').optional();
+
+const rolesSchema = z.strictObject(
+  {
+    ...system,
+    roles: is('an object of roles by their names', isObject),
+    clients: is(
+      'the name of a role, or a list of them',
+      (value) => isText(value) || isSomeNames(value),
+    ).optional(),
+    connect: connect.optional(),
+  },
+  notASystem,
+);
+
+const roleSchema = z.strictObject(
+  {
+    ...server,
+    ports: ports.optional(),
+    count: is(
+      "a whole number from 1 to 100, 'nodes', or a list of names",
+      (value) => value === 'nodes' || isSomeNames(value) || isNodeCount(value),
+    ).optional(),
+    dependsOn: is('a list of roles', isNames).optional(),
+    job: flag,
+    faults: flag,
+    aliases: is('a list of host names', isNames).optional(),
+    workingFolder: text('the path of a folder'),
+    container: is(
+      'an object, or a function that returns one',
+      (value) => isFunction(value) || isObject(value),
+    ).optional(),
+    build: z
+      .strictObject(
+        {
+          context: is('the path of a folder', isText),
+          dockerfile: text('the path of a file'),
+          args: is('an object of texts', isTexts).optional(),
+          target: text('the name of a stage'),
+        },
+        { error: "an object such as { context: '.' }" },
+      )
+      .optional(),
+    prepare: func('a function').optional(),
+    url: func('a function').optional(),
+  },
+  { error: "a definition of a role: { command: ['node', 'server.js'] }" },
+);
+
+export const hasRoles = (value: unknown): value is RolesDefinition =>
+  isObject(value) && 'roles' in value;
 
 /**
  * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
  * systems.my-kv`.
  */
-export function checkedSystem(place: string, value: unknown): SystemDefinition {
-  checkDefinition(schema, place, 'system', value);
-  const definition = value as SystemDefinition;
-  if (definition.image === undefined && definition.command === undefined)
+export function checkedSystem(place: string, value: unknown): SystemDefinition | RolesDefinition {
+  if (!hasRoles(value)) {
+    checkDefinition(schema, place, 'system', value);
+    checkServer(place, value as SystemDefinition);
+    return value as SystemDefinition;
+  }
+  const misplaced = Object.keys(value).find((field) => field in roleSchema.shape);
+  if (misplaced !== undefined)
+    throw usageError(`${place}.${misplaced} belongs to a role`, `move it into one of roles`);
+  checkDefinition(rolesSchema, place, 'system', value);
+  return value;
+}
+
+/** Throws like `checkedSystem`. */
+export function checkedRole(place: string, value: unknown): void {
+  checkDefinition(roleSchema, place, 'role', value);
+  checkServer(place, value as RoleDefinition);
+}
+
+function checkServer(place: string, { image, command, build, ports: given }: RoleDefinition): void {
+  if ((image ?? command ?? build) === undefined)
     throw usageError(
       `${place} must have an image, a command or both`,
       'a command runs on this host, an image in containers',
     );
-  const { client, others = {} } = definition.ports;
-  const ports = [client, ...Object.values(others)];
+  if (given === undefined) return;
+  const { client, others = {} } = given;
+  const all = [client, ...Object.values(others)];
   const repeated = Object.entries(others).find(
-    ([, port]) => ports.indexOf(port) !== ports.lastIndexOf(port),
+    ([, port]) => all.indexOf(port) !== all.lastIndexOf(port),
   );
   if (repeated !== undefined)
     throw usageError(
       `${place}.ports.others.${repeated[0]} must be a different port`,
       `${repeated[1]} is another port of clients too`,
     );
-  return definition;
 }

@@ -2,21 +2,23 @@
 import { descriptionOf } from '../core/described.ts';
 import { environmentError, harnessError, usageError } from '../core/errors.ts';
 import { present } from '../core/present.ts';
-import type { ServerNode, Program, Role } from '../core/seams/role.ts';
+import type { RoleNode, Program, Role } from '../core/seams/role.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../core/seams/system.ts';
 import { soleRole } from '../core/topology.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
 import { isTexts } from './check-definition.ts';
-import type { NextVersion, Probe, SystemDefinition } from './define-system.ts';
+import type { NextVersion, RoleDefinition, RolesDefinition } from './define-role.ts';
+import type { Probe, SystemDefinition } from './define-system.ts';
+import { plannedRoles, rolesOf } from './roles.ts';
 import { settledOf, statusOf } from './status.ts';
-import { isCommand } from './system-schema.ts';
+import { isCommand, hasRoles } from './system-schema.ts';
 
 /** `place` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
 export function systemFrom(
   place: string,
   name: string,
-  definition: SystemDefinition,
+  definition: SystemDefinition | RolesDefinition,
   surroundings?: Surroundings,
 ): System {
   return {
@@ -28,13 +30,15 @@ export function systemFrom(
     patterns: [],
     ...optionsOf(definition.options ?? {}),
     ...present({ varied: definition.varied }),
-    roles: { [soleRole]: roleFrom(place, definition, surroundings) },
+    ...rolesFrom(place, definition, surroundings),
     sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
     async connect(address, told) {
-      const session: unknown = await definition.connect(address, told);
+      const session: unknown = definition.connect
+        ? await definition.connect(address, told)
+        : { ...address };
       if (typeof session === 'object' && session !== null) return session;
       throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
     },
@@ -64,21 +68,52 @@ const optionsOf = (
   },
 });
 
+function rolesFrom(
+  place: string,
+  definition: SystemDefinition | RolesDefinition,
+  surroundings: Surroundings | undefined,
+): Pick<System, 'roles' | 'plannedRoles'> {
+  if (!hasRoles(definition))
+    return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
+  const defined = rolesOf(place, definition);
+  const roles = Object.entries(defined).map(
+    ([name, role]) => [name, roleFrom(`${place}.roles.${name}`, role, surroundings)] as const,
+  );
+  return {
+    roles: Object.fromEntries(roles),
+    plannedRoles: plannedRoles(place, defined, definition.clients),
+  };
+}
+
 function roleFrom(
   place: string,
-  definition: SystemDefinition,
+  definition: RoleDefinition,
   surroundings: Surroundings | undefined,
 ): Role {
-  const { ports, dataFolder, next } = definition;
+  const { ports, dataFolder, next, container, build, workingFolder, dependsOn, aliases } =
+    definition;
   const probe = scriptOf(definition.probe ?? 'http');
   const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
+  const asGiven = present({
+    build,
+    workingFolder,
+    dependsOn,
+    aliases,
+    url: definition.url?.bind(definition),
+  });
+  const firstProbe = ports && (clientProbe ?? probe);
   return {
-    ports: { ...ports, peers: ports.peers ?? [ports.client] },
+    ...(ports && { ports: { ...ports, peers: ports.peers ?? [ports.client] } }),
+    ...asGiven,
+    ...(container && { container: typeof container === 'function' ? container : () => container }),
+    ...(definition.prepare && {
+      prepare: async (context) => void (await definition.prepare!(context)),
+    }),
     ...present({ dataFolder, clientProbe, next: next && versionFrom(`${place}.next`, next) }),
     ...versionFrom(place, definition),
     probe,
-    status: statusOf(definition, clientProbe ?? probe, surroundings),
-    canBeSetUp: statusOf({ ...definition, status: undefined }, clientProbe ?? probe, surroundings),
+    status: statusOf(definition, firstProbe, surroundings),
+    canBeSetUp: statusOf({ ...definition, status: undefined }, firstProbe, surroundings),
     settled: settledOf(definition),
   };
 }
@@ -94,13 +129,13 @@ function versionFrom(place: string, { image, command, environment }: NextVersion
 
 /** Turns a value or a function of the node into a function whose result is checked. */
 function told<T>(
-  given: T | ((node: ServerNode) => T),
+  given: T | ((node: RoleNode) => T),
   test: (value: unknown) => value is T,
   otherwise: string,
-): (node: ServerNode) => T {
+): (node: RoleNode) => T {
   if (typeof given !== 'function') return () => given;
   return (node) => {
-    const value: unknown = (given as (node: ServerNode) => T)(node);
+    const value: unknown = (given as (node: RoleNode) => T)(node);
     if (test(value)) return value;
     throw environmentError(otherwise, `for ${node.id} it returned ${JSON.stringify(value)}`);
   };

@@ -4,11 +4,13 @@
  */
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import type { RuntimeName } from '../core/seams/role.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
 import { topologyOf } from '../core/topology.ts';
 import { errorLine } from '../runtimes/error-line.ts';
 import { diedAtStart } from '../runtimes/failed-start.ts';
 import { nodeFolder } from '../runtimes/nodes.ts';
+import { prepareRoles } from '../runtimes/start-order.ts';
 import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
 import { watchHost } from './host-lateness.ts';
@@ -68,6 +70,8 @@ export async function liveRun(
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
+  if (plan.roles !== undefined)
+    await prepareRoles(spec, { runtime: runtime.name as RuntimeName, options, signal });
   await using cluster = await runtime.start(spec, signal);
   loadWatch?.prepare();
   say(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);

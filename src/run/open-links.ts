@@ -7,9 +7,10 @@
  * ports, never answers, and a fault without any effect would seem to be in force.
  */
 import { environmentError } from '../core/errors.ts';
-import { clientsHost, linkName, type Link } from '../core/ids.ts';
+import { clientsHost, linkName, type Link, type HostId } from '../core/ids.ts';
 import type { Cluster, Links } from '../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../core/time.ts';
+import { soleRole, type RoleNodes } from '../core/topology.ts';
 
 const answerMsMax = 1000;
 const pollMs = 50;
@@ -27,7 +28,7 @@ export async function linksOpen(
 ): Promise<void> {
   const { clock, links } = cluster;
   const deadline = clock.now() + timeoutMs * nsPerMs;
-  for (const findProblem of [silentLinks(links, timeoutMs), () => closedPorts(links)]) {
+  for (const findProblem of [silentLinks(links, timeoutMs), () => closedPorts(cluster)]) {
     for (;;) {
       const problem = await findProblem();
       if (problem === undefined) break;
@@ -59,21 +60,28 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
 }
 
 /** Reports a problem while no node listens at some port. */
-async function closedPorts(links: Links): Promise<Error | undefined> {
-  const isOfClients = ({ from }: Link) => from === clientsHost;
-  const ofPeers = await closedEverywhere(
-    links,
-    links.all.filter((link) => !isOfClients(link)),
-  );
+async function closedPorts({ links, topology }: Cluster): Promise<Error | undefined> {
+  for (const role of topology.roles) {
+    const problem = await closedPortsOf(role, links);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<Error | undefined> {
+  const from = (senders: readonly HostId[]) =>
+    links.all.filter((link) => senders.includes(link.from) && nodes.includes(link.to));
+  const node = name === soleRole ? 'node' : `node of ${name}`;
+  const ofPeers = await closedEverywhere(links, from(nodes));
   if (ofPeers !== undefined)
     return environmentError(
-      `no node listens at port ${ofPeers}, which is one of ports.peers: a partition would cut nothing there`,
+      `no ${node} listens at port ${ofPeers}, which is one of ports.peers: a partition would cut nothing there`,
       'ports.peers names the ports at which members reach each other: docs/your-own-system.md',
     );
-  const ofClients = await closedEverywhere(links, links.all.filter(isOfClients));
+  const ofClients = await closedEverywhere(links, from([clientsHost]));
   if (ofClients === undefined) return undefined;
   return environmentError(
-    `no node listens at port ${ofClients}, which is one of ports.others`,
+    `no ${node} listens at port ${ofClients}, which is one of ports.others`,
     'ports.others names more ports that clients use: docs/your-own-system.md',
   );
 }

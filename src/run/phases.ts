@@ -158,11 +158,12 @@ function phase(
   return interpreter.interpret(generator, until);
 }
 
-function faultsAsked({ plan, cast: { nemeses, system } }: Running): object {
+function faultsAsked({ plan, cluster, cast: { nemeses, system } }: Running): object {
   const families = (which: Cast['nemeses']) => which.map(({ family }) => family);
   const stallSecondsMax = system.stallSecondsMax?.(plan.options);
   return {
     nemeses: families(nemeses),
+    ...(plan.roles && { roles: cluster.topology.roles }),
     leaderAskedBy: families(nemeses.filter((nemesis) => nemesis.asksForLeader?.(plan.options))),
     ...(stallSecondsMax === undefined ? {} : { stallSecondsMax }),
   };

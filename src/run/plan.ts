@@ -3,6 +3,7 @@
  * otherwise a usage error names the problem and a valid alternative. Nothing has been started when
  * a plan is rejected.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../checkers/registry.ts';
 import { nemeses as allNemeses } from '../../nemeses/registry.ts';
 import { invariantNamesOf } from '../../nodes/patterns/registry.ts';
@@ -10,7 +11,9 @@ import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/nearest.ts';
 import type { Plan } from '../core/plan.ts';
+import { present } from '../core/present.ts';
 import { seededRandom } from '../core/random.ts';
+import { nameOfRole } from '../core/roles.ts';
 import { currentRules, rulesOf } from '../core/rules.ts';
 import type { CallTable } from '../core/seams/calls.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
@@ -35,7 +38,14 @@ export interface Cast {
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const plan: Plan = { format: 'dsp-plan', version: 1, ...settings, rules: currentRules };
+  const roles = castOf(settings, definitions).system.plannedRoles;
+  const plan: Plan = {
+    format: 'dsp-plan',
+    version: 1,
+    ...settings,
+    ...present({ roles }),
+    rules: currentRules,
+  };
   const { system, workload } = checkPlan(plan, definitions);
   return {
     ...plan,
@@ -52,6 +62,7 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
 export function checkPlan(plan: Plan, definitions: Definitions): Cast {
   const cast = castOf(plan, definitions);
   refuseNewerRules(plan);
+  refuseOtherRoles(plan, cast.system);
   refuseTooFewNodes(plan, cast.system);
   refuseMissingPorts(plan, cast.system);
   refuseForeignImages(plan, definitions);
@@ -119,6 +130,15 @@ function refuseNewerRules(plan: Plan): void {
     );
 }
 
+/** A recorded plan names nodes and roles, which the configuration may no longer have. */
+function refuseOtherRoles(plan: Plan, { name, plannedRoles }: System): void {
+  if (!isDeepStrictEqual(plan.roles, plannedRoles))
+    throw usageError(
+      `the roles of ${name} have changed since this plan was made`,
+      'restore its configuration, or run dsp test again with the same seed',
+    );
+}
+
 function refuseTooFewNodes(plan: Plan, system: System): void {
   if (plan.nodes < system.nodesMin) {
     throw usageError(
@@ -138,7 +158,12 @@ function refuseMissingPorts(plan: Plan, { name, roles, plannedRoles }: System): 
 }
 
 function refuseForeignImages(plan: Plan, definitions: Definitions): void {
-  const known = [...imagesBeside, ...Object.keys(definitions.systems)];
+  const known = [
+    ...imagesBeside,
+    ...Object.values(definitions.systems).flatMap((system) =>
+      Object.keys(system.roles).map((role) => nameOfRole(system, role)),
+    ),
+  ];
   const unknownName = Object.keys(plan.images).find((name) => !known.includes(name));
   if (unknownName === undefined) return;
   throw usageError(

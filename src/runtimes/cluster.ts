@@ -3,7 +3,7 @@
  * node, and its faults of clocks and disks. What the backend opens is stopped in reverse order,
  * both after a failed start and at the end of the run.
  */
-import type { NodeId } from '../core/ids.ts';
+import { type NodeId, clientsHost, type HostId } from '../core/ids.ts';
 import { present } from '../core/present.ts';
 import type { Clocks, Cluster, ClusterSpec, Disks } from '../core/seams/runtime.ts';
 import { type HealthChecks, type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
@@ -49,7 +49,7 @@ export async function startCluster<Started extends Cluster>(
   await using starting = new AsyncDisposableStack();
   const backend = await open(starting);
   const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
-  const { explain, lost } = cluster as Omit<Cluster, Common>;
+  const { explain, lost, links } = cluster as Omit<Cluster, Common>;
   const nodes = starting.use(launchedNodes(spec, launch, health, disks ?? { emptyDisk }));
   try {
     await nodes.startAll(AbortSignal.any([signal, lost]));
@@ -72,7 +72,10 @@ export async function startCluster<Started extends Cluster>(
       await started.disposeAsync();
     },
   };
-  return { ...cluster, ...common } as Started;
+  // Jobs have ended, and their links with them.
+  const isUp = (host: HostId) => host === clientsHost || nodes.ids.includes(host);
+  const all = links.all.filter(({ from, to }) => isUp(from) && isUp(to));
+  return { ...(cluster as Started), ...common, links: { ...links, all } };
 }
 
 /** For a cluster that depends on nothing that it could outlive. */

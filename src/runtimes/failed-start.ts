@@ -23,8 +23,36 @@ export function diedAtStart(
   const quoted = errorLine === undefined ? '' : `, saying "${errorLine}"`;
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
   // Some frameworks give the error to the program, which takes it for the news that it listens.
-  const advice = isAddress || how === 'exit code 0' ? listenHint : undefined;
+  const advice = isAddress || how === 'exit code 0' ? listenHint : namesHint(start, errorLine);
   return failed(start, `died at its start: ${how}${quoted}`, advice);
+}
+
+export const jobFailed = (job: FailedStart, how: string, errorLine: string | undefined): DspError =>
+  environmentError(
+    `job ${job.node} failed with ${how}${errorLine === undefined ? '' : `: ${errorLine}`}`,
+    [namesHint(job, errorLine), `see ${job.folder}/stderr.log`].filter(Boolean).join('; '),
+  );
+
+export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): DspError =>
+  environmentError(
+    `job ${node} did not finish within ${timeoutMs} ms`,
+    `--ready-timeout-ms gives it more time; see ${folder}/stderr.log`,
+  );
+
+/** As Node.js, libpq, glibc, Go, Java and MySQL's client report it. */
+const unknownHost =
+  /ENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
+
+export const isUnknownHost = (line: string): boolean => unknownHost.test(line);
+
+function namesHint({ system }: FailedStart, errorLine = ''): string | undefined {
+  if (!isUnknownHost(errorLine)) return undefined;
+  if (system.plannedRoles === undefined)
+    return 'no node has this host name: give the system roles, one of them with this name';
+  const names = Object.entries(system.roles).flatMap(([name, { ports, aliases = [] }]) =>
+    ports === undefined ? [] : [name].concat(aliases),
+  );
+  return `no role with ports has this host name (there are ${names.join(', ')}): add a role, or aliases to one`;
 }
 
 /** `reason` is the error of the last status request. */

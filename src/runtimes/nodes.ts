@@ -18,10 +18,14 @@ import { serviceNodes } from '../core/topology.ts';
 import { createMutex } from '../links/mutex.ts';
 import type { DiskInjector } from './cluster.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
+import { asWorker, relaunching } from './dependent-node.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
-import { diedAtStart, didNotAnswer } from './failed-start.ts';
+import { diedAtStart, didNotAnswer, jobFailed, jobTimedOut } from './failed-start.ts';
+import { startInOrder } from './start-order.ts';
 
 const readyPollMs = 20;
+const dependentPollMs = 100;
+const dependentWaitMs = 2000;
 
 /** A node that has been started and may not be ready yet. */
 export interface RunningNode {
@@ -99,6 +103,7 @@ export function launchedNodes(
   /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
+  const healthy = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
@@ -114,15 +119,27 @@ export function launchedNodes(
   const kill = (node: NodeId) => inTurn(node, () => killNow(node));
   const whileDead: WhileDead = (node, act) => inTurn(node, () => killNow(node).then(act));
 
+  const isWorker = (node: NodeId) => roleAt(spec, node).ports === undefined;
+  const launchOnce: Launch = (node) =>
+    isWorker(node) ? launch(node).then((started) => asWorker(started, clock)) : launch(node);
+  const launchUntilReady: Launch = (node) =>
+    relaunching(
+      () => launchOnce(node),
+      (started) => startingUp.has(started),
+      clock,
+    );
+  const hasDependencies = (node: NodeId) => (roleAt(spec, node).dependsOn ?? []).length > 0;
+
   /** Launches the node. An earlier process of it that still runs is replaced. */
-  const start = async (node: NodeId): Promise<RunningNode> => {
+  const start = async (node: NodeId, launchIt = launchOnce): Promise<RunningNode> => {
     await killNow(node);
     if (closed) throw harnessError(`${node} was to be started after the end of its cluster`);
     const folder = nodeFolder(spec.runFolder, node);
     const before = outputSizes(folder);
     outputBefore.set(node, before);
-    expectedEnds.delete(node);
-    const started = await launch(node);
+    if (ids.includes(node)) expectedEnds.delete(node);
+    else expectedEnds.add(node);
+    const started = await launchIt(node);
     if (expectedEnds.has(node)) expectedEnds.add(started);
     running.set(node, started);
     void started.ended.then((how) => {
@@ -138,21 +155,42 @@ export function launchedNodes(
     const started = await inTurn(node, async () => {
       const present = running.get(node);
       if (present !== undefined && restarting.has(present)) return present;
-      const fresh = await start(node);
+      const fresh = await start(node, hasDependencies(node) ? launchUntilReady : launchOnce);
       restarting.add(fresh);
       startingUp.add(fresh);
       readyAt.delete(node);
       void fresh.ended.then(() => restarting.delete(fresh));
       return fresh;
     });
-    await ready(node, started).finally(() => restarting.delete(started));
+    const waiting = hasDependencies(node) ? readyOrWaiting(node, started) : ready(node, started);
+    await waiting.finally(() => restarting.delete(started));
+  };
+
+  /** A node may wait for others that a fault keeps down, so it is watched in the background. */
+  const readyOrWaiting = async (node: NodeId, started: RunningNode): Promise<void> => {
+    const isStarting = () => startingUp.has(started) && !expectedEnds.has(started) && !closed;
+    const watch = async () => {
+      while (isStarting() && (await status(node)) === undefined)
+        await sleep(clock, dependentPollMs * nsPerMs);
+    };
+    const waited = Promise.withResolvers<void>();
+    const cancel = clock.after(dependentWaitMs * nsPerMs, waited.resolve);
+    await Promise.race([watch(), waited.promise]).finally(cancel);
+  };
+
+  /** A node's own check is needed until it has passed once. */
+  const checkHealth = async (started: RunningNode): Promise<void> => {
+    if (!healthy.has(started)) await started.checkHealth?.();
+    if ((await started.state()) !== 'running') throw new Error('it is not running');
   };
 
   const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
     const asked = running.get(node);
     if (asked === undefined) return undefined;
     try {
+      if (isWorker(node) || (asked.checkHealth && !healthy.has(asked))) await checkHealth(asked);
       const answer = await ask(asked, spec.statusTimeoutMs, node);
+      healthy.add(asked);
       if (startingUp.delete(asked)) {
         readyAt.set(node, hostDate());
         onRestarted?.(node);
@@ -197,6 +235,29 @@ export function launchedNodes(
     readyAt.set(node, hostDate());
   };
 
+  /** Resolves when the job has exited with 0. */
+  const finished = async (
+    node: NodeId,
+    started: RunningNode,
+    signal: AbortSignal,
+  ): Promise<void> => {
+    const job = { node, system: spec.system, folder: nodeFolder(spec.runFolder, node) };
+    const deadline = clock.now() + spec.readyTimeoutMs * nsPerMs;
+    let ended: string | undefined;
+    void started.ended.then((how) => (ended = how));
+    for (;;) {
+      if (ended === 'exit code 0') return;
+      if (ended !== undefined)
+        throw jobFailed(
+          job,
+          ended,
+          errorLineIn(outputsOf(started, job.folder, outputBefore.get(node)!)),
+        );
+      if (clock.now() > deadline) throw jobTimedOut(job, spec.readyTimeoutMs);
+      await sleep(clock, readyPollMs * nsPerMs, signal);
+    }
+  };
+
   return {
     ids,
     kill,
@@ -221,13 +282,18 @@ export function launchedNodes(
       for (const exit of unexpectedEnds) listener(...exit);
       listeners.push(listener);
     },
-    async startAll(signal) {
-      const ask = (node: NodeId) => canBeSetUp!(running.get(node)!, spec.statusTimeoutMs, node);
-      const question = canBeSetUp && answered(ask, unanswered);
-      const starting = spec.topology.nodes.map(async (node) =>
-        ready(node, await inTurn(node, () => start(node)), { question, signal }),
-      );
-      await Promise.all(starting);
+    startAll(signal) {
+      const askNew = async (node: NodeId) => {
+        const started = running.get(node)!;
+        if (started.checkHealth) await checkHealth(started);
+        return canBeSetUp!(started, spec.statusTimeoutMs, node);
+      };
+      const question = canBeSetUp && answered(askNew, unanswered);
+      return startInOrder(spec, async (node, isJob) => {
+        signal.throwIfAborted();
+        const started = await inTurn(node, () => start(node));
+        return isJob ? finished(node, started, signal) : ready(node, started, { question, signal });
+      });
     },
     [Symbol.asyncDispose]() {
       closed = true;

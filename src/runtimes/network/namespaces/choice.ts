@@ -11,6 +11,8 @@ import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { NetworkChoice } from '../../../core/plan.ts';
 import { usesEnv } from '../../../core/roles.ts';
 import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
+import { isAddressProblem } from '../../error-line.ts';
+import { isUnknownHost } from '../../failed-start.ts';
 import { nodeFolder } from '../../nodes.ts';
 import { nodesMax } from './addresses.ts';
 import type { Network } from './network.ts';
@@ -35,7 +37,11 @@ export async function inBestNetwork(
     if (!(error instanceof NeedsUsualNetwork) || choice === 'own') throw error;
     for (const node of spec.topology.nodes) emptyFolder(nodeFolder(spec.runFolder, node));
     const network = `all nodes use ${usual}: ${error.why}`;
-    return { ...(await start('host')), network };
+    const started = await start('host').catch((second: unknown) => {
+      // Servers that collide in the shared network would hide why they failed in their own.
+      throw isAddressProblem(messageOf(second)) ? error : second;
+    });
+    return { ...started, network };
   }
 }
 
@@ -66,7 +72,10 @@ async function withOutside(thrown: unknown, network: Network): Promise<unknown> 
   const outside = attempts.slice(0, 3).join(', ');
   return new NeedsUsualNetwork(
     messageOf(thrown),
-    `it tried to reach ${outside}, outside its own network; --network host lets it`,
+    // A look-up of a name is the only attempt of a server whose host name no role has.
+    isUnknownHost(thrown.message) && thrown.hint !== undefined
+      ? thrown.hint
+      : `it tried to reach ${outside}, outside its own network; --network host lets it`,
     `they tried to reach ${outside}`,
     thrown,
   );

@@ -1,0 +1,43 @@
+/** The first start of a cluster: each role once those that it depends on are ready or finished. */
+import { DspError, environmentError, messageOf } from '../core/errors.ts';
+import type { NodeId } from '../core/ids.ts';
+import type { Deployment } from '../core/roles.ts';
+import type { PrepareContext } from '../core/seams/role.ts';
+
+/** `start` resolves when a node is ready, or when a job has finished. Rejects with the first error. */
+export async function startInOrder(
+  { system, topology }: Deployment,
+  start: (node: NodeId, isJob: boolean) => Promise<void>,
+): Promise<void> {
+  const started = new Map<string, Promise<unknown>>();
+  const startRole = (name: string): Promise<unknown> => {
+    if (started.has(name)) return started.get(name)!;
+    const { nodes, job } = topology.roles.find((role) => role.name === name)!;
+    const { dependsOn = [] } = system.roles[name]!;
+    const startNodes = () => Promise.all(nodes.map((node) => start(node, job)));
+    const starting =
+      dependsOn.length === 0
+        ? startNodes()
+        : Promise.all(dependsOn.map(startRole)).then(startNodes);
+    started.set(name, starting);
+    return starting;
+  };
+  await Promise.all(topology.roles.map(({ name }) => startRole(name)));
+}
+
+/** Calls `prepare` of every role that has one. */
+export async function prepareRoles(
+  { system }: Deployment,
+  context: Omit<PrepareContext, 'role'>,
+): Promise<void> {
+  for (const [name, role] of Object.entries(system.roles)) {
+    try {
+      await role.prepare?.({ ...context, role: name });
+    } catch (thrown) {
+      context.signal.throwIfAborted();
+      throw thrown instanceof DspError
+        ? thrown
+        : environmentError(`cannot prepare ${name}: ${messageOf(thrown)}`, undefined, thrown);
+    }
+  }
+}
