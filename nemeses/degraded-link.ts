@@ -18,14 +18,13 @@ import type {
 } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
-import { findLeader, leaderEvidence } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { healLinks, linksOfLiveNodes, summarize } from './link-fault.ts';
 import {
   bothDirections,
   drawLinkTargets,
   linkTargetOption,
-  linkTargets,
+  resolveLinks,
   type TargetedLinks,
 } from './link-targets.ts';
 import { asksForLeader } from './targets.ts';
@@ -59,8 +58,9 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
     needs: [`links.${kind}`],
     options: linkTargetOption(family),
     asksForLeader: (options) => asksForLeader(family, options),
-    generator({ nodes, random, stability, options }: NemesisContext) {
-      const drawTarget = drawLinkTargets(family, options, nodes);
+    generator(context: NemesisContext) {
+      const { random, stability, options } = context;
+      const drawTarget = drawLinkTargets(family, options, context);
       const draw = (drawn: Random): Fault & TargetedLinks => ({
         ...degradation.drawFault(drawn),
         ...drawTarget(drawn),
@@ -68,17 +68,15 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
       return cycle({ random, stability, draw });
     },
     async apply({ value }, cluster) {
-      const { target, order, ...fault } = value as Fault & TargetedLinks;
-      const leadership = await findLeader(cluster.nodes);
-      const candidates = { order, leader: leadership.leader };
-      const links = cluster.links.all.filter((link) => linkTargets[target].hits(link, candidates));
+      const drawn = value as Fault & TargetedLinks;
+      const { target, order, role: _, fallbacks: __, ...fault } = drawn;
+      const { links, evidence } = await resolveLinks(drawn, cluster, kind);
       if (links.length === 0)
         return {
           outcome: 'skipped',
           evidence: { why: `${target} selects no link of ${order.length} nodes` },
         };
       const report = await degrade(cluster, links, degradation, fault as unknown as Fault);
-      const evidence = leaderEvidence(leadership, target === 'leader');
       return { ...report, evidence: { ...evidence, ...report.evidence } };
     },
     heal: (cluster) => healDegraded(cluster, kind, bytesToHeal),

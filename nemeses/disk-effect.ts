@@ -20,7 +20,9 @@ export async function diskEffect(
     cluster.nodes.ids.map(async (node) => ({ node, ...(await disksOf(cluster).activity(node)) })),
   );
   const used = activities.filter(({ isUsed }) => isUsed);
-  if (used.length === 0) return unusedDisks(cluster, 'nothing was written to the data folder');
+  const whose = cluster.topology.roles.length > 1 ? ` of ${cluster.nodes.ids.join(', ')}` : '';
+  if (used.length === 0)
+    return unusedDisks(cluster, `nothing was written to the data folder${whose}`);
   if (targets.length === 0) return { hit: false, why: 'its nodes were already down or paused' };
   const hit = used.filter(({ node }) => targets.includes(node));
   if (hit.length === 0)

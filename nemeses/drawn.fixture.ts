@@ -9,6 +9,7 @@ import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nsPerMs } from '../src/core/time.ts';
 import { onNemesis } from '../src/generator/on-threads.ts';
 import { simulate } from '../src/generator/simulate.ts';
+import type { Layout } from './scopes.ts';
 
 /** In chronological order. */
 export function firstFaults(
@@ -16,9 +17,10 @@ export function firstFaults(
   seed: string | number,
   options: Readonly<Record<string, string>> = {},
   leaderFirst = false,
+  layout: Layout = { nodes: nodeIds(5) },
 ): readonly unknown[] {
   const rhythm = nemesis.generator({
-    nodes: nodeIds(5),
+    ...layout,
     random: seededRandom(seed),
     stability: { faultSeconds: [2, 5], calmSeconds: [1, 3] },
     options,

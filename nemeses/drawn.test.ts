@@ -6,7 +6,7 @@ import { nemeses } from './registry.ts';
 import { targetNames } from './targets.ts';
 
 const all: readonly (readonly [string, Nemesis])[] = Object.entries(nemeses);
-const aimed = all.filter(([family, { options }]) => `${family}.target` in options);
+const aimed = all.filter(([family, { options }]) => options[`${family}.target`]?.includes('ROLE:'));
 
 /** The faults drawn from many seeds. */
 const drawn = (nemesis: Nemesis, options: Readonly<Record<string, string>> = {}) =>

@@ -14,10 +14,12 @@ import type {
 import type { Capability, Cluster } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
+import { strikableNodes } from './roles.ts';
 import {
   asksForLeader,
   drawTargets,
   resolveTarget,
+  strikesDisks,
   type TargetedFault,
   targetNames,
   targetOption,
@@ -65,9 +67,10 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     needs,
     options: { ...options, ...targetOption(family) },
     asksForLeader: (given) => asksForLeader(family, given),
-    generator({ nodes, random, stability, options: given }: NemesisContext) {
+    generator(context: NemesisContext) {
+      const { random, stability, options: given } = context;
       const drawFault = host.drawFaults(given);
-      const drawTarget = drawTargets(family, given, nodes);
+      const drawTarget = drawTargets(family, given, context, { needsData: strikesDisks(needs) });
       const draw = (drawn: Random): Fault & TargetedFault => ({
         ...drawFault(drawn),
         ...drawTarget(drawn),
@@ -76,7 +79,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     },
     async apply({ value }, cluster) {
       const fault = value as Fault & TargetedFault;
-      const { targets, evidence } = await resolveTarget(fault, cluster.nodes);
+      const { targets, within, evidence } = await resolveTarget(fault, cluster);
       const report = await changeAll(host, cluster, targets, {
         change: (node) => host.install(cluster, node, fault),
         isChanged: (reading) => host.isInstalled(reading, fault),
@@ -84,11 +87,11 @@ export function hostFaultNemesis<Fault extends object, Reading>(
       return {
         ...report,
         evidence: { ...evidence, ...report.evidence },
-        measure: () => host.effect(cluster, { fault, targets, ...report.evidence }),
+        measure: () => host.effect(within, { fault, targets, ...report.evidence }),
       };
     },
     heal: (cluster) =>
-      changeAll(host, cluster, cluster.nodes.ids, {
+      changeAll(host, cluster, strikableNodes(cluster), {
         change: (node) => host.heal(cluster, node),
         isChanged: (reading) => host.isHealthy(reading),
       }),

@@ -10,6 +10,9 @@ import { usageError } from '../src/core/errors.ts';
 import { unusedDisks } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
+import { isReplicated } from './roles.ts';
+import { faultRoles, type Layout, requireScope } from './scopes.ts';
+import { targetNames } from './targets.ts';
 
 const disks = ['kept', 'empty'] as const;
 const targetsOfOne = ['one', 'leader'];
@@ -24,21 +27,12 @@ export const kill = nodeFaultNemesis({
       'kill.disk':
         'kept, or empty: the node comes back without its data, as a replaced machine does; one at a time [kept]',
     },
-    choose(options, nodes) {
+    choose(options, layout) {
       const [disk, ...others] = 'kill.disk' in options ? choice(options, 'kill.disk', disks) : [];
       if (others.length > 0) throw usageError('option kill.disk is either kept or empty');
       if (disk !== 'empty') return { fields: {}, options };
-      if (nodes.length === 1)
-        throw usageError(
-          'option kill.disk: an emptied node needs others to copy from',
-          '--nodes 3',
-        );
-      const target = options['kill.target'] ?? targetsOfOne.join();
-      if (!target.split(',').every((each) => targetsOfOne.includes(each)))
-        throw usageError(
-          `option kill.target: kill.disk=empty strikes one node at a time, not ${target}`,
-          '--option kill.target=one,leader',
-        );
+      const words = options['kill.target']?.split(',') ?? targetsOfOne;
+      const target = words.flatMap((word) => oneAtATime(word, layout)).join();
       return { fields: { disk }, options: { ...options, 'kill.target': target } };
     },
     whyNot: async ({ nodes }, start) =>
@@ -55,5 +49,32 @@ export const kill = nodeFaultNemesis({
   },
   undo: (nodes, node) => nodes.restart(node),
 });
+
+/**
+ * The targets of single nodes that a word of `kill.target` stands for. A role without replicas
+ * loses its data for good, so it is emptied only if it is named: that is fair to a cache.
+ */
+function oneAtATime(word: string, layout: Layout): readonly string[] {
+  const [name = '', keyword = name] = word.split(':');
+  if (word === name && !targetNames.some((each) => each === word)) {
+    const { role, isNode } = requireScope('kill.target', name, layout, targetsOfOne);
+    if (isNode) return [word];
+    return (isReplicated(role!) ? targetsOfOne : ['one']).map((each) => `${name}:${each}`);
+  }
+  const replicated = faultRoles(layout).filter(isReplicated);
+  if (word === name && (layout.topology ? replicated.length === 0 : layout.nodes.length === 1))
+    throw usageError(
+      'option kill.disk: an emptied node needs others to copy from',
+      layout.topology ? 'name a role that may lose its data in kill.target' : '--nodes 3',
+    );
+  if (!targetsOfOne.includes(keyword))
+    throw usageError(
+      `option kill.target: kill.disk=empty strikes one node at a time, not ${word}`,
+      '--option kill.target=one,leader',
+    );
+  return word === name && layout.topology
+    ? replicated.map((role) => `${role.name}:${word}`)
+    : [word];
+}
 
 const isEmptying = (start: object): boolean => 'disk' in start && start.disk === 'empty';

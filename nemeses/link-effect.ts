@@ -23,8 +23,10 @@ export async function linkEffect(
   if (await anyUsed(kind === 'disconnect' ? links : [...links, ...reverse])) return { hit: true };
   const verb = kind === 'blackhole' || kind === 'disconnect' ? 'cut' : 'affected';
   const areSilent = links.some(({ from }) => from !== clientsHost) && !(await anyUsed(peers));
-  const cause = areSilent
-    ? 'the members never connected to each other; check that they get their peers by name, at the ports in `ports.peers`'
-    : 'only other links were in use';
+  const silence =
+    cluster.topology.roles.length > 1
+      ? 'no node connected to another; check that they use the names of roles as host names'
+      : 'the members never connected to each other; check that they get their peers by name, at the ports in `ports.peers`';
+  const cause = areSilent ? silence : 'only other links were in use';
   return { hit: false, why: `no traffic was ${verb}, because ${cause}` };
 }

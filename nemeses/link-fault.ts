@@ -12,23 +12,35 @@ import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/s
 import { attemptAll } from './attempt.ts';
 import { runningNodes } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
+import { strikableLinks } from './roles.ts';
 
 /** Long enough for a live node on a busy machine to answer, but short compared with the fault. */
 const silenceMs = 400;
 const answerMs = 2000;
 
-/** Installs the fault on every link and probes each. */
+/**
+ * Installs the fault between every pair of nodes, and probes each link. No link leads to a worker,
+ * so that direction has only replies to drop, and nothing to probe. A pair without a link in either
+ * direction is left out.
+ */
 export async function cutLinks(
   cluster: Cluster,
-  links: readonly Link[],
+  wanted: readonly Link[],
   fault: LinkFault,
 ): Promise<FaultReport<object>> {
-  const failures = await attemptAll(links, (link) => cluster.links.install(link, fault));
+  const existing = new Set(strikableLinks(cluster).map(linkName));
+  const links = wanted.filter((pair) => existing.has(linkName(pair)));
+  const pairs = wanted.filter(
+    (pair) => links.includes(pair) || existing.has(linkName({ from: pair.to, to: pair.from })),
+  );
+  if (pairs.length === 0 && wanted.length > 0)
+    return { outcome: 'skipped', evidence: { why: 'no link that allows faults joins its nodes' } };
+  const failures = await attemptAll(pairs, (pair) => cluster.links.install(pair, fault));
   const probes = await Promise.all(links.map((link) => cluster.links.probe(link, silenceMs)));
   const leaking = probes
     .filter((probe) => probe.forward === 'open')
     .map((probe) => linkName(probe.link));
-  const evidence = { cut: links.map(linkName), probes: summarize(probes), leaking, failures };
+  const evidence = { cut: pairs.map(linkName), probes: summarize(probes), leaking, failures };
   return {
     outcome: leaking.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence,
@@ -85,7 +97,7 @@ export function summarize(probes: readonly LinkProbe[]): Record<string, number> 
 }
 
 /** The links between running nodes: on any other link, a silent probe proves nothing. */
-export async function linksOfLiveNodes({ nodes, links }: Cluster): Promise<readonly Link[]> {
-  const live: ReadonlySet<HostId> = new Set([clientsHost, ...(await runningNodes(nodes))]);
-  return links.all.filter(({ from, to }) => live.has(from) && live.has(to));
+export async function linksOfLiveNodes(cluster: Cluster): Promise<readonly Link[]> {
+  const live: ReadonlySet<HostId> = new Set([clientsHost, ...(await runningNodes(cluster.nodes))]);
+  return strikableLinks(cluster).filter(({ from, to }) => live.has(from) && live.has(to));
 }

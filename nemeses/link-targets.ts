@@ -1,7 +1,20 @@
 /** Selects the links that a fault slows down or breaks. It affects both directions of each. */
 import { clientsHost, type HostPair, type Link, type NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import { effectiveChoice } from './options.ts';
+import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
+import {
+  type Aim,
+  aimEvidence,
+  candidatesOf,
+  firstThatHits,
+  rankAims,
+  ranked,
+  type Ranked,
+  type Vocabulary,
+} from './aim.ts';
+import { findLeader, leaderEvidence } from './leader.ts';
+import { isReplicated, linksInUse, restrict, strikableLinks } from './roles.ts';
+import type { Layout } from './scopes.ts';
 import { type Candidates, leaderFirst } from './targets.ts';
 
 interface LinkTarget {
@@ -14,31 +27,48 @@ const isOf = (node: NodeId | undefined, { from, to }: Link): boolean =>
   from === node || to === node;
 
 export const linkTargets = {
-  peers: { description: 'all links between nodes', hits: (link) => !isOfClients(link) },
-  clients: { description: 'all links of clients', hits: isOfClients },
+  peers: {
+    description: 'all links between nodes',
+    hits: ({ from, to }, { order }) => order.includes(from as NodeId) && order.includes(to),
+  },
+  clients: {
+    description: 'all links of clients',
+    hits: (link, { order }) => isOfClients(link) && order.includes(link.to),
+  },
   one: { description: 'all links of one node', hits: (link, { order }) => isOf(order[0], link) },
   leader: {
     description: 'all links of the leader, or of one node where none is known',
     hits: (link, candidates) => isOf(leaderFirst(candidates)[0], link),
   },
-  all: { description: 'all links', hits: () => true },
+  all: {
+    description: 'all links',
+    hits: (link, { order }) => order.some((node) => isOf(node, link)),
+  },
 } satisfies Record<string, LinkTarget>;
 
 export type LinkTargetName = keyof typeof linkTargets;
 export const linkTargetNames = Object.keys(linkTargets) as LinkTargetName[];
 
 /** The part of a `start` that describes the targeted links, as far as the seed determines them. */
-export interface TargetedLinks {
-  readonly target: LinkTargetName;
-  readonly order: readonly NodeId[];
-}
+export type TargetedLinks = Ranked<Aim<LinkTargetName>>;
 
 /** The option `FAMILY.target` and its description. */
 export const linkTargetOption = (family: string): Readonly<Record<string, string>> => ({
   [`${family}.target`]: `the links to draw from: ${linkTargetNames
     .map((name) => `${name} (${linkTargets[name].description})`)
-    .join(', ')}`,
+    .join(', ')}, a node, a role, or ROLE:TARGET`,
 });
+
+const vocabulary: Vocabulary<LinkTargetName> = {
+  keywords: linkTargetNames,
+  spanning: ['peers', 'clients', 'all'],
+  suits(target, nodes, role) {
+    if (role === undefined) return target !== 'peers' || nodes.length > 1;
+    if (target === 'clients') return role.servesClients;
+    if (target === 'all') return nodes.length > 1;
+    return target === 'one' || isReplicated(role);
+  },
+};
 
 /**
  * Returns a function that draws among the targets that the option `FAMILY.target` allows; refuses
@@ -47,18 +77,37 @@ export const linkTargetOption = (family: string): Readonly<Record<string, string
 export function drawLinkTargets(
   family: string,
   options: Readonly<Record<string, string>>,
-  nodes: readonly NodeId[],
+  layout: Layout,
 ): (random: Random) => TargetedLinks {
-  const allowed = effectiveChoice(
-    options,
-    `${family}.target`,
-    linkTargetNames,
-    (target) => target !== 'peers' || nodes.length > 1,
+  const allowed = candidatesOf(`${family}.target`, options, layout, vocabulary);
+  return (random) => ranked(rankAims(allowed, random));
+}
+
+/**
+ * The links that a fault affects if it is applied now, and what the history records about the role
+ * and its leader. Between roles, links that carry no traffic are left out while others do.
+ */
+export async function resolveLinks(
+  drawn: TargetedLinks,
+  cluster: Cluster,
+  kind: LinkFaultKind,
+): Promise<{ readonly links: readonly Link[]; readonly evidence: object }> {
+  const linksOf = ({ target, order }: Aim<LinkTargetName>, leader?: NodeId) =>
+    strikableLinks(cluster).filter((link) => linkTargets[target].hits(link, { order, leader }));
+  const aim = await firstThatHits<Aim<LinkTargetName>>(
+    drawn,
+    async (each) => (await linksInUse(cluster, linksOf(each), kind)).length > 0,
   );
-  return (random) => ({
-    target: random.fork('target').pick(allowed),
-    order: random.fork('order').shuffle(nodes),
-  });
+  const leadership = await findLeader(restrict(cluster, aim.role).nodes);
+  const all = linksOf(aim, leadership.leader);
+  const used = cluster.topology.roles.length > 1 ? await linksInUse(cluster, all, kind) : [];
+  return {
+    links: used.length > 0 ? used : all,
+    evidence: {
+      ...aimEvidence(drawn, aim),
+      ...leaderEvidence(leadership, aim.target === 'leader'),
+    },
+  };
 }
 
 export const bothDirections = ({ from, to }: Link): readonly HostPair[] => [

@@ -19,6 +19,7 @@ export const membership = nodeFaultNemesis({
   needs: ['nodes.kill'],
   needsCalls: ['leave-cluster'],
   leaves: 'dead',
+  prefers: ({ servesClients }) => servesClients,
   async apply(cluster, node) {
     const leave = await leaveCluster(cluster, node).catch(messageOf);
     await cluster.nodes.kill(node);

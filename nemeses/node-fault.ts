@@ -12,13 +12,16 @@ import type {
   NemesisContext,
 } from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/runtime.ts';
+import type { RoleNodes } from '../src/core/topology.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
+import { strikableNodes } from './roles.ts';
+import type { Layout } from './scopes.ts';
 import {
-  allowsLeader,
   asksForLeader,
   drawTargets,
   resolveTarget,
+  strikesDisks,
   type TargetedFault,
   targetNames,
   targetOption,
@@ -31,6 +34,8 @@ export interface NodeFault {
   readonly needsCalls?: readonly string[];
   /** The state of a running node after the fault. */
   readonly leaves: NodeState;
+  /** The roles that it strikes unless a target is given. */
+  readonly prefers?: (role: RoleNodes) => boolean;
   /** What can be chosen besides the targets. */
   readonly kinds?: FaultKinds;
   /**
@@ -57,7 +62,7 @@ export interface FaultKinds {
    */
   choose(
     options: Readonly<Record<string, string>>,
-    nodes: readonly NodeId[],
+    layout: Layout,
   ): {
     readonly fields: object;
     readonly options: Readonly<Record<string, string>>;
@@ -68,7 +73,7 @@ export interface FaultKinds {
 
 /** The nemesis of a node fault, with targets drawn by role and quorum. */
 export function nodeFaultNemesis(fault: NodeFault): Nemesis {
-  const { family, description, needs, needsCalls = [], kinds } = fault;
+  const { family, description, needs, needsCalls = [], kinds, prefers } = fault;
   return {
     family,
     description: `${description} (targets: ${targetNames.join(', ')})`,
@@ -76,13 +81,13 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
     needsCalls,
     options: { ...targetOption(family), ...kinds?.options },
     asksForLeader: (options) => asksForLeader(family, options),
-    generator({ nodes, random, stability, options: given, leaderFirst }: NemesisContext) {
-      const { fields, options } = kinds?.choose(given, nodes) ?? { fields: {}, options: given };
-      const drawTarget = drawTargets(family, options, nodes);
-      const hitsLeaderFirst = leaderFirst && allowsLeader(family, options);
+    generator(context: NemesisContext) {
+      const { random, stability, options: given, leaderFirst } = context;
+      const { fields, options } = kinds?.choose(given, context) ?? { fields: {}, options: given };
+      const rules = { leaderFirst, needsData: strikesDisks(needs), prefers };
+      const drawTarget = drawTargets(family, options, context, rules);
       const draw = (drawn: Random, isFirst: boolean): TargetedFault => ({
-        ...drawTarget(drawn),
-        ...(isFirst && hitsLeaderFirst ? { target: 'leader' } : {}),
+        ...drawTarget(drawn, isFirst),
         ...fields,
       });
       return cycle({ random, stability, draw });
@@ -91,8 +96,8 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
       const start = value as TargetedFault;
       const why = await kinds?.whyNot(cluster, start);
       if (why !== undefined) return { outcome: 'skipped', evidence: { why } };
-      const { targets, evidence } = await resolveTarget(start, cluster.nodes);
-      const report = await applyToAll(fault, cluster, targets, start);
+      const { targets, within, evidence } = await resolveTarget(start, cluster);
+      const report = await applyToAll(fault, within, targets, start);
       return { ...report, evidence: { ...evidence, ...report.evidence } };
     },
     heal: (cluster) => undoAll(fault, cluster),
@@ -124,9 +129,11 @@ async function applyToAll(
   return { outcome: isInstalled ? 'installed' : 'indeterminate', ...report };
 }
 
-async function undoAll(fault: NodeFault, { nodes }: Cluster): Promise<FaultReport> {
-  const before = await statesOf(nodes, nodes.ids);
-  const affected = nodes.ids.filter((node) => before[node] === fault.leaves);
+async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
+  const { nodes } = cluster;
+  const strikable = strikableNodes(cluster);
+  const before = await statesOf(nodes, strikable);
+  const affected = strikable.filter((node) => before[node] === fault.leaves);
   const failures = await attemptAll(affected, (node) => fault.undo(nodes, node));
   const after = await statesOf(nodes, affected);
   const isUndone = affected.every((node) => after[node] !== fault.leaves);

@@ -8,7 +8,7 @@ import { partition } from './partition.ts';
 
 const nodes = nodeIds(5);
 const cut = (text: string): string[] =>
-  linksBetween(readGroups(text, nodes), nodes)
+  linksBetween(readGroups(text, { nodes }), nodes)
     .filter(({ from, to }) => from < to)
     .map(linkName)
     .toSorted();

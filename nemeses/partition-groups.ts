@@ -1,31 +1,45 @@
 /**
  * Partitions into the groups of `--option partition.groups=n1,n2/n3,n4,n5`; a node in no group is
- * isolated.
+ * isolated. In a system with roles a group may name roles, and a node in no group keeps its links:
+ * `api-1/db` cuts one instance from the database.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { Link, NodeId } from '../src/core/ids.ts';
+import { type Link, linkName, type NodeId } from '../src/core/ids.ts';
 import { nearestHint } from '../src/core/nearest.ts';
 import { bothWays } from './partition-shapes.ts';
+import { type Layout, scopeNamed, scopeNames } from './scopes.ts';
 
 export type Groups = readonly (readonly NodeId[])[];
 
 /** Parses the option; refuses groups that do not partition these nodes. */
-export function readGroups(text: string, nodes: readonly NodeId[]): Groups {
+export function readGroups(text: string, layout: Layout): Groups {
   const named = text.split('/').map((group) => group.split(',').map((name) => name.trim()));
   if (named.length === 1)
     throw refusal(`${text} is one group only`, 'separate groups by a slash: n1,n2/n3');
   if (named.some((group) => group.includes('')))
     throw refusal(`${text} has an empty name`, 'for example n1,n2/n3');
   const seen = new Set<NodeId>();
-  return named.map((group) =>
-    group.map((name) => {
-      const node = nodes.find((each) => each === name);
-      if (node === undefined) throw refusal(`unknown node "${name}"`, nearestHint(name, nodes));
+  const nodesOf = (name: string): readonly NodeId[] => {
+    const { nodes } = scopeNamed('partition.groups', name, layout) ?? {};
+    if (nodes === undefined)
+      throw refusal(
+        `unknown ${layout.topology ? 'role or node' : 'node'} "${name}"`,
+        nearestHint(name, scopeNames(layout)),
+      );
+    for (const node of nodes) {
       if (seen.has(node)) throw refusal(`${node} is named twice`);
       seen.add(node);
-      return node;
-    }),
-  );
+    }
+    return nodes;
+  };
+  const groups = named.map((group) => group.flatMap(nodesOf));
+  const cut = new Set(linksBetween(groups, []).map(linkName));
+  if (layout.topology?.links.some((link) => cut.has(linkName(link))) === false)
+    throw refusal(
+      `no link joins the groups of ${text}`,
+      'nodes of one role reach each other only at `ports.peers`, and a role without ports is never reached',
+    );
+  return groups;
 }
 
 const refusal = (why: string, hint?: string) => usageError(`option partition.groups: ${why}`, hint);

@@ -74,9 +74,9 @@ export const partitionShapes = {
 export type PartitionShapeName = keyof typeof partitionShapes;
 export const partitionShapeNames = Object.keys(partitionShapes) as PartitionShapeName[];
 
-export const isForLeader = (shape: PartitionShapeName): boolean => leaderShapes.has(shape);
+export const isForLeader = (shape: string): boolean => leaderShapes.has(shape);
 
-const leaderShapes: ReadonlySet<PartitionShapeName> = new Set([
+const leaderShapes: ReadonlySet<string> = new Set<PartitionShapeName>([
   'leader-in-minority',
   'one-link',
   'leader-alone',
@@ -84,7 +84,7 @@ const leaderShapes: ReadonlySet<PartitionShapeName> = new Set([
 ]);
 
 /** The shapes that separate the leader from a majority, which may elect another. */
-export const isolatesLeader = (shape: PartitionShapeName): boolean =>
+export const isolatesLeader = (shape: string): boolean =>
   shape === 'leader-alone' || shape === 'leader-in-minority';
 
 type Side = readonly NodeId[];

@@ -9,99 +9,136 @@
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
 import { cutLinks, healCuts } from './link-fault.ts';
 import { cycle } from './cycle.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { choice, effectiveChoice } from './options.ts';
 import { type Groups, linksBetween, readGroups } from './partition-groups.ts';
 import {
+  type DrawnSplit,
+  drawSplits,
+  resolveSplit,
+  roleShapeNames,
+  shapeNames,
+} from './partition-roles.ts';
+import {
+  bothWays,
   isForLeader,
   isolatesLeader,
   type PartitionShapeName,
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
+import { restrict } from './roles.ts';
 
 const modes = ['blackhole', 'disconnect'] as const;
 
 /** The fields of a `start`. */
-type PartitionFault = {
-  readonly mode: (typeof modes)[number];
+type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
+type Mode = (typeof modes)[number];
+
+interface GroupSplit {
+  readonly groups: Groups;
+  /** The nodes that take part: those in no group are isolated. */
   readonly order: readonly NodeId[];
-} & ({ readonly shape: PartitionShapeName } | { readonly groups: Groups });
+}
 
 export const partition = {
   family: 'partition',
   description: `cuts links between nodes (shapes: ${partitionShapeNames.join(', ')}; modes: ${modes.join(', ')})`,
   needs: ['links.blackhole', 'links.disconnect'],
   options: {
-    'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}`,
+    'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}; between roles also ${roleShapeNames.join(', ')}`,
     'partition.mode': `the modes to draw from: ${modes.join(', ')}`,
     'partition.groups':
-      'the groups to cut from each other, in place of a shape: n1,n2/n3,n4,n5; a node in none is alone',
+      'the groups to cut from each other, in place of a shape: n1,n2/n3,n4,n5; a node in none is alone, or with roles (api-1/db) keeps its links',
+    'partition.target': 'the roles or nodes to cut off',
   },
 
   asksForLeader: (options) =>
     'partition.shape' in options &&
-    choice(options, 'partition.shape', partitionShapeNames).some(isForLeader),
+    choice(options, 'partition.shape', shapeNames).some(isForLeader),
 
-  generator({ nodes, random, stability, options, leaderFirst }: NemesisContext) {
-    const drawSplit = splits(options, nodes, leaderFirst);
+  generator(context: NemesisContext) {
+    const { random, stability, options } = context;
+    const drawSplit = splits(context);
     const chosenModes = choice(options, 'partition.mode', modes);
-    return cycle({
-      random,
-      stability,
-      draw: (drawn, isFirst): PartitionFault => ({
-        ...drawSplit(drawn, isFirst),
-        mode: drawn.fork('mode').pick(chosenModes),
-        order: drawn.fork('order').shuffle(nodes),
-      }),
-    });
+    const draw = (drawn: Random, isFirst: boolean): PartitionFault => {
+      const { order, ...split } = drawSplit(drawn, isFirst);
+      return { ...split, mode: drawn.fork('mode').pick(chosenModes), order };
+    };
+    return cycle({ random, stability, draw });
   },
 
-  async apply({ value }, cluster) {
+  apply({ value }, cluster) {
     const fault = value as PartitionFault;
-    const { mode, order } = fault;
     if ('groups' in fault)
-      return cutLinks(cluster, linksBetween(fault.groups, order), { kind: mode });
-    const { shape } = fault;
-    const leadership = await findLeader(cluster.nodes);
-    const links = partitionShapes[shape].links({ order, leader: leadership.leader });
-    if (links.length === 0)
-      return {
-        outcome: 'skipped',
-        evidence: {
-          why:
-            order.length === 1
-              ? 'a single node has no peers to be cut off from'
-              : `${shape} cuts no link of ${order.length} nodes`,
-        },
-      };
-    const report = await cutLinks(cluster, links, { kind: mode });
-    const evidence = leaderEvidence(leadership, isForLeader(shape));
-    return { ...report, evidence: { ...evidence, ...report.evidence } };
+      return cutLinks(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
+    const isWhole = fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
+    return isWhole
+      ? cutShape(cluster, fault.shape as PartitionShapeName, fault.order, fault.mode)
+      : cutPart(cluster, fault, fault.mode);
   },
 
   heal: healCuts,
 } satisfies Nemesis;
+
+/** `role`: the role whose nodes `order` lists. */
+async function cutShape(
+  cluster: Cluster,
+  shape: PartitionShapeName,
+  order: readonly NodeId[],
+  kind: Mode,
+  role?: string,
+): Promise<FaultReport<object>> {
+  const leadership = await findLeader(restrict(cluster, role).nodes);
+  const links = partitionShapes[shape].links({ order, leader: leadership.leader });
+  if (links.length === 0) {
+    const why =
+      order.length === 1
+        ? 'a single node has no peers to be cut off from'
+        : `${shape} cuts no link of ${order.length} nodes`;
+    return { outcome: 'skipped', evidence: { why } };
+  }
+  const report = await cutLinks(cluster, links, { kind });
+  const evidence = leaderEvidence(leadership, isForLeader(shape));
+  return { ...report, evidence: { ...evidence, ...report.evidence } };
+}
+
+/** A partition that aims at a role or a node. */
+async function cutPart(cluster: Cluster, drawn: DrawnSplit, kind: Mode): Promise<FaultReport> {
+  const { shape, role, order, sides } = await resolveSplit(drawn, cluster, kind);
+  if (sides?.some((side) => side.length === 0))
+    return { outcome: 'skipped', evidence: { why: 'no other node allows faults' } };
+  const report =
+    sides === undefined
+      ? await cutShape(cluster, shape as PartitionShapeName, order, kind, role)
+      : await cutLinks(cluster, bothWays(...sides), { kind });
+  const aim = { shape, ...(role !== undefined && { role }), ...(sides ? { sides } : { order }) };
+  return { ...report, evidence: { ...aim, ...report.evidence } };
+}
 
 /**
  * Returns a function that draws the links to cut: always the configured groups, or a shape. With
  * `leaderFirst` the first shape isolates the leader, if the options allow one that does.
  */
 function splits(
-  options: Readonly<Record<string, string>>,
-  nodes: readonly NodeId[],
-  leaderFirst: boolean,
-): (random: Random, isFirst: boolean) => { shape: PartitionShapeName } | { groups: Groups } {
+  context: NemesisContext,
+): (random: Random, isFirst: boolean) => DrawnSplit | GroupSplit {
+  const { options, nodes, topology, leaderFirst } = context;
   const text = options['partition.groups'];
   if (text !== undefined) {
-    if ('partition.shape' in options)
-      throw usageError('options partition.groups and partition.shape exclude each other');
-    const groups = readGroups(text, nodes);
-    return () => ({ groups });
+    const other = ['partition.shape', 'partition.target'].find((name) => name in options);
+    if (other !== undefined)
+      throw usageError(`options partition.groups and ${other} exclude each other`);
+    const groups = readGroups(text, context);
+    const parts = topology === undefined ? nodes : groups.flat();
+    return (random) => ({ groups, order: random.fork('order').shuffle(parts) });
   }
+  if (topology !== undefined || 'partition.target' in options)
+    return drawSplits(options, context, leaderFirst);
   const shapes = effectiveChoice(
     options,
     'partition.shape',
@@ -112,5 +149,6 @@ function splits(
   const firstShapes = isolating.length > 0 ? isolating : shapes;
   return (random, isFirst) => ({
     shape: random.fork('shape').pick(isFirst ? firstShapes : shapes),
+    order: random.fork('order').shuffle(nodes),
   });
 }

@@ -6,9 +6,10 @@
  * a leader must fail between two of its own messages; this nemesis chooses the moment. Figure 8 of
  * the Raft paper is such a case, with four leaders.
  */
+import { usageError } from '../src/core/errors.ts';
 import type { Link, NodeId } from '../src/core/ids.ts';
 import { logUniform } from '../src/core/random.ts';
-import type { Nemesis, FaultReport } from '../src/core/seams/nemesis.ts';
+import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import type { NodeStatus } from '../src/core/seams/system.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
@@ -17,6 +18,8 @@ import { cycle } from './cycle.ts';
 import { runningStatuses } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { bothWays } from './partition-shapes.ts';
+import { isReplicated, restrict } from './roles.ts';
+import { type Scope, scopesOf } from './scopes.ts';
 
 /** The fields of a `start`. */
 interface SuccessionFault {
@@ -24,6 +27,8 @@ interface SuccessionFault {
   readonly termsMs: readonly number[];
   /** For each leader, whether one other node is cut off with it. */
   readonly withFollower: readonly boolean[];
+  /** Absent in a system without roles. */
+  readonly role?: string;
   readonly order: readonly NodeId[];
 }
 
@@ -40,25 +45,33 @@ export const succession = {
   description: 'cuts off each new leader soon after its election, and reconnects the one before',
   needs: ['links.blackhole'],
   needsLeader: true,
-  options: {},
+  options: { 'succession.target': 'the roles whose leaders are cut off' },
 
-  generator: ({ nodes, random, stability }) =>
-    cycle({
+  generator(context) {
+    const { random, stability } = context;
+    const scopes = groupsOf(context);
+    return cycle({
       random,
       stability,
       draw: (drawn): SuccessionFault => {
         const leaders = drawn.integer(leadersMin, leadersMax);
         const each = Array.from({ length: leaders }, (_, n) => drawn.fork(`leader/${n}`));
+        const { role, nodes } = drawn.fork('role').pick(scopes);
         return {
           termsMs: each.map((one) => Math.round(logUniform(one, termMsMin, termMsMax))),
           withFollower: each.map((one) => one.fork('follower').chance(0.5)),
+          ...(role && { role: role.name }),
           order: drawn.fork('order').shuffle(nodes),
         };
       },
-    }),
+    });
+  },
 
-  async apply({ value }, cluster) {
-    const { termsMs, withFollower, order } = value as SuccessionFault;
+  async apply({ value }, whole) {
+    const { termsMs, withFollower, role, order } = value as SuccessionFault;
+    const cluster = restrict(whole, role);
+    if (whole.topology.roles.some((each) => each.name === role && !isReplicated(each)))
+      return { outcome: 'skipped', evidence: { why: `${role} is not a replicated role` } };
     const terms: LeaderTerm[] = [];
     for (const [n, termMs] of termsMs.entries()) {
       const next = await nextLeader(cluster, terms);
@@ -73,6 +86,19 @@ export const succession = {
 
   heal: healCuts,
 } satisfies Nemesis;
+
+/** The groups of nodes that elect leaders; any role if none does, so that the run reports why. */
+function groupsOf(context: NemesisContext): readonly Scope[] {
+  const scopes = scopesOf('succession.target', context.options, context);
+  const elects = ({ role, isNode }: Scope) => !isNode && role !== undefined && isReplicated(role);
+  const named = context.options['succession.target'];
+  if (named !== undefined && !scopes.every(elects))
+    throw usageError(
+      `option succession.target: leaders follow each other only in a replicated role, not in ${named}`,
+      'a role is replicated if it has several nodes, and `ports.peers` or `status`',
+    );
+  return scopes.some(elects) ? scopes.filter(elects) : scopes;
+}
 
 /** The term of a leader that was cut off. */
 interface LeaderTerm {

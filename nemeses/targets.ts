@@ -4,13 +4,26 @@
  */
 import { majorityOf, type NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { Nodes } from '../src/core/seams/runtime.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
+import type { RoleNodes } from '../src/core/topology.ts';
+import {
+  type Aim,
+  aimEvidence,
+  candidatesOf,
+  firstThatHits,
+  rankAims,
+  ranked,
+  type Ranked,
+  type Vocabulary,
+} from './aim.ts';
+import { disksOf } from './clocks-and-disks.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
-import { effectiveChoice } from './options.ts';
+import { isReplicated, restrict } from './roles.ts';
+import type { Layout } from './scopes.ts';
 
 /** The input for choosing targets. */
 export interface Candidates {
-  /** All nodes, in an order drawn from the seed. */
+  /** The nodes to choose from, in an order drawn from the seed. */
   readonly order: readonly NodeId[];
   readonly leader: NodeId | undefined;
 }
@@ -39,23 +52,35 @@ export type TargetName = keyof typeof targets;
 export const targetNames = Object.keys(targets) as TargetName[];
 
 /** The part of a `start` that describes the targeted nodes, as far as the seed determines them. */
-export interface TargetedFault {
-  readonly target: TargetName;
-  readonly order: readonly NodeId[];
-}
+export type TargetedFault = Ranked<Aim<TargetName>>;
 
 /** The option `FAMILY.target` and its description. */
 export const targetOption = (family: string): Readonly<Record<string, string>> => ({
-  [`${family}.target`]: `the targets to draw from: ${targetNames.join(', ')}`,
+  [`${family}.target`]: `the targets to draw from: ${targetNames.join(', ')}, a node, a role, or ROLE:TARGET`,
 });
 
-/** Whether the option `FAMILY.target` names the leader. */
+/** Whether the option `FAMILY.target` names a leader. */
 export const asksForLeader = (family: string, options: Readonly<Record<string, string>>): boolean =>
-  options[`${family}.target`]?.split(',').includes('leader') ?? false;
+  options[`${family}.target`]?.split(',').some((word) => /(?:^|:)leader$/.test(word)) ?? false;
 
-/** Whether faults may hit the leader: the option `FAMILY.target` names it, or is absent. */
-export const allowsLeader = (family: string, options: Readonly<Record<string, string>>): boolean =>
-  !(`${family}.target` in options) || asksForLeader(family, options);
+/** Independent instances have no quorum and no leader: a fault strikes one of them, or all. */
+const vocabulary: Vocabulary<TargetName> = {
+  keywords: targetNames,
+  spanning: ['all'],
+  suits: (target, nodes, role) =>
+    role === undefined || isReplicated(role)
+      ? targets[target].pick({ order: nodes, leader: undefined }).length > 0
+      : target === 'one' || (target === 'all' && nodes.length > 1),
+};
+
+export interface TargetRules {
+  /** The first fault aims at a leader, if the option allows it. */
+  readonly leaderFirst?: boolean;
+  /** The fault needs a disk that is in use, so it passes over roles that store nothing. */
+  readonly needsData?: boolean;
+  /** The roles to draw from if the option is absent. */
+  readonly prefers?: ((role: RoleNodes) => boolean) | undefined;
+}
 
 /**
  * Returns a function that draws among the targets that the option `FAMILY.target` allows; refuses
@@ -64,32 +89,52 @@ export const allowsLeader = (family: string, options: Readonly<Record<string, st
 export function drawTargets(
   family: string,
   options: Readonly<Record<string, string>>,
-  nodes: readonly NodeId[],
-): (random: Random) => TargetedFault {
-  const allowed = effectiveChoice(
-    options,
-    `${family}.target`,
-    targetNames,
-    (target) => targets[target].pick({ order: nodes, leader: undefined }).length > 0,
-  );
-  return (random) => ({
-    target: random.fork('target').pick(allowed),
-    order: random.fork('order').shuffle(nodes),
-  });
+  layout: Layout,
+  { leaderFirst = false, needsData = false, prefers }: TargetRules = {},
+): (random: Random, isFirst?: boolean) => TargetedFault {
+  const option = `${family}.target`;
+  const all = candidatesOf(option, options, layout, vocabulary);
+  const preferred = all.filter(({ scope: { role } }) => role && prefers?.(role));
+  const allowed = option in options || preferred.length === 0 ? all : preferred;
+  const leaders = allowed.filter(({ target }) => leaderFirst && target === 'leader');
+  return (random, isFirst = false) => {
+    const aims = rankAims(isFirst && leaders.length > 0 ? leaders : allowed, random);
+    // A role that the user has named is struck even if it stores nothing, and the run reports that.
+    return needsData && !namesAny(options[option]) ? ranked(aims) : aims[0]!;
+  };
 }
 
-/**
- * The nodes that a fault affects if it is applied now, and what the history records about the
- * leader.
- */
+const namesAny = (text: string | undefined): boolean =>
+  text?.split(',').some((word) => !Object.hasOwn(targets, word)) ?? false;
+
+/** Whether faults with these needs change disks. */
+export const strikesDisks = (needs: readonly string[]): boolean =>
+  needs.some((need) => need.startsWith('disks.'));
+
+export interface ResolvedTarget {
+  readonly targets: readonly NodeId[];
+  /** The cluster, restricted to the role of the targets. */
+  readonly within: Cluster;
+  /** What the history records about the role and its leader. */
+  readonly evidence: object;
+}
+
+/** The nodes that a fault affects if it is applied now. */
 export async function resolveTarget(
-  { target, order }: TargetedFault,
-  nodes: Nodes,
-): Promise<{ readonly targets: readonly NodeId[]; readonly evidence: object }> {
-  const leadership = await findLeader(nodes);
+  fault: TargetedFault,
+  cluster: Cluster,
+): Promise<ResolvedTarget> {
+  const aim = await firstThatHits<Aim<TargetName>>(fault, async ({ order }) => {
+    const activities = await Promise.all(order.map((node) => disksOf(cluster).activity(node)));
+    return activities.some(({ isUsed }) => isUsed);
+  });
+  const { target, role, order } = aim;
+  const within = restrict(cluster, role);
+  const leadership = await findLeader(within.nodes);
   return {
     targets: targets[target].pick({ order, leader: leadership.leader }),
-    evidence: leaderEvidence(leadership, target === 'leader'),
+    within,
+    evidence: { ...aimEvidence(fault, aim), ...leaderEvidence(leadership, target === 'leader') },
   };
 }
 

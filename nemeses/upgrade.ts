@@ -7,7 +7,12 @@
  */
 import { harnessError, messageOf, usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/ids.ts';
-import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
+import type {
+  FaultEffect,
+  FaultReport,
+  Nemesis,
+  NemesisContext,
+} from '../src/core/seams/nemesis.ts';
 import type { Cluster, Nodes, Version, Versions } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { limit } from '../src/generator/limit.ts';
@@ -15,6 +20,8 @@ import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
+import { strikableNodes } from './roles.ts';
+import { scopesOf } from './scopes.ts';
 
 /** The value of a `start`. */
 interface Upgrade {
@@ -25,8 +32,8 @@ interface Upgrade {
 const settleSecondsMax = 20;
 const pollMs = 100;
 
-/** Clusters whose nodes stay at the new version. */
-const upgraded = new WeakSet<Nodes>();
+/** The nodes of each cluster that stay at the new version. */
+const upgraded = new WeakMap<Nodes, readonly NodeId[]>();
 
 export const upgrade = {
   family: 'upgrade',
@@ -34,8 +41,13 @@ export const upgrade = {
     'restarts one node after the other with the next version of the system, and later with the old one again',
   needs: ['nodes.kill', 'nodes.upgrade'],
   needsNextVersion: true,
-  options: { 'upgrade.back': 'yes, or no if nodes stay at the next version [yes]' },
-  generator({ nodes, random, stability, options }) {
+  options: {
+    'upgrade.back': 'yes, or no if nodes stay at the next version [yes]',
+    'upgrade.target': 'the roles or nodes to upgrade [all that have a next version]',
+  },
+  generator(context) {
+    const { random, stability, options } = context;
+    const nodes = nodesToUpgrade(context);
     const back = !('upgrade.back' in options) || goesBack(options);
     const draw = (drawn: typeof random): Upgrade => ({
       order: drawn.fork('order').shuffle(nodes),
@@ -46,15 +58,17 @@ export const upgrade = {
   },
   async apply({ value }, cluster) {
     const { order, back } = value as Upgrade;
-    if (!back) upgraded.add(cluster.nodes);
+    if (!back) upgraded.set(cluster.nodes, order);
     return { ...(await roll(cluster, order, 'next')), measure: () => upgradeEffect(cluster) };
   },
   async heal(cluster) {
     const { nodes } = cluster;
-    const report = await roll(cluster, nodes.ids, upgraded.has(nodes) ? 'next' : 'current');
+    const staying = upgraded.get(nodes);
+    const own = strikableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
+    const report = await roll(cluster, own, staying ? 'next' : 'current');
     if (report.outcome !== 'installed') return report;
     // One may have died when it was started with the other version.
-    const failures = await attemptAll(nodes.ids, async (node) => {
+    const failures = await attemptAll(own, async (node) => {
       if ((await nodes.state(node)) === 'dead') await nodes.restart(node);
     });
     return failures.length === 0
@@ -62,6 +76,16 @@ export const upgrade = {
       : { outcome: 'indeterminate', evidence: { ...report.evidence, failures } };
   },
 } satisfies Nemesis;
+
+function nodesToUpgrade(context: NemesisContext): readonly NodeId[] {
+  const scopes = scopesOf('upgrade.target', context.options, context);
+  const able = scopes.filter(({ role }) => role === undefined || role.upgradable);
+  const unable = scopes.find((scope) => !able.includes(scope));
+  if (unable !== undefined && 'upgrade.target' in context.options)
+    throw usageError(`option upgrade.target: the role ${unable.role!.name} has no \`next\``);
+  if (able.length === 0) throw usageError('--nemesis upgrade: no role with `next` allows faults');
+  return [...new Set(able.flatMap(({ nodes }) => nodes))];
+}
 
 function goesBack(options: Readonly<Record<string, string>>): boolean {
   const [answer, ...others] = choice(options, 'upgrade.back', ['yes', 'no']);
@@ -99,8 +123,9 @@ async function roll(
       break;
     }
   }
-  const now = Object.fromEntries(nodes.ids.map((node) => [node, versions.of(node)]));
-  const isDone = nodes.ids.every((node) => versions.of(node) === version);
+  const rolled = nodes.ids.filter((node) => order.includes(node));
+  const now = Object.fromEntries(rolled.map((node) => [node, versions.of(node)]));
+  const isDone = rolled.every((node) => versions.of(node) === version);
   return {
     outcome: isDone && failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: { versions: now, failures },

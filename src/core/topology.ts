@@ -14,6 +14,13 @@ export interface PlannedRole {
   readonly listens: boolean;
   /** Whether its nodes reach each other. */
   readonly hasPeers: boolean;
+  /**
+   * Its definition has `ports.peers` or `status`, so its nodes may have a quorum and a leader.
+   * `hasPeers` does not show that: by default, stateless instances can reach each other too.
+   */
+  readonly replicated?: true;
+  /** Its definition has `next`. */
+  readonly upgradable?: true;
   readonly servesClients: boolean;
   /** Whether nemeses may strike its nodes and their links. */
   readonly faults: boolean;
@@ -65,6 +72,7 @@ const alike: Omit<RoleNodes, 'nodes'> = {
   name: soleRole,
   listens: true,
   hasPeers: true,
+  replicated: true,
   servesClients: true,
   faults: true,
   job: false,

@@ -32,6 +32,8 @@ const role = object({
   ),
   listens: flag,
   hasPeers: flag,
+  replicated: z.literal(true, 'true').exactOptional(),
+  upgradable: z.literal(true, 'true').exactOptional(),
   servesClients: flag,
   faults: flag,
   job: flag,

@@ -1,0 +1,142 @@
+/**
+ * Draws what a fault aims at, from the option `FAMILY.target`. Its value is a list of:
+ *
+ *     leader        a keyword, in any role that it suits
+ *     db            a role, with any keyword that suits it
+ *     etcd:leader   a keyword within one role
+ *     api-1         a node
+ *
+ * The seed cannot know which roles write to their disks or talk to each other. So it ranks the
+ * roles, and the fault takes the first that it can hit when it is applied. The ranking is part of
+ * the operation, which therefore replays and shrinks like any other.
+ */
+import { usageError } from '../src/core/errors.ts';
+import type { NodeId } from '../src/core/ids.ts';
+import { nearestHint } from '../src/core/nearest.ts';
+import type { Random } from '../src/core/random.ts';
+import type { RoleNodes } from '../src/core/topology.ts';
+import { allScopes, type Layout, requireScope, type Scope, scopeNames } from './scopes.ts';
+
+/** The part of a `start` that says what it aims at, as far as the seed determines it. */
+export interface Aim<Keyword extends string> {
+  readonly target: Keyword;
+  /** Absent without roles, and for a target that spans all roles. */
+  readonly role?: string;
+  /** The nodes to choose from, in an order drawn from the seed. */
+  readonly order: readonly NodeId[];
+}
+
+/** A choice, and those to try in turn if it would hit nothing. */
+export type Ranked<Choice> = Choice & { readonly fallbacks?: readonly Choice[] };
+
+/** The keywords of one kind of fault. `one` must select the first node of the order. */
+export interface Vocabulary<Keyword extends string> {
+  readonly keywords: readonly Keyword[];
+  /** Those that, without a role's name, mean all roles at once. */
+  readonly spanning: readonly Keyword[];
+  /** Whether it is worth drawing among these nodes; `role` is absent without roles. */
+  suits(keyword: Keyword, nodes: readonly NodeId[], role?: RoleNodes): boolean;
+}
+
+/** A keyword within a scope. */
+export interface Candidate<Keyword extends string> {
+  readonly target: Keyword;
+  readonly scope: Scope;
+}
+
+/** What the option allows; refuses an invalid one. */
+export function candidatesOf<Keyword extends string>(
+  option: string,
+  options: Readonly<Record<string, string>>,
+  layout: Layout,
+  vocabulary: Vocabulary<Keyword>,
+): readonly Candidate<Keyword>[] {
+  const scopes = allScopes(option, layout);
+  const words = options[option]?.split(',');
+  if (words === undefined) return scopes.flatMap((scope) => suitable(scope, vocabulary));
+  return words.flatMap((word) => {
+    const keyword = vocabulary.keywords.find((each) => each === word);
+    if (keyword !== undefined) return everywhere(option, keyword, layout, vocabulary);
+    const [name = '', ...rest] = word.split(':');
+    const scope = requireScope(option, name, layout, rest.length > 0 ? [] : vocabulary.keywords);
+    if (rest.length === 0) return suitable(scope, vocabulary);
+    if (scope.isNode)
+      throw usageError(`option ${option}: ${word} needs a role, and ${name} is a node`, name);
+    const within = rest.join(':');
+    const target = vocabulary.keywords.find((each) => each === within);
+    if (target !== undefined) return [{ target, scope }];
+    throw usageError(
+      `option ${option}: ${word} is not known`,
+      nearestHint(within, vocabulary.keywords),
+    );
+  });
+}
+
+/**
+ * One aim for each role, the drawn one first. Every role has the same chance, however many nodes
+ * and keywords it has.
+ */
+export function rankAims<Keyword extends string>(
+  candidates: readonly Candidate<Keyword>[],
+  random: Random,
+): readonly Aim<Keyword>[] {
+  const byRole = [...Map.groupBy(candidates, ({ scope }) => scope.role?.name)];
+  return random
+    .fork('role')
+    .shuffle(byRole)
+    .map(([role, own]) => {
+      const drawn = role === undefined ? random : random.fork(`role/${role}`);
+      const { target, scope } = drawn.fork('target').pick(own);
+      const order = drawn.fork('order').shuffle(scope.nodes);
+      return role === undefined ? { target, order } : { target, role, order };
+    });
+}
+
+export const ranked = <Choice>([first, ...fallbacks]: readonly Choice[]): Ranked<Choice> => ({
+  ...first!,
+  ...(fallbacks.length > 0 && { fallbacks }),
+});
+
+/** The first choice that can hit something. If none can, the first, which may still do so later. */
+export async function firstThatHits<Choice>(
+  first: Ranked<Choice>,
+  canHit: (choice: Choice) => Promise<boolean>,
+): Promise<Choice> {
+  if (first.fallbacks === undefined) return first;
+  for (const choice of [first, ...first.fallbacks]) if (await canHit(choice)) return choice;
+  return first;
+}
+
+/** What the history records about the aim that was taken; nothing if there was no other. */
+export const aimEvidence = (drawn: Ranked<Aim<string>>, { target, role }: Aim<string>): object =>
+  drawn.fallbacks === undefined ? {} : { target, role: role ?? null };
+
+function suitable<Keyword extends string>(
+  scope: Scope,
+  vocabulary: Vocabulary<Keyword>,
+): readonly Candidate<Keyword>[] {
+  if (scope.isNode) return [{ target: 'one' as Keyword, scope }];
+  return vocabulary.keywords
+    .filter((keyword) => vocabulary.suits(keyword, scope.nodes, scope.role))
+    .map((target) => ({ target, scope }));
+}
+
+function everywhere<Keyword extends string>(
+  option: string,
+  target: Keyword,
+  layout: Layout,
+  vocabulary: Vocabulary<Keyword>,
+): readonly Candidate<Keyword>[] {
+  if (scopeNames(layout).includes(target))
+    throw usageError(`option ${option}: ${target} is both a keyword and a name`, `${target}:all`);
+  if (layout.topology === undefined || vocabulary.spanning.includes(target))
+    return [{ target, scope: { nodes: layout.nodes, isNode: false } }];
+  const scopes = allScopes(option, layout);
+  const suited = scopes.filter(({ nodes, role }) => vocabulary.suits(target, nodes, role));
+  if (suited.length > 0) return suited.map((scope) => ({ target, scope }));
+  const largest = scopes.reduce((a, b) => (b.nodes.length > a.nodes.length ? b : a));
+  throw usageError(
+    `option ${option}: ${target} means something within one role, and no replicated role is large enough`,
+    `name the role: ${largest.role!.name}:${target}`,
+  );
+}

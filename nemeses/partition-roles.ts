@@ -1,0 +1,117 @@
+/**
+ * Partitions of a system with roles. The usual shapes divide the nodes of one replicated role, and
+ * leave their links to other roles alone, as they do those of clients. The shapes of this file cut
+ * links between roles.
+ */
+import { usageError } from '../src/core/errors.ts';
+import type { NodeId } from '../src/core/ids.ts';
+import type { Random } from '../src/core/random.ts';
+import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
+import { type Candidate, firstThatHits, rankAims, ranked, type Ranked } from './aim.ts';
+import { choice } from './options.ts';
+import {
+  bothWays,
+  isolatesLeader,
+  type PartitionShapeName,
+  partitionShapeNames,
+  partitionShapes,
+} from './partition-shapes.ts';
+import { isReplicated, linksInUse, restrict, strikableLinks, strikableNodes } from './roles.ts';
+import { faultRoles, type Layout, type Scope, scopesOf } from './scopes.ts';
+
+/**
+ * `role-alone`: all nodes of a role are cut from all other roles. `node-from-role`: one node is cut
+ * from one other role, as an instance is from its database.
+ */
+export const roleShapeNames = ['role-alone', 'node-from-role'] as const;
+
+export type ShapeName = PartitionShapeName | (typeof roleShapeNames)[number];
+export const shapeNames: readonly ShapeName[] = [...partitionShapeNames, ...roleShapeNames];
+
+export interface Split {
+  readonly shape: ShapeName;
+  readonly role?: string;
+  readonly order: readonly NodeId[];
+}
+
+/** `others` ranks the roles that `node-from-role` may cut a node from. */
+export type DrawnSplit = Ranked<Split> & { readonly others?: readonly string[] };
+
+/** Two sets of nodes that are cut from each other; nodes in neither keep their links. */
+export type Sides = readonly [readonly NodeId[], readonly NodeId[]];
+
+/** For a system with roles, or with `partition.target`; refuses options that allow no partition. */
+export function drawSplits(
+  options: Readonly<Record<string, string>>,
+  layout: Layout,
+  leaderFirst: boolean,
+): (random: Random, isFirst: boolean) => DrawnSplit {
+  const shapes = choice(options, 'partition.shape', shapeNames);
+  const candidates = scopesOf('partition.target', options, layout).flatMap((scope) =>
+    shapes
+      .filter((shape) => suits(shape, scope, 'partition.shape' in options))
+      .map((target): Candidate<ShapeName> => ({ target, scope })),
+  );
+  if (candidates.length === 0)
+    throw usageError(
+      `option partition.shape: ${shapes.join(', ')} divides the peers of one role, and ${options['partition.target'] ?? 'every role'} has too few`,
+      layout.topology === undefined ? 'one' : `one, ${roleShapeNames.join(', ')}`,
+    );
+  const isolating = candidates.filter(({ target }) => leaderFirst && isolatesLeader(target));
+  const roles = faultRoles(layout).map(({ name }) => name);
+  return (random, isFirst) => {
+    const aims = rankAims(isFirst && isolating.length > 0 ? isolating : candidates, random);
+    const splits = aims.map(({ target: shape, role, order }): Split =>
+      role === undefined ? { shape, order } : { shape, role, order },
+    );
+    const needsOthers = splits.some(({ shape }) => shape === 'node-from-role');
+    return {
+      ...ranked(splits),
+      ...(needsOthers && { others: random.fork('others').shuffle(roles) }),
+    };
+  };
+}
+
+/** Instances that merely can reach each other are divided only if the shape `isNamed`. */
+function suits(shape: ShapeName, { role, nodes, isNode }: Scope, isNamed: boolean): boolean {
+  if (shape === 'one') return true;
+  if (shape === 'node-from-role') return role !== undefined;
+  if (role === undefined || isNode) return false;
+  if (shape === 'role-alone') return true;
+  const links = partitionShapes[shape].links({ order: nodes, leader: undefined });
+  return role.hasPeers && (isNamed || isReplicated(role)) && links.length > 0;
+}
+
+/** The first split that cuts traffic, and its sides unless its shape stays within one role. */
+export async function resolveSplit(
+  drawn: DrawnSplit,
+  cluster: Cluster,
+  kind: LinkFaultKind,
+): Promise<Split & { readonly sides?: Sides }> {
+  const cutsTraffic = async ([a, b]: Sides): Promise<boolean> => {
+    const pairs = bothWays(a, b);
+    const links = strikableLinks(cluster).filter((link) =>
+      pairs.some(({ from, to }) => from === link.from && to === link.to),
+    );
+    return (await linksInUse(cluster, links, kind)).length > 0;
+  };
+  const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
+    const from = (side: readonly NodeId[]): Sides => [
+      side.toSorted(),
+      strikableNodes(cluster).filter((node) => !side.includes(node)),
+    ];
+    if (shape === 'one') return from(order.slice(0, 1));
+    if (shape === 'role-alone') return from(order);
+    if (shape !== 'node-from-role') return undefined;
+    const choices = (drawn.others ?? [])
+      .filter((other) => other !== role)
+      .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids]);
+    for (const sides of choices) if (await cutsTraffic(sides)) return sides;
+    return choices[0] ?? from(order.slice(0, 1));
+  };
+  const split = await firstThatHits<Split>(drawn, async (each) =>
+    cutsTraffic((await sidesOf(each)) ?? [each.order, each.order]),
+  );
+  const sides = await sidesOf(split);
+  return { ...split, ...(sides && { sides }) };
+}

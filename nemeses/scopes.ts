@@ -1,0 +1,80 @@
+/** Resolves the name of a role or a node in an option of a nemesis. */
+import { usageError } from '../src/core/errors.ts';
+import type { NodeId } from '../src/core/ids.ts';
+import { nearestHint } from '../src/core/nearest.ts';
+import type { NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { RoleNodes } from '../src/core/topology.ts';
+
+/** What the generator of a nemesis knows about the cluster. */
+export type Layout = Pick<NemesisContext, 'nodes' | 'topology'>;
+
+/** The nodes that a name stands for. */
+export interface Scope {
+  /** Absent in a system without roles. */
+  readonly role?: RoleNodes;
+  readonly nodes: readonly NodeId[];
+  /** The name is that of a node, and not of its role. */
+  readonly isNode: boolean;
+}
+
+/** Undefined for an unknown name. Refuses a role that allows no faults, and its nodes. */
+export function scopeNamed(option: string, name: string, layout: Layout): Scope | undefined {
+  const node = name as NodeId;
+  if (layout.topology === undefined)
+    return layout.nodes.includes(node) ? { nodes: [node], isNode: true } : undefined;
+  const { roles } = layout.topology;
+  const named = roles.find((each) => each.name === name);
+  const role = named ?? roles.find(({ nodes }) => nodes.includes(node));
+  if (role === undefined) return undefined;
+  if (role.job || !role.faults)
+    throw usageError(
+      `option ${option}: ${role.job ? `${name} is a job, which ends before the load` : `the role ${role.name} has faults: false`}`,
+      `valid: ${scopeNames(layout).join(', ') || 'none'}`,
+    );
+  return { role, nodes: named ? role.nodes : [node], isNode: named === undefined };
+}
+
+/** As `scopeNamed`, but refuses an unknown name. `alsoValid` are other words for the hint. */
+export function requireScope(
+  option: string,
+  name: string,
+  layout: Layout,
+  alsoValid: readonly string[] = [],
+): Scope {
+  const scope = scopeNamed(option, name, layout);
+  if (scope !== undefined) return scope;
+  throw usageError(
+    `option ${option}: ${name} is not known`,
+    nearestHint(name, [...alsoValid, ...scopeNames(layout)]),
+  );
+}
+
+/** The roles that allow faults, then their nodes. */
+export const scopeNames = (layout: Layout): readonly string[] => [
+  ...new Set([...faultRoles(layout).map(({ name }) => name), ...layout.nodes]),
+];
+
+/** None in a system without roles. */
+export const faultRoles = ({ topology }: Layout): readonly RoleNodes[] =>
+  topology?.roles.filter(({ faults, job }) => faults && !job) ?? [];
+
+/** The scopes that the option names, or else every role that allows faults. */
+export function scopesOf(
+  option: string,
+  options: Readonly<Record<string, string>>,
+  layout: Layout,
+): readonly Scope[] {
+  const named = options[option]?.split(',').map((name) => requireScope(option, name, layout));
+  return named ?? allScopes(option, layout);
+}
+
+export function allScopes(option: string, layout: Layout): readonly Scope[] {
+  if (layout.topology === undefined) return [{ nodes: layout.nodes, isNode: false }];
+  const roles = faultRoles(layout);
+  if (roles.length === 0)
+    throw usageError(
+      `--nemesis ${option.split('.')[0]} has nothing to strike: every role has faults: false`,
+      '--nemesis none',
+    );
+  return roles.map((role) => ({ role, nodes: role.nodes, isNode: false }));
+}
