@@ -6,6 +6,7 @@
  */
 import { phaseProcess } from '../src/core/history/entry.ts';
 import { type Finding, invalid, unknown, valid, type Verdict } from '../src/core/verdict.ts';
+import { rolesIn } from './availability/roles.ts';
 import { finalAnswersIn, type LastAnswer } from './converged/last-answers.ts';
 import type { NamedChecker } from './spec.ts';
 import { nodeExited } from './unexpected-exits.ts';
@@ -32,7 +33,10 @@ export const members: NamedChecker = {
     if (answers.length === 0)
       return resultOf(unknown('vacuous'), 'no node was asked for its members at the end');
     const all = nodes.length > 0 ? nodes : answers.map(({ node }) => node);
-    const findings = answers.flatMap((answer) => findingsOf(answer, all));
+    const roles = rolesIn(entries, all);
+    const findings = answers.flatMap((answer) =>
+      findingsOf(answer, roles.find((role) => role.nodes.includes(answer.node))?.nodes ?? all),
+    );
     return findings.length === 0
       ? resultOf(valid, `all ${answers.length} nodes listed all members`)
       : resultOf(invalid('liveness'), findings[0]!.summary, findings);

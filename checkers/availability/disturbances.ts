@@ -6,6 +6,8 @@
  * evidence names.
  */
 import { missedFaults } from '../../src/core/fault-effect.ts';
+import { fields } from '../../src/core/fields.ts';
+import { aimOf, sidesOf } from '../../src/core/fault-aim.ts';
 import {
   type Entry,
   isNemesis,
@@ -31,6 +33,8 @@ export interface Disturbance {
    * be affected.
    */
   readonly touched: ReadonlySet<string> | undefined;
+  /** For a partition that leaves other nodes alone: the groups that it cuts from each other. */
+  readonly sides?: readonly (readonly string[])[];
   /** The leader when it started, according to the nodes. */
   readonly leader?: string;
   /** It was found to have hit nothing. */
@@ -67,9 +71,11 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
     if (f !== 'start' || completion?.type === 'fail') continue;
     const evidence = completion && fieldOf(completion, 'evidence');
     const leader = (evidence as { leader?: unknown } | null | undefined)?.leader;
+    const sides = sidesOf(completion?.value);
     faults.push({
       index: invoke.index,
-      what: nameOf(invoke),
+      what: nameOf(invoke, completion),
+      ...(sides && { sides }),
       fromNs: invoke.timeNs,
       toNs: undoneNs.get(process) ?? Number.POSITIVE_INFINITY,
       touched: evidence === undefined ? undefined : namedIn(evidence, nodes),
@@ -80,13 +86,10 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
   return faults;
 }
 
-const nameOf = (start: Entry): string =>
-  [
-    String(start.process).replace('nemesis:', ''),
-    fieldOf(start, 'shape') ?? fieldOf(start, 'target'),
-  ]
-    .filter((part) => typeof part === 'string')
-    .join(' ');
+function nameOf(start: Entry, completion: Entry | undefined): string {
+  const aim = aimOf({ ...fields(completion?.value), ...fields(start.value) });
+  return [String(start.process).replace('nemesis:', ''), aim].join(' ').trim();
+}
 
 /**
  * Links wherever they are named, and nodes with a state in the evidence: `{ after: { n1: 'dead' }

@@ -13,23 +13,37 @@ import type { Finding } from '../../src/core/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { fieldOf } from './marks.ts';
+import { rolesIn } from './roles.ts';
 
 /** The `f` of the mark, whose value is `{ from, to, port }`. */
 export const undeclaredPort = 'undeclared-port';
 
 /** `marks` are the entries of nemeses and phases. */
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
-  return [...unreplacedLeader(marks, nodes), ...portsSought(marks)];
+  const faults = disturbancesIn(marks, nodes);
+  const roles = rolesIn(marks, nodes);
+  // Among other roles, a single database has nobody to replace it.
+  const groups = roles.filter(
+    (role) => role.replicated && (role.nodes.length > 1 || roles.length === 1),
+  );
+  return [
+    ...groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes)),
+    ...portsSought(marks),
+  ];
 }
 
 /** Many systems wait for some seconds before they replace a leader. */
 const lossSecondsMin = 3;
 
-function unreplacedLeader(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
-  const faults = disturbancesIn(marks, nodes);
+/** `nodes` are those of one role. */
+function unreplacedLeader(
+  marks: readonly Entry[],
+  faults: readonly Disturbance[],
+  nodes: readonly string[],
+): Finding[] {
   const end = marks.findLast(({ process, f }) => process === phaseProcess && f === 'final-reads');
   const last = end && fieldOf(end, 'leader');
-  const known = faults.flatMap(({ leader }) => leader ?? []);
+  const known = faults.flatMap(({ leader }) => leader ?? []).filter((each) => nodes.includes(each));
   const [leader] = known;
   if (leader === undefined || known.some((each) => each !== last)) return [];
   const losses = faults.filter(

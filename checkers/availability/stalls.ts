@@ -7,6 +7,7 @@
  * by every fault for longer than the limit, and if clients tried at each of its nodes all the time.
  * All nodes are required because a leader outside the majority may be reachable from some of these
  * nodes only: at least one of them is in the leader's quorum, and its clients are served.
+ * In a system with roles, `working-set.ts` decides what takes the place of the majority.
  */
 import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -14,9 +15,10 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { isAnswer } from './answers.ts';
-import { connectedMajority } from './connected-majority.ts';
 import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { numberIn } from './marks.ts';
+import { type RecordedRole, rolesIn } from './roles.ts';
+import { workingSet } from './working-set.ts';
 
 export interface Stalls {
   readonly summary: string;
@@ -46,16 +48,19 @@ export function stallsIn(
   const end = marks.find(({ process, f }) => process === phaseProcess && f === 'heal');
   const boundNs = boundSeconds * nsPerSecond;
   const disturbances = disturbancesIn(marks, nodes);
+  const roles = rolesIn(marks, nodes);
+  const serving = roles.flatMap((role) => (role.servesClients ? role.nodes : []));
+  const enough = roles.length === 1 && roles[0]!.hasPeers ? 'a majority' : 'every role';
   const during = () => eachEntry(history, load.index + 1, end?.index);
   const stalls = silencesIn(during(), load.timeNs, end?.timeNs)
     .filter((silence) => silence.toNs - silence.fromNs > boundNs)
-    .flatMap((silence) => stallsOf(silence, disturbances, nodes, boundNs))
-    .filter((stall) => wasTriedEverywhere(stall, during(), boundNs / 2));
+    .flatMap((silence) => stallsOf(silence, disturbances, roles, boundNs))
+    .filter((stall) => wasTriedEverywhere(stall, serving, during(), boundNs / 2));
   const [longest] = stalls.toSorted((a, b) => secondsOf(b) - secondsOf(a));
   return {
     summary:
       longest === undefined
-        ? `clients made progress within ${boundSeconds} s whenever a majority was up and connected`
+        ? `clients made progress within ${boundSeconds} s whenever ${enough} was up and connected`
         : summaryOf(longest, boundSeconds),
     findings: stalls.map((stall) => findingOf(stall, boundSeconds)),
   };
@@ -87,7 +92,7 @@ function silencesIn(
 function stallsOf(
   silence: Span,
   disturbances: readonly Disturbance[],
-  nodes: readonly string[],
+  roles: readonly RecordedRole[],
   boundNs: number,
 ): Stall[] {
   const during = disturbances.filter(
@@ -97,7 +102,7 @@ function stallsOf(
     (fromNs) => fromNs >= silence.fromNs && silence.toNs - fromNs > boundNs,
   );
   for (const fromNs of begins.toSorted((a, b) => a - b)) {
-    const stall = stallFrom(fromNs, silence.toNs, during, nodes);
+    const stall = stallFrom(fromNs, silence.toNs, during, roles);
     // The first is the longest with this end; one is enough for a finding.
     if (stall !== undefined && stall.toNs - fromNs > boundNs) return [stall];
   }
@@ -109,24 +114,30 @@ function stallFrom(
   fromNs: number,
   untilNs: number,
   disturbances: readonly Disturbance[],
-  nodes: readonly string[],
+  roles: readonly RecordedRole[],
 ): Stall | undefined {
   const lasting = disturbances.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
   const later = disturbances.filter((each) => each.fromNs > fromNs);
   const withLater = (count: number) => [...lasting, ...later.slice(0, count)];
-  const endedBy = later.findIndex((_, at) => !connectedMajority(nodes, withLater(at + 1)));
+  const endedBy = later.findIndex((_, at) => !workingSet(roles, withLater(at + 1)));
   const borne = withLater(endedBy < 0 ? later.length : endedBy);
-  const majority = connectedMajority(nodes, borne);
+  const majority = workingSet(roles, borne);
   const toNs = later[endedBy]?.fromNs ?? untilNs;
   return majority && { fromNs, toNs, majority, disturbances: borne };
 }
 
 /**
- * Whether clients started operations at each node of the majority, never with a longer pause than
- * this.
+ * Whether clients started operations at each node of the majority that is `serving`, never with a
+ * longer pause than this.
  */
-function wasTriedEverywhere(stall: Stall, entries: Iterable<Entry>, pauseNsMax: number): boolean {
-  const lastTryNs = new Map(stall.majority.map((node) => [node, stall.fromNs]));
+function wasTriedEverywhere(
+  stall: Stall,
+  serving: readonly string[],
+  entries: Iterable<Entry>,
+  pauseNsMax: number,
+): boolean {
+  const asked = stall.majority.filter((node) => serving.includes(node));
+  const lastTryNs = new Map(asked.map((node) => [node, stall.fromNs]));
   const tries = pairsOf(entries)
     .filter(([{ timeNs }]) => timeNs >= stall.fromNs && timeNs <= stall.toNs)
     .map(([invoke, completion]) => ({

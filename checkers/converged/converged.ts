@@ -21,6 +21,7 @@ import {
 } from '../../src/core/verdict.ts';
 import { isAnswer } from '../availability/answers.ts';
 import { numberIn } from '../availability/marks.ts';
+import { rolesIn } from '../availability/roles.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted, shown } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
@@ -126,7 +127,9 @@ function servingAmong(nodes: readonly NodeId[], entries: readonly Entry[]): Node
   const { withoutClients = [] } = (finalMark(entries)?.value ?? {}) as {
     readonly withoutClients?: readonly string[];
   };
-  return nodes.filter((node) => !withoutClients.includes(node));
+  return rolesIn(entries, nodes)
+    .flatMap((role) => (role.servesClients ? (role.nodes as readonly NodeId[]) : []))
+    .filter((node) => !withoutClients.includes(node));
 }
 
 const finalMark = (entries: readonly Entry[]): Entry | undefined =>

@@ -12,6 +12,7 @@ import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 import { type CheckResult, type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { rolesIn } from '../availability/roles.ts';
 import { aNumber, type GivenOptions, readOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
@@ -45,8 +46,11 @@ export function detectionFrom(given: GivenOptions): NamedChecker {
     check({ history, nodes }) {
       const marks = marksIn(history);
       const outages = outagesIn(marks);
+      const roles = rolesIn(marks, nodes);
+      const peersOf = (node: string) =>
+        roles.find((role) => role.nodes.includes(node))?.nodes ?? nodes;
       const judged = answersIn(eachEntry(history)).map((answer) =>
-        judge(answer, nodes, outages, withinMs * nsPerMs),
+        judge(answer, peersOf(answer.node), outages, withinMs * nsPerMs),
       );
       const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
       const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;

@@ -3,10 +3,11 @@ import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { disturbancesIn } from '../availability/disturbances.ts';
 import { numberIn } from '../availability/marks.ts';
+import { rolesIn } from '../availability/roles.ts';
 
 /**
  * The nodes whose clocks may have been wrong by more than `errorMsMax` at the same time, if they
- * left no correct majority; undefined if there always was one.
+ * left a role without a correct majority; undefined if there always was one.
  */
 export function clocksWrongTogether(
   history: History,
@@ -18,10 +19,13 @@ export function clocksWrongTogether(
   const faults = disturbancesIn(marks, nodes).filter(
     ({ what, index }) => what.startsWith('clock') && errorMsOf(begun.get(index)!) > errorMsMax,
   );
+  const roles = rolesIn(marks, nodes);
   for (const { fromNs } of faults) {
     const inForce = faults.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
-    const wrong = nodes.filter((node) => inForce.some(({ touched }) => touched?.has(node) ?? true));
-    if (wrong.length >= nodes.length / 2) return wrong;
+    for (const { nodes: own } of roles) {
+      const wrong = own.filter((node) => inForce.some(({ touched }) => touched?.has(node) ?? true));
+      if (wrong.length >= own.length / 2) return wrong;
+    }
   }
   return undefined;
 }

@@ -3,6 +3,7 @@
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
 import { type Disturbance, disturbancesIn } from '../../checkers/availability/disturbances.ts';
+import { sidesText } from '../core/fault-aim.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../core/history/entry-columns.ts';
 import { type Entry, isClient } from '../core/history/entry.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
@@ -62,12 +63,13 @@ export function answerTo(invoke: Entry, history: HistoryEntries): Entry | undefi
  * `partition n2 n4 | n1 n3 n5` if the partition separates groups of nodes, otherwise the fault's
  * own name. A history that is checked without its run's folder has no nodes.
  */
-export function faultInWords({ what, touched }: Disturbance, nodes: readonly string[]): string {
+export function faultInWords(
+  { what, touched, sides }: Disturbance,
+  nodes: readonly string[],
+): string {
   if (!what.startsWith('partition') || touched === undefined) return what;
-  const groups = groupsOf(nodes, touched);
-  return groups.length < 2
-    ? what
-    : `partition ${groups.map((group) => group.join(' ')).join(' | ')}`;
+  const groups = sides ?? groupsOf(nodes, touched);
+  return groups.length < 2 ? what : `partition ${sidesText(groups)}`;
 }
 
 /**

@@ -1,0 +1,49 @@
+/**
+ * Finds nodes that could certainly serve clients together, as far as faults decide it.
+ *
+ * A majority of all nodes says nothing about a system with roles: three instances of five nodes
+ * serve nobody while the only database is down. So each role must be able to do its part:
+ *
+ * - A replicated role needs a connected majority.
+ * - Any other role behind the service needs all its nodes. They may be shards.
+ * - Instances that serve clients need a majority too, as they may form a cluster on their client
+ *   port. If they cannot reach each other, one is enough.
+ *
+ * The history does not say which roles a request needs, so all count, a cache or a worker too.
+ */
+import { clientsHost } from '../../src/core/ids.ts';
+import { connectedMajority } from './connected-majority.ts';
+import type { Disturbance } from './disturbances.ts';
+import type { RecordedRole } from './roles.ts';
+
+/** In the order of the roles. Undefined if none is found; a reported one always exists. */
+export function workingSet(
+  roles: readonly RecordedRole[],
+  disturbances: readonly Pick<Disturbance, 'touched'>[],
+): readonly string[] | undefined {
+  if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
+  const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));
+  const isCut = (a: string, b: string): boolean =>
+    touched.has(`${a}→${b}`) || touched.has(`${b}→${a}`);
+  const chosen: string[] = [];
+  // Those that serve clients come last, because some of them may be cut from the rest.
+  for (const role of roles.toSorted((a, b) => Number(a.servesClients) - Number(b.servesClients))) {
+    const isOut = (node: string): boolean =>
+      touched.has(node) || [clientsHost, ...chosen].some((other) => isCut(node, other));
+    const part = partOf(role, role.nodes.filter(isOut), touched);
+    if (part === undefined) return undefined;
+    chosen.push(...part);
+  }
+  return roles.flatMap(({ nodes }) => nodes.filter((node) => chosen.includes(node)));
+}
+
+function partOf(
+  role: RecordedRole,
+  out: readonly string[],
+  touched: ReadonlySet<string>,
+): readonly string[] | undefined {
+  if (role.hasPeers && (role.replicated || role.servesClients))
+    return connectedMajority(role.nodes, [{ touched: new Set([...touched, ...out]) }]);
+  const left = role.nodes.filter((node) => !out.includes(node));
+  return left.length >= (role.servesClients ? 1 : role.nodes.length) ? left : undefined;
+}
