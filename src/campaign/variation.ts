@@ -6,6 +6,7 @@
  * plan, so a replay command includes them.
  */
 import type { Settings } from '../config/settings.ts';
+import { followsNodes } from '../core/cluster-size.ts';
 import { DspError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
@@ -71,16 +72,22 @@ export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions
   const options = Object.entries(definitions.systems[plan.system]?.varied ?? {});
   const free = options.filter(([name]) => !Object.hasOwn(plan.options, name));
   const isTimed = settingsThatShow(plan.bugs, plan.runtime)?.faultSeconds !== undefined;
+  const variesNodes = isFree('nodes') && followsNodes(plan);
   return {
-    ...(isFree('nodes') && {
+    ...(variesNodes && {
       nodes: nodeCounts.filter((nodes) => isPossible(plan, nodes, definitions)),
     }),
-    ...(isFree('nodes') &&
-      isFree('concurrency') && { clientsPerNode: plan.concurrency / plan.nodes }),
+    ...(variesNodes &&
+      isFree('concurrency') &&
+      clientsFollowNodes(plan) && { clientsPerNode: plan.concurrency / plan.nodes }),
     ...(!isTimed && isFree('faultSeconds') && isFree('calmSeconds') && { stability: stabilities }),
     ...(free.length > 0 && { options: Object.fromEntries(free) }),
   };
 }
+
+/** More workers or replicas need no more clients. */
+const clientsFollowNodes = (plan: Plan): boolean =>
+  plan.roles?.every(({ servesClients, count }) => !servesClients || count === 'nodes') ?? true;
 
 /** Options such as named groups of nodes may require a certain number of nodes. */
 function isPossible(plan: Plan, nodes: number, definitions: Definitions): boolean {

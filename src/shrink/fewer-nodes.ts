@@ -1,10 +1,12 @@
 /**
  * The pass that removes nodes. The remaining ones are renamed to n1, n2 …, also in the values of
  * operations, and every client thread stays with its node. Threads of a removed node move to
- * another one.
+ * another one. With roles, only those that follow `--nodes` get smaller: a fixed count is part of
+ * the system's definition.
  */
-import { nodeIds } from '../core/ids.ts';
+import { followsNodes } from '../core/cluster-size.ts';
 import type { ScheduledOperation } from '../core/schedule.ts';
+import { clientNodes, topologyOf } from '../core/topology.ts';
 import { firstOf, type Pass } from './pass.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
@@ -19,9 +21,10 @@ export const fewerNodes = (nodesMin: number): Pass => ({
 });
 
 function* smallerClusters(plan: ScheduledPlan, nodesMin: number): Generator<ScheduledPlan> {
-  const ids = nodeIds(plan.nodes);
+  if (!followsNodes(plan)) return;
+  const positions = Array.from({ length: plan.nodes }, (_, at) => at);
   for (let count = Math.max(1, nodesMin); count < plan.nodes; count++)
-    for (const kept of choices(ids, count).slice(0, choicesMax)) yield withNodes(plan, kept);
+    for (const kept of choices(positions, count).slice(0, choicesMax)) yield withNodes(plan, kept);
 }
 
 /** All selections of `count` items, in their order. */
@@ -32,35 +35,59 @@ function choices<T>(items: readonly T[], count: number): T[][] {
   );
 }
 
-/** The plan reduced to the nodes in `kept`, with new names. */
-export function withNodes(plan: ScheduledPlan, kept: readonly string[]): ScheduledPlan {
-  const renamed = new Map(
-    nodeIds(plan.nodes).map((id) => [id as string, undefined as string | undefined]),
-  );
-  for (const [at, id] of nodeIds(kept.length).entries()) renamed.set(kept[at]!, id);
-  const threads = threadsOn(plan, kept);
+/** The plan with only the nodes at the positions in `kept` of each role that follows `--nodes`. */
+export function withNodes(plan: ScheduledPlan, kept: readonly number[]): ScheduledPlan {
+  const smaller = { ...plan, nodes: kept.length };
+  const renamed = renamesOf(plan, smaller, kept);
+  const threads = threadsOn(plan, smaller, renamed);
   const operations = plan.schedule.operations.map((operation): ScheduledOperation => ({
     ...operation,
     thread: typeof operation.thread === 'number' ? threads[operation.thread]! : operation.thread,
     ...(typeof operation.thread === 'number' ? {} : { value: renameIn(operation.value, renamed) }),
   }));
   return {
-    ...plan,
-    nodes: kept.length,
+    ...smaller,
+    // The schedule has the targets, and an option that names a removed node would be refused.
+    options: Object.fromEntries(
+      Object.entries(plan.options).filter((option) => !namesNodes(option, renamed)),
+    ),
     concurrency: Math.max(...threads) + 1,
     schedule: { ...plan.schedule, operations },
   };
 }
 
+/** The new name of each node. A removed node gets that of the first node of its role. */
+type Renames = ReadonlyMap<unknown, { readonly name: string; readonly isRemoved: boolean }>;
+
+function renamesOf(plan: ScheduledPlan, smaller: ScheduledPlan, kept: readonly number[]): Renames {
+  const after = topologyOf(smaller).roles;
+  return new Map(
+    topologyOf(plan).roles.flatMap(({ nodes }, role) => {
+      const left = after[role]!.nodes;
+      if (left.length === nodes.length) return [];
+      return nodes.map((node, at) => [
+        node,
+        { name: left[Math.max(0, kept.indexOf(at))]!, isRemoved: !kept.includes(at) },
+      ]);
+    }),
+  );
+}
+
+const namesNodes = ([name, value]: readonly [string, string], renamed: Renames): boolean =>
+  /\.(?:target|groups)$/.test(name) && value.split(/[,/]/).some((word) => renamed.has(word.trim()));
+
 /**
- * Thread t uses node t modulo the number of nodes, so each thread gets the next number that belongs
- * to its node.
+ * Thread t uses node t modulo the number of nodes that serve clients, so each thread gets the next
+ * number that belongs to its node.
  */
-function threadsOn({ nodes, concurrency }: ScheduledPlan, kept: readonly string[]): number[] {
-  const ids = nodeIds(nodes) as readonly string[];
+function threadsOn(plan: ScheduledPlan, smaller: ScheduledPlan, renamed: Renames): number[] {
+  const ids = clientNodes(topologyOf(plan));
+  const kept: readonly string[] = clientNodes(topologyOf(smaller));
   const next = kept.map((_, at) => at);
-  return Array.from({ length: concurrency }, (_, thread) => {
-    const at = kept.indexOf(ids[thread % nodes]!);
+  return Array.from({ length: plan.concurrency }, (_, thread) => {
+    const node = ids[thread % ids.length]!;
+    const { name = node, isRemoved = false } = renamed.get(node) ?? {};
+    const at = isRemoved ? -1 : kept.indexOf(name);
     const home = at < 0 ? thread % kept.length : at;
     const number = next[home]!;
     next[home] = number + kept.length;
@@ -70,13 +97,13 @@ function threadsOn({ nodes, concurrency }: ScheduledPlan, kept: readonly string[
 
 /**
  * Renames nodes anywhere in a value. A removed node is left out of a list; a single name becomes
- * that of the first remaining node.
+ * that of the first remaining node of its role.
  */
-function renameIn(value: unknown, renamed: ReadonlyMap<string, string | undefined>): unknown {
-  if (typeof value === 'string') return renamed.has(value) ? (renamed.get(value) ?? 'n1') : value;
+function renameIn(value: unknown, renamed: Renames): unknown {
+  if (typeof value === 'string') return renamed.get(value)?.name ?? value;
   if (Array.isArray(value))
     return value
-      .filter((item) => !(renamed.has(item as string) && renamed.get(item as string) === undefined))
+      .filter((item) => renamed.get(item)?.isRemoved !== true)
       .map((item) => renameIn(item, renamed));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(

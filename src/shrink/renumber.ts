@@ -3,6 +3,7 @@
  * operations, a time limit that fits.
  */
 import { isFault, type ScheduledOperation } from '../core/schedule.ts';
+import { clientNodes, topologyOf } from '../core/topology.ts';
 import { secondsOf } from '../generator/scheduled.ts';
 import { firstOf, type Pass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
@@ -30,18 +31,19 @@ export const tidyUp: Pass = {
   },
 };
 
-/** Thread t uses node t modulo the number of nodes, and must keep its node. */
+/** Thread t uses node t modulo the number of nodes that serve clients, and must keep its node. */
 function renumbered(plan: ScheduledPlan): ScheduledPlan {
   const { operations } = plan.schedule;
   const used = [
     ...new Set(operations.flatMap(({ thread }) => (typeof thread === 'number' ? thread : []))),
   ];
-  const next = Array.from({ length: plan.nodes }, (_, node) => node);
+  const nodes = clientNodes(topologyOf(plan)).length;
+  const next = Array.from({ length: nodes }, (_, node) => node);
   const numbers = new Map<unknown, number>();
   for (const thread of used.toSorted((a, b) => a - b)) {
-    const node = thread % plan.nodes;
+    const node = thread % nodes;
     numbers.set(thread, next[node]!);
-    next[node]! += plan.nodes;
+    next[node]! += nodes;
   }
   const moved = (operation: ScheduledOperation): ScheduledOperation => ({
     ...operation,

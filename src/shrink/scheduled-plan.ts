@@ -1,4 +1,5 @@
 /** A plan whose load is a schedule: the input and output of the shrinker. */
+import { nodeCount } from '../core/cluster-size.ts';
 import type { Plan } from '../core/plan.ts';
 import { isFault, type Schedule, type ScheduledOperation } from '../core/schedule.ts';
 import { secondsOf } from '../generator/scheduled.ts';
@@ -15,12 +16,12 @@ export interface Size {
   readonly seconds: number;
 }
 
-export function sizeOf({ schedule, nodes }: ScheduledPlan): Size {
-  const { operations } = schedule;
+export function sizeOf(plan: ScheduledPlan): Size {
+  const { operations } = plan.schedule;
   return {
     faults: operations.filter((each) => isFault(each) && each.f === 'start').length,
     operations: operations.filter((each) => !isFault(each)).length,
-    nodes,
+    nodes: nodeCount(plan),
     seconds: secondsOf(operations),
   };
 }

@@ -6,7 +6,9 @@ import { describe, expect, test } from 'vitest';
 import type { ScheduledOperation } from '../core/schedule.ts';
 import { nsPerMs } from '../core/time.ts';
 import { simPlan } from '../run/plan.fixture.ts';
-import { withNodes } from './fewer-nodes.ts';
+import { role } from '../../test/support/shop-roles.ts';
+import { fewerNodes, withNodes } from './fewer-nodes.ts';
+import { closeRanks } from './renumber.ts';
 import { sizeOf, type ScheduledPlan } from './scheduled-plan.ts';
 import { shrink } from './shrink.ts';
 
@@ -113,7 +115,7 @@ describe('shrinking', () => {
 
 describe('a cluster of fewer nodes', () => {
   const plan = busyPlan();
-  const smaller = withNodes(plan, ['n2', 'n3', 'n5']);
+  const smaller = withNodes(plan, [1, 2, 4]);
 
   test('has its nodes named anew wherever a fault names them', () => {
     const fault = smaller.schedule.operations.find(({ f }) => f === 'start')!;
@@ -125,7 +127,7 @@ describe('a cluster of fewer nodes', () => {
         operations: [{ ...fault, value: { node: 'n5', also: 'n4', deep: [['n3']] } }],
       },
     };
-    const [renamed] = withNodes(alone, ['n2', 'n3', 'n5']).schedule.operations;
+    const [renamed] = withNodes(alone, [1, 2, 4]).schedule.operations;
     expect(renamed!.value).toEqual({ node: 'n3', also: 'n1', deep: [['n2']] });
   });
 
@@ -141,5 +143,55 @@ describe('a cluster of fewer nodes', () => {
     }
     const threads = new Set(after!.map(({ thread }) => thread));
     expect(threads.size).toBe(new Set(before!.map(({ thread }) => thread)).size);
+  });
+});
+
+describe('a cluster with roles', () => {
+  const start = { atNs: 0, thread: 'nemesis:kill', f: 'start' } as const;
+  const reads = [0, 1, 2, 5].map((thread) => ({ atNs: 0, thread, f: 'read', value: null }));
+  const planWith = (api: number | 'nodes', worker: number | 'nodes'): ScheduledPlan => ({
+    ...busyPlan(),
+    nodes: 3,
+    concurrency: 6,
+    roles: [
+      role('db'),
+      role('api', { count: api, servesClients: true }),
+      role('worker', { count: worker }),
+    ],
+    options: { 'kill.target': 'db,api-3', 'pause.target': 'api' },
+    schedule: {
+      calm: true,
+      operations: [{ ...start, value: { role: 'api', order: ['api-3', 'db', 'api-1'] } }, ...reads],
+    },
+  });
+  const threadsOf = ({ schedule }: ScheduledPlan) =>
+    schedule.operations.slice(1).map(({ thread }) => thread);
+
+  test('loses nodes of the roles that follow --nodes, and the options that name them', () => {
+    const smaller = withNodes(planWith('nodes', 2), [1, 2]);
+    expect(smaller.schedule.operations[0]!.value).toEqual({ role: 'api', order: ['api-2', 'db'] });
+    expect(smaller.options).toEqual({ 'pause.target': 'api' });
+    expect(
+      threadsOf(smaller)
+        .slice(1)
+        .map((thread) => Number(thread) % 2),
+    ).toEqual([0, 1, 1]);
+    expect(sizeOf(smaller).nodes).toBe(5);
+  });
+
+  test('keeps its clients where only workers are removed', () => {
+    expect(threadsOf(withNodes(planWith(3, 'nodes'), [0]))).toEqual([0, 1, 2, 5]);
+  });
+
+  test('of fixed sizes has no smaller candidate', async () => {
+    const sizeAfter = async (plan: ScheduledPlan) =>
+      sizeOf(await fewerNodes(1).run(plan, async (candidate) => candidate)).nodes;
+    expect(await sizeAfter(planWith(3, 2))).toBe(6);
+    expect(await sizeAfter(planWith('nodes', 2))).toBe(4);
+  });
+
+  test('has its threads renumbered by the nodes that serve clients', async () => {
+    const renumbered = await closeRanks.run(planWith(2, 'nodes'), async (candidate) => candidate);
+    expect(threadsOf(renumbered)).toEqual([0, 1, 2, 3]);
   });
 });

@@ -4,6 +4,7 @@
  * Work is counted from a candidate's plan before it runs. A unit is about a millisecond of CPU for
  * the built-in systems. A user's service may cost much more, so CPU time has a limit too.
  */
+import { nodeCount } from '../core/cluster-size.ts';
 import type { Plan } from '../core/plan.ts';
 import { secondsOf } from '../generator/scheduled.ts';
 import type { Worker } from '../workers/worker.ts';
@@ -44,7 +45,9 @@ const unitsPerNode = 2;
 const unitsPerNodeSecond = 0.8;
 const unitsPerOperation = 0.2;
 
-function unitsOf({ schedule, nodes, quietSeconds }: Plan): number {
+function unitsOf(plan: Plan): number {
+  const { schedule, quietSeconds } = plan;
+  const nodes = nodeCount(plan);
   const { operations = [], calm = true } = schedule ?? {};
   const seconds = secondsOf(operations) + (calm ? quietSeconds : 0);
   return (

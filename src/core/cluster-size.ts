@@ -1,0 +1,18 @@
+/** The size of a plan's cluster, for summaries and for the tools that change it. */
+import { serviceNodes, type Sized, topologyOf } from './topology.ts';
+
+/** `5 nodes`, or with roles `db, 2 api`. Jobs are left out: they end before the load. */
+export function describeCluster(plan: Sized): string {
+  if (plan.roles === undefined) return `${plan.nodes} ${plan.nodes === 1 ? 'node' : 'nodes'}`;
+  return topologyOf(plan)
+    .roles.filter(({ job }) => !job)
+    .map(({ name, nodes }) => (nodes.length === 1 ? name : `${nodes.length} ${name}`))
+    .join(', ');
+}
+
+/** The number of nodes that run during the load. */
+export const nodeCount = (plan: Sized): number => serviceNodes(topologyOf(plan)).length;
+
+/** Whether `--nodes` changes the cluster. */
+export const followsNodes = ({ roles }: Sized): boolean =>
+  roles?.some(({ count }) => count === 'nodes') ?? true;
