@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
 import type { Policy } from '../campaign/policy.ts';
+import { describeCluster } from '../core/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Finding } from '../core/verdict.ts';
@@ -137,5 +138,5 @@ function isForgotten({ system, given }: Plan): boolean {
 function titleOf(plan: Plan, ordinal: number, runs: number): string {
   const nemesis = plan.nemeses.length === 0 ? 'no faults' : plan.nemeses.join(', ');
   const count = runs === 1 ? '' : `run ${ordinal}${Number.isFinite(runs) ? ` of ${runs}` : ''} · `;
-  return `${count}seed ${plan.seed} · ${plan.system}, ${plan.workload}, ${nemesis} · ${plan.nodes} nodes, ${plan.timeLimitSeconds} s`;
+  return `${count}seed ${plan.seed} · ${plan.system}, ${plan.workload}, ${nemesis} · ${describeCluster(plan)}, ${plan.timeLimitSeconds} s`;
 }

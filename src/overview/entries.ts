@@ -6,6 +6,7 @@ import { failureKindsOf } from '../campaign/fingerprint.ts';
 import { groupLine } from '../campaign/groups.ts';
 import { readRows } from '../campaign/row-file.ts';
 import { openTally } from '../campaign/summary.ts';
+import { describeCluster } from '../core/cluster-size.ts';
 import { messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { shortened } from '../core/visible-text.ts';
@@ -40,7 +41,7 @@ export function runEntry(path: string): Content<ListedRun> {
 
 const factsOf = (plan: Plan): ListedRun['facts'] => ({
   runtime: plan.runtime,
-  nodes: plan.nodes,
+  nodes: plan.roles === undefined ? plan.nodes : describeCluster(plan),
   concurrency: plan.concurrency,
   rate: plan.rateOpsPerSec,
   timeLimit: plan.timeLimitSeconds,

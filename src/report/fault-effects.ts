@@ -1,4 +1,5 @@
 /** Where a fault struck and what it did there, from the value of its entry in the history. */
+import { groupsAmong, namesIn, sidesOf, sidesText } from '../core/fault-aim.ts';
 import { effectsIn, effectText } from '../core/fault-effect.ts';
 import { fields } from '../core/fields.ts';
 import type { FaultEffect } from './node-model.ts';
@@ -13,17 +14,19 @@ export const effectsOf = (value: unknown): FaultEffect[] =>
 /** `n1 n2 | n3` if the cut links divide all nodes into groups; otherwise the links. */
 export function cutOf(value: unknown): string {
   const { order, evidence } = fields(value);
-  const cut = new Set(strings(fields(evidence)['cut']));
-  if (cut.size === 0) return '';
-  const nodes = strings(order).slice(0, nodesMax).toSorted();
-  const reached = (from: string) => nodes.filter((to) => !cut.has(`${from}→${to}`)).join(' ');
-  const groups = [...Map.groupBy(nodes, reached)];
-  const isSplit = groups.length > 1 && groups.every(([seen, own]) => seen === own.join(' '));
-  const text = isSplit ? groups.map(([seen]) => seen).join(' | ') : `cut ${[...cut].join(' ')}`;
-  return textOfLine(text, 120);
+  const cut = [...new Set(namesIn(fields(evidence)['cut']))];
+  if (cut.length === 0) return '';
+  const sides = sidesOf(value) ?? groupsAmong(namesIn(order), cut);
+  return textOfLine(sides ? sidesText(sides) : `cut ${cut.join(' ')}`, 120);
 }
 
-const nodesMax = 200;
-
-const strings = (list: unknown): string[] =>
-  Array.isArray(list) ? list.filter((each) => typeof each === 'string') : [];
+/** Those of `nodes` that a fault struck: by itself, or at one end of a link. */
+export function struckAmong(nodes: readonly string[], value: unknown): string[] {
+  const { evidence } = fields(value);
+  const { after, versions, cut, links, sides } = fields(evidence);
+  const isolated = Array.isArray(sides) ? namesIn(sides[0]) : undefined;
+  const ends = [...namesIn(cut), ...namesIn(links)].flatMap((link) => link.split('→'));
+  const leaders = Array.isArray(evidence) ? evidence.map((term) => fields(term)['leader']) : [];
+  const struck = isolated ?? [...Object.keys(fields(after ?? versions)), ...ends, ...leaders];
+  return nodes.filter((node) => struck.includes(node));
+}

@@ -5,30 +5,36 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
+import { aimOf } from '../core/fault-aim.ts';
 import { type Miss, missedFaults } from '../core/fault-effect.ts';
 import { fields } from '../core/fields.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { pairsOf, toOperation } from '../core/history/operation.ts';
-import { cutOf, effectsOf } from './fault-effects.ts';
+import { cutOf, effectsOf, struckAmong } from './fault-effects.ts';
 import { toUs } from './micros.ts';
 import type { Fact, ReportFault, ReportPhase } from './model.ts';
 import { textOfFact, textOfLine, textOfValue } from './text-table.ts';
 
 /**
  * In the order of their starts. `marks` are the entries of nemeses and phases, `lastUs` is the end
- * of the history.
+ * of the history. `lanes` are the nodes that the timeline has a lane for.
  */
 export function faultsOf(
   marks: readonly Entry[],
   phases: readonly ReportPhase[],
   lastUs: number,
+  lanes: readonly string[] = [],
 ): ReportFault[] {
   // By then healing is complete, even if the history has no `stop`.
   const endUs = phases.find((phase) => phase.name === 'recover')?.startUs ?? lastUs;
   const open = new Map<string, Action>();
   const faults: ReportFault[] = [];
   const finish = (start: Action, stop: Action | undefined) =>
-    faults.push(toFault(start, stop, Math.max(endUs, toUs(start.endNs ?? start.callNs))));
+    faults.push({
+      ...toFault(start, stop, Math.max(endUs, toUs(start.endNs ?? start.callNs))),
+      ...(lanes.length > 0 &&
+        start.outcome !== 'fail' && { nodes: struckAmong(lanes, start.answered) }),
+    });
   for (const action of actionsOf(marks)) {
     const started = open.get(action.family);
     if (action.f === 'stop') {
@@ -102,10 +108,11 @@ function toFault(start: Action, stop: Action | undefined, endUs: number): Report
 function labelOf({ asked, answered }: Action): string {
   const words = { ...fields(asked), ...fields(answered), ...fields(fields(answered)['evidence']) };
   if (Array.isArray(words['termsMs'])) return successionLabel(words['evidence']);
-  const named = ['shape', 'target', 'mode', 'node']
-    .map((name) => words[name])
-    .filter((word) => typeof word === 'string');
-  const struck = Object.keys(fields(words['after']));
+  const aim = aimOf({ ...fields(asked), ...fields(answered) });
+  const named = [aim, words['mode'], words['node']].filter(
+    (word) => typeof word === 'string' && word !== '',
+  );
+  const struck = Object.keys(fields(words['after'])).filter((node) => node !== aim);
   return textOfLine([...named, ...struck].join(', '), 80);
 }
 
@@ -121,6 +128,7 @@ function factsOf(value: unknown, prefix: string): Fact[] {
   if (value === undefined || value === null) return [];
   const named = { ...fields(value), ...fields(fields(value)['evidence']) };
   delete named['evidence'];
+  delete named['fallbacks'];
   const facts = Object.entries(named).map(([name, each]) => ({
     name: textOfLine(`${prefix}${name}`, 60),
     value: textOfFact(each, evidenceLengthMax),

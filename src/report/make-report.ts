@@ -1,6 +1,7 @@
 /**
  * Computes the report value of a run from its folder. Pure: the same folder gives the same value.
  */
+import { describeCluster } from '../core/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { isFault, type Schedule } from '../core/schedule.ts';
@@ -27,7 +28,13 @@ export function makeReport(run: RunOnDisk): Report {
   const expected = { range, operations: verdict.counts.operations };
   const survey = surveyOf(history?.entries ?? [], expected, namedEntries(verdict));
   const { operations } = survey;
-  const faults = faultsOf(survey.marks, phases, range.endUs);
+  const roles = rolesOf(plan);
+  const faults = faultsOf(
+    survey.marks,
+    phases,
+    range.endUs,
+    roles?.flatMap(({ nodes }) => nodes),
+  );
   const originNs = history?.header.originNs ?? 0;
   const { columns, lanes } = operationColumns(operations.shown, plan.concurrency);
   const { marks, count: markCount } = marksOf(run.trace, survey.marks, originNs);
@@ -53,6 +60,7 @@ export function makeReport(run: RunOnDisk): Report {
     range,
     phases,
     faults,
+    ...(roles && { roles }),
     lanes,
     operations: columns,
     functions: survey.functions,
@@ -74,6 +82,12 @@ export function makeReport(run: RunOnDisk): Report {
     notices: [...run.notices, ...limitNotices(run, operations, markCount - marks.length)],
   };
 }
+
+const rolesOf = (plan: Plan): Report['roles'] =>
+  plan.roles &&
+  topologyOf(plan)
+    .roles.filter(({ job }) => !job)
+    .map(({ name, nodes }) => ({ name, nodes }));
 
 /** Names the folder as the recorded command does, wherever the report is rendered. */
 function shrinkOf({ verdict, recheck }: VerdictFile): string | undefined {
@@ -113,7 +127,7 @@ function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
     ],
     particulars: [
       `seed ${textOfLine(verdict.seed, 120)}`,
-      `${plan.nodes} ${plan.nodes === 1 ? 'node' : 'nodes'}`,
+      textOfLine(describeCluster(plan), 200),
       `${plan.concurrency} clients`,
       `${Math.round(seconds)} s`,
       ...(startedAt === undefined ? [] : [`started ${stamp(startedAt)}`]),
@@ -148,8 +162,9 @@ function phasesOf({ verdict }: RunOnDisk, range: TimeRange): ReportPhase[] {
  * Options and other nested values get a row each. A schedule is summarised, because the timeline
  * shows it.
  */
-const planFacts = ({ schedule, ...plan }: Plan): Fact[] => [
+const planFacts = ({ schedule, roles, ...plan }: Plan): Fact[] => [
   ...settingFacts(plan),
+  ...(roles === undefined ? [] : [fact('roles', describeCluster({ ...plan, roles }))]),
   ...(schedule === undefined ? [] : [fact('schedule', scheduleText(schedule))]),
 ];
 

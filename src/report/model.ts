@@ -38,6 +38,8 @@ export interface Report {
   readonly range: TimeRange;
   readonly phases: readonly ReportPhase[];
   readonly faults: readonly ReportFault[];
+  /** Absent for a system without roles. The timeline has a lane for each of their nodes. */
+  readonly roles?: readonly ReportRole[];
   /** One lane is one client thread: the processes that used it one after the other. */
   readonly lanes: readonly ReportLane[];
   readonly operations: OperationColumns;
@@ -56,7 +58,7 @@ export interface Report {
   /** What this report omits, or could not read: one sentence each. */
   readonly notices: readonly string[];
   /** A smaller run with the same failure; `isSmallest` if its search came to an end. */
-  readonly smallRun?: Readonly<{ report: Report; nodes: number; isSmallest: boolean }>;
+  readonly smallRun?: Readonly<{ report: Report; cluster: string; isSmallest: boolean }>;
 }
 
 export interface ReportTitle {
@@ -95,6 +97,8 @@ export interface ReportFault extends TimeRange {
   readonly label: string;
   /** The links that it cut: `n1 n2 | n3`. */
   readonly cut?: string;
+  /** In a system with roles, the nodes that it struck. */
+  readonly nodes?: readonly string[];
   readonly effects?: readonly FaultEffect[];
   /** `ineffective`: it was installed, and hit nothing. */
   readonly outcome: 'installed' | 'ineffective' | 'skipped' | 'indeterminate';
@@ -104,6 +108,11 @@ export interface ReportFault extends TimeRange {
   readonly entry: number;
   /** The history's details about it, and the evidence of its installation and healing, as JSON. */
   readonly evidence: readonly Fact[];
+}
+
+export interface ReportRole {
+  readonly name: string;
+  readonly nodes: readonly string[];
 }
 
 export interface ReportLane {

@@ -1,6 +1,7 @@
 /** Adds the smaller run that `dsp test` found to the report of the run that failed. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { describeCluster } from '../core/cluster-size.ts';
 import { messageOf } from '../core/errors.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { runFiles } from '../store/run-folder.ts';
@@ -18,7 +19,7 @@ export async function withSmallRun(whole: Report, folder: string): Promise<Repor
     const { isSmallest } = unpackSmallRun(folder, unpacked.path);
     const run = await readRun(unpacked.path);
     const report = { ...makeReport(run), files: [] };
-    return { ...whole, smallRun: { report, nodes: run.plan.nodes, isSmallest } };
+    return { ...whole, smallRun: { report, cluster: describeCluster(run.plan), isSmallest } };
   } catch (thrown) {
     const notice = `The smaller run in ${runFiles.shrunk} cannot be shown: ${textOfLine(messageOf(thrown))}`;
     return { ...whole, notices: [...whole.notices, notice] };

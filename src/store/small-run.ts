@@ -17,7 +17,8 @@ const schema = object({
 });
 
 /** The files that a report needs. No other path is unpacked: the folder may be a stranger's. */
-const packed = /^(nodes\/n\d+\/(std(out|err)\.(log|times)|trace\.jsonl)|[a-z-]+\.jsonl?)$/;
+const packed =
+  /^(nodes\/[a-zA-Z0-9][\w.-]*\/(std(out|err)\.(log|times)|trace\.jsonl)|[a-z-]+\.jsonl?)$/;
 
 /** Packs the run in `smallFolder` into `folder`, atomically. */
 export function packSmallRun(smallFolder: string, folder: string, isSmallest: boolean): void {

@@ -9,6 +9,7 @@ import { kindsOfRun } from '../../campaign/groups.ts';
 import type { Policy } from '../../campaign/policy.ts';
 import { runCampaign } from '../../campaign/run-campaign.ts';
 import type { CampaignSummary, Counts } from '../../campaign/summary.ts';
+import { describeCluster } from '../../core/cluster-size.ts';
 import { DspError, exitStatus } from '../../core/errors.ts';
 import { gateStatus } from '../gate-status.ts';
 import { listenForInterruption } from '../interruption.ts';
@@ -116,11 +117,11 @@ const plannedOf = (campaign: Campaign): number =>
 function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string {
   const { cells, seeds, shard } = campaign;
   const part = shard === undefined ? '' : `, shard ${shard.index} of ${shard.of}`;
-  const { timeLimitSeconds, nodes, runtime } = cells[0]!.plan;
+  const { plan } = cells[0]!;
   return [
     `seed ${seeds.first}`,
     `${count(cells.length, 'cell')}, ${count(seeds.count, 'seed')}${part}: ${count(plannedOf(campaign), 'run')}`,
-    `${nodes} nodes, ${timeLimitSeconds} s, ${runtime}, ${origin.name}`,
+    `${describeCluster(plan)}, ${plan.timeLimitSeconds} s, ${plan.runtime}, ${origin.name}`,
     folder,
   ].join(' · ');
 }

@@ -30,6 +30,8 @@ const faultWords = new Map([
   ['bridge', 'two halves are connected only through one node'],
   ['one-way', 'a minority receives from the majority but cannot send to it'],
   ['deaf-leader', 'the leader sends but receives nothing'],
+  ['role-alone', 'all nodes of a role are cut from all other roles'],
+  ['node-from-role', 'one node is cut from one other role'],
   ['blackhole', 'traffic is dropped, and connections stay open'],
   ['disconnect', 'connections are closed, and new ones refused'],
   ['succession', 'one leader after another is cut off, soon after its election'],
@@ -41,7 +43,7 @@ const faultWords = new Map([
 /** Explains only the words that occur. */
 export function faultLegend(faults: readonly ReportFault[]): string[] {
   const used = new Set(
-    faults.flatMap(({ family, label, outcome }) => label.split(', ').concat(family, outcome)),
+    faults.flatMap(({ family, label, outcome }) => label.split(/, |:/).concat(family, outcome)),
   );
   return [...faultWords].filter(([word]) => used.has(word)).map((pair) => pair.join(': '));
 }

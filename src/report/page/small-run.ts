@@ -41,7 +41,7 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
 
 function frameOf(whole: Context): HTMLElement | undefined {
   if (whole.report.smallRun === undefined) return undefined;
-  const { report, nodes, isSmallest } = whole.report.smallRun;
+  const { report, cluster, isSmallest } = whole.report.smallRun;
   const finding = report.findings.find(({ type }) => type === leadingFinding(whole.report)?.type);
   if (finding === undefined) return undefined;
   const context: Context = {
@@ -53,7 +53,7 @@ function frameOf(whole: Context): HTMLElement | undefined {
   return el(
     'section',
     { class: 'small-run', 'aria-label': 'The smaller run' },
-    el('h2', {}, `A smaller run that fails too: ${sizeOf(report)}, ${counted(nodes, 'node')}`),
+    el('h2', {}, `A smaller run that fails too: ${sizeOf(report)}, ${cluster}`),
     el(
       'p',
       { class: 'hint' },

@@ -61,7 +61,7 @@ function drawRowNames({ pen, theme, geometry: at }: Ground): void {
     pen.fillText(fitted(pen, text, gutter - 12), gutter - 8, top + at.rowHeight / 2);
   name('phase', at.phasesTop);
   for (const [i, family] of at.families.entries()) name(family, at.faultsTop + i * at.rowHeight);
-  if (at.marksTop !== undefined) name('nodes', at.marksTop);
+  if (at.marksTop !== undefined) name(at.nodes.length > 0 ? 'events' : 'nodes', at.marksTop);
 }
 
 function drawAxis({ pen, theme, geometry: at }: Ground): void {

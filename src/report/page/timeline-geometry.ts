@@ -10,6 +10,7 @@ export const gutter = 76;
 const rightMargin = 12;
 const axisHeight = 24;
 const rowHeight = 20;
+const nodeHeight = 16;
 
 export interface Geometry {
   readonly width: number;
@@ -19,6 +20,10 @@ export interface Geometry {
   readonly families: readonly string[];
   readonly phasesTop: number;
   readonly faultsTop: number;
+  /** The nodes that have a lane, role by role. */
+  readonly nodes: readonly string[];
+  readonly nodesTop: number;
+  readonly nodeHeight: number;
   readonly marksTop: number | undefined;
   readonly lanesTop: number;
   readonly laneHeight: number;
@@ -33,7 +38,9 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
   const families = [...new Set(report.faults.map((fault) => fault.family))];
   const phasesTop = axisHeight;
   const faultsTop = phasesTop + rowHeight;
-  const marksRow = faultsTop + families.length * rowHeight;
+  const nodes = report.roles?.flatMap((role) => role.nodes) ?? [];
+  const nodesTop = faultsTop + families.length * rowHeight + (nodes.length > 0 ? 4 : 0);
+  const marksRow = nodesTop + nodes.length * nodeHeight;
   const hasMarks = report.marks.some((mark) => mark.timeUs >= report.range.startUs);
   const lanesTop = marksRow + (hasMarks ? rowHeight : 0) + 6;
   const lanes = report.lanes.length;
@@ -47,6 +54,9 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
     families,
     phasesTop,
     faultsTop,
+    nodes,
+    nodesTop,
+    nodeHeight,
     marksTop: hasMarks ? marksRow : undefined,
     lanesTop,
     laneHeight,
@@ -86,9 +96,10 @@ export function hitAt(
   }
   if (y < at.faultsTop) return undefined;
   const family = at.families[Math.floor((y - at.faultsTop) / at.rowHeight)];
+  const node = at.nodes[Math.floor((y - at.nodesTop) / at.nodeHeight)];
   const place = report.faults.findIndex(
     (fault) =>
-      fault.family === family &&
+      (node === undefined ? fault.family === family : fault.nodes?.includes(node)) &&
       at.x(fault.startUs) - tolerance <= x &&
       at.x(fault.endUs) + tolerance >= x,
   );

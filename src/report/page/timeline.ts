@@ -9,6 +9,7 @@ import { duration, moment } from './format.ts';
 import { currentTheme, onThemeChange } from './theme.ts';
 import { drawBars } from './timeline-bars.ts';
 import { clipped, drawEvidence, drawGround } from './timeline-draw.ts';
+import { drawNodeFaults, drawNodeLanes } from './timeline-nodes.ts';
 import { geometry, type Geometry, type Hit, hitAt } from './timeline-geometry.ts';
 import { listen } from './timeline-input.ts';
 import { within, zoomed } from './window.ts';
@@ -78,10 +79,12 @@ function drawer(context: Context, canvas: HTMLCanvasElement): () => void {
     pen.scale(scale, scale);
     const ground = { pen, theme: currentTheme(), geometry: at };
     drawGround(ground, report, operations);
+    drawNodeLanes(ground, report);
     const { finding, operation, pointed, filter } = store.get();
     const named = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
     const isShown = (place: number) => passes(context, filter, place);
     clipped(ground, () => {
+      drawNodeFaults(ground, report);
       drawBars(ground, operations, { named, selected: operation, pointed, isShown });
       drawEvidence(ground, eventsOf(report, finding));
     });

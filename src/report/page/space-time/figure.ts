@@ -41,7 +41,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     const middleUs = last?.scale.us(middle - last.top);
     const hadFocus = keys.hasFocus();
     const { drawing, items } = picture(context, diagram, layout);
-    fill(names, header(diagram, layout));
+    fill(names, header(diagram, layout, context.report.roles));
     fill(canvas, drawing);
     keys.follow(items, firstOf(items, calls, diagram), hadFocus);
     if (width <= 0) return;

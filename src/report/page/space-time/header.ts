@@ -1,14 +1,25 @@
 /** The names above a diagram's lines; they stay visible while it is scrolled. */
 import { shortened } from '../../../core/visible-text.ts';
+import type { ReportRole } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
 import { axisWidth, type Layout } from './layout.ts';
 
 export const headerHeight = 30;
 
-/** As wide as the diagram below it. */
-export function header({ lifelines }: SpaceTime, { width, xs, bars, lanesLeft }: Layout) {
+/** As wide as the diagram below it. A band joins the names of the nodes of one role. */
+export function header(
+  { lifelines }: SpaceTime,
+  { width, xs, bars, lanesLeft }: Layout,
+  roles: readonly ReportRole[] = [],
+) {
   const middle = headerHeight / 2;
+  const bands = roles
+    .map(({ nodes }) => xs.filter((_, i) => nodes.includes(lifelines[i]!)))
+    .filter((own) => own.length > 1)
+    .map((own) =>
+      svg('line', { x1: own[0]!, x2: own.at(-1)!, y1: middle, y2: middle, class: 'role' }),
+    );
   return svg(
     'svg',
     { width, height: headerHeight, viewBox: `0 0 ${width} ${headerHeight}` },
@@ -16,6 +27,7 @@ export function header({ lifelines }: SpaceTime, { width, xs, bars, lanesLeft }:
     ...(bars.length === 0
       ? []
       : [svg('text', { x: lanesLeft, y: middle, class: 'of-lanes' }, 'operations')]),
+    ...bands,
     ...xs.map((x, i) => {
       const name = shortened(lifelines[i]!, 13);
       const half = Math.max(20, name.length * 3.8 + 10);

@@ -1,0 +1,40 @@
+/** The timeline's lanes of nodes, grouped by role: when each node was the target of a fault. */
+import type { Report } from '../model.ts';
+import { gutter } from './timeline-geometry.ts';
+import { fitted, type Ground } from './timeline-draw.ts';
+
+/** The names, a thin line below each node, and a strong one around each role. */
+export function drawNodeLanes({ pen, theme, geometry: at }: Ground, { roles = [] }: Report): void {
+  pen.textAlign = 'right';
+  pen.fillStyle = theme.muted;
+  for (const [lane, node] of at.nodes.entries()) {
+    const middle = at.nodesTop + (lane + 0.5) * at.nodeHeight;
+    pen.fillText(fitted(pen, node, gutter - 12), gutter - 8, middle);
+  }
+  const firsts = new Set(roles.map(({ nodes }) => at.nodes.indexOf(nodes[0]!)));
+  for (let lane = 0; lane <= at.nodes.length && roles.length > 0; lane++) {
+    const isBorder = firsts.has(lane) || lane === at.nodes.length;
+    pen.fillStyle = isBorder ? theme.muted : theme.line;
+    pen.fillRect(isBorder ? 4 : gutter, at.nodesTop + lane * at.nodeHeight - 0.5, at.width, 0.5);
+  }
+}
+
+export function drawNodeFaults({ pen, theme, geometry: at }: Ground, { faults }: Report): void {
+  pen.textAlign = 'left';
+  pen.fillStyle = theme.faultInk;
+  for (const [lane, node] of at.nodes.entries()) {
+    const top = at.nodesTop + lane * at.nodeHeight;
+    const own = faults.filter(({ nodes }) => nodes?.includes(node));
+    for (const [i, { family, startUs, endUs, outcome }] of own.entries()) {
+      const [from, to] = [at.x(startUs), at.x(endUs)];
+      if (to < gutter || from > at.width) continue;
+      pen.globalAlpha = outcome === 'installed' ? 0.25 : 0.1;
+      pen.fillRect(from, top + 2, Math.max(2, to - from), at.nodeHeight - 4);
+      pen.globalAlpha = 1;
+      // Faults of several families overlap; a name ends where the next fault begins.
+      const left = Math.max(from, gutter);
+      const right = Math.min(to, at.x(own[i + 1]?.startUs ?? endUs));
+      pen.fillText(fitted(pen, family, right - left - 8), left + 5, top + at.nodeHeight / 2);
+    }
+  }
+}
