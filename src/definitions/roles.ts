@@ -30,7 +30,18 @@ export function plannedRoles(
   const planned = Object.entries(roles).map(([name, role]): PlannedRole => {
     const { count = 1, ports, faults = true, job = false } = role;
     const [listens, hasPeers] = [ports !== undefined, ports?.peers?.length !== 0];
-    return { name, count, listens, hasPeers, servesClients: serving.includes(name), faults, job };
+    const isReplicated = hasPeers && (ports?.peers ?? role.status) !== undefined;
+    return {
+      name,
+      count,
+      listens,
+      hasPeers,
+      ...(isReplicated && { replicated: true }),
+      ...(role.next !== undefined && { upgradable: true }),
+      servesClients: serving.includes(name),
+      faults,
+      job,
+    };
   });
   refuseBadNames(place, roles, planned);
   return planned;
