@@ -53,8 +53,8 @@ export function hubRules(
   }
   chain passing {
     type filter hook forward priority filter;
-    ct direction original meta l4proto tcp ip saddr . ip daddr @refused reject with tcp reset
-    ct direction original ip saddr . ip daddr @refused reject
+    ct direction original meta l4proto tcp ip saddr . ct original ip daddr @refused reject with tcp reset
+    ct direction original ip saddr . ct original ip daddr @refused reject
     ip daddr ${subnet} accept
     add @outside { ip saddr . ip daddr . th dport } reject with icmp type net-unreachable
   }
