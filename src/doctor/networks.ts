@@ -1,5 +1,5 @@
 /** Whether servers can have networks of their own. */
-import { noNetworks } from '../runtimes/network/namespaces/choice.ts';
+import { noNetworks, requirements } from '../runtimes/network/namespaces/available.ts';
 import type { Probe } from './doctor.ts';
 
 export const probeNetworks: Probe = async () => {
@@ -9,6 +9,6 @@ export const probeNetworks: Probe = async () => {
     : {
         status: 'ok',
         description: `servers share the host's network: ${why}`,
-        remedy: 'networks of their own need Linux, root, ip and nft',
+        remedy: `servers that listen at every address need separate networks, which need ${requirements}`,
       };
 };

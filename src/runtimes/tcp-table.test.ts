@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readTcpListeners, readTcpTable } from './tcp-table.ts';
+import { listenersAt, readTcpListeners, readTcpTable } from './tcp-table.ts';
 
 /** Printed by Linux on a little-endian machine. */
 const tcp = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
@@ -26,4 +26,10 @@ test('servers that listen, closed connections and IPv6 are passed over', () => {
 
 test('listening sockets are read by their port, and no others', () => {
   expect(readTcpListeners(tcp + tcp6)).toEqual([{ port: 8080, inode: '111' }]);
+});
+
+test('an address is served by listeners at it and at the wildcard, and no others', () => {
+  const wildcard = `   0: ${'0'.repeat(32)}:0BB8 ${'0'.repeat(32)}:0000 0A\n`;
+  expect(listenersAt(tcp + wildcard, '127.0.0.1')).toEqual([8080, 3000]);
+  expect(listenersAt(tcp + wildcard, '127.128.0.3')).toEqual([3000]);
 });

@@ -27,6 +27,14 @@ export const readTcpListeners = (text: string): readonly TcpListener[] =>
     .filter(({ state }) => state === listening)
     .map(({ local, inode }) => ({ port: Number.parseInt(local.split(':')[1]!, 16), inode }));
 
+/** The ports at which a connection to this IPv4 address finds a listener. */
+export const listenersAt = (text: string, host: string): readonly number[] =>
+  rowsOf(text).flatMap(({ local, state }) => {
+    const [address = '', port = ''] = local.split(':');
+    const isReached = /^0+$/.test(address) || ipv4Of(address) === host;
+    return state === listening && isReached ? [Number.parseInt(port, 16)] : [];
+  });
+
 const rowsOf = (text: string) =>
   text.split('\n').map((line) => {
     const [, local = '', remote = '', state, , , , , , inode = ''] = line.trim().split(/\s+/);

@@ -13,7 +13,7 @@ import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
 import { freshFolder } from '../support/dsp.ts';
-import { hasNetworks } from '../support/networks.ts';
+import { hasContainerNetworks } from '../support/networks.ts';
 import { askServer, namedPeers, type PeerView } from '../support/named-peers.ts';
 import { roleIn, withRole } from '../support/sole-role.ts';
 
@@ -37,7 +37,7 @@ const inContainers = (peers: readonly number[]): System =>
     ports: { client: 4701, peers, others: { questions: 4703 } },
   });
 
-describe.runIf(docker !== undefined && hasNetworks)(
+describe.runIf(docker !== undefined && hasContainerNetworks)(
   'servers in containers with networks of their own',
   () => {
     test('reach each other at all ports, and are cut off at all', async () => {

@@ -12,7 +12,7 @@ import { ids } from '../fixtures/configs/id-server.config.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
-import { hasNetworks } from '../support/networks.ts';
+import { hasContainerNetworks, hasNetworks } from '../support/networks.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 
 const root = freshFolder();
@@ -43,7 +43,7 @@ describe.each([
   ['process', 'host', true],
   ['process', 'own', hasNetworks],
   ['docker', 'host', docker !== undefined],
-  ['docker', 'own', docker !== undefined && hasNetworks],
+  ['docker', 'own', docker !== undefined && hasContainerNetworks],
 ] as const)('under --runtime %s --network %s', (name, network, canRun) => {
   const nodes = nodeIds(3);
   const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];

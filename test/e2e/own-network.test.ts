@@ -105,7 +105,8 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
   });
 
   test('are not possible for root of a user namespace, who may not connect them', async () => {
-    const module = new URL('../../src/runtimes/network/namespaces/choice.ts', import.meta.url).href;
+    const module = new URL('../../src/runtimes/network/namespaces/available.ts', import.meta.url)
+      .href;
     const script = `import { noNetworks } from '${module}'; console.log(noNetworks())`;
     const program = [process.execPath, '--input-type=module', '-e', script];
     const why = async (...command: string[]) => (await execa(command[0]!, command.slice(1))).stdout;

@@ -1,5 +1,10 @@
 /** Whether nodes can have separate networks here. */
-import { noNetworks } from '../../src/runtimes/network/namespaces/choice.ts';
+import {
+  noContainerNetworks,
+  noNetworks,
+} from '../../src/runtimes/network/namespaces/available.ts';
 import { isAvailable } from './needs.ts';
 
 export const hasNetworks = isAvailable('networks', noNetworks());
+
+export const hasContainerNetworks = isAvailable('networks', noContainerNetworks());

@@ -21,6 +21,7 @@ import { type Reaper, startReaper } from '../reaper.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { needServedDisks, refuseWithoutDisks } from '../disks/served/disks-of-servers.ts';
 import { noDisksInContainers } from '../disks/served/no-disks.ts';
+import { noContainerNetworks } from '../network/namespaces/available.ts';
 import { inBestNetwork } from '../network/namespaces/choice.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
 import type { Agent } from './agent.ts';
@@ -67,7 +68,7 @@ export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<Addre
       network,
       (choice) =>
         startCluster(spec, (resources) => openBackend(spec, choice, resources, signal), signal),
-      'a network of Docker',
+      { usual: 'a network of Docker', whyNot: noContainerNetworks },
     ),
 });
 

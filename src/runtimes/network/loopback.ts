@@ -34,6 +34,14 @@ export async function freeHosts(count: number, ports: readonly number[]): Promis
   );
 }
 
+/** The first three bytes of loopback subnets that a run may try to reserve, from 127.128 up. */
+export function* loopbackSubnets(): Generator<string> {
+  for (let attempt = 0; attempt < hostsTried; attempt++) {
+    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsOfARun;
+    yield loopbackHost(manyHosts, begin).replace(/\.0$/, '');
+  }
+}
+
 /**
  * A run that needs more addresses extends into the next run's range. If one of them is in use, the
  * following range is tried.

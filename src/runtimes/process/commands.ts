@@ -93,8 +93,14 @@ function serverCommand(
     [ipAddressOf(to), ...hostNamesOf(spec, to)].join(' '),
   );
   writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
-  const [file, ...args] = [...prefix, ...underHostsFile(hostsFile, command)];
-  return { file: file!, arguments: args, environment, ...present({ workingFolder }) };
+  const [file, ...args] = underHostsFile(hostsFile, command);
+  return {
+    file: file!,
+    arguments: args,
+    environment,
+    networkPrefix: prefix,
+    ...present({ workingFolder }),
+  };
 }
 
 /**

@@ -21,5 +21,5 @@ export function noHostsFile(): string | undefined {
   const [file, ...args] = underHostsFile('/dev/null', ['true']);
   const tried = spawnSync(file!, args, { encoding: 'utf8' });
   if (tried.status === 0) return undefined;
-  return `a process cannot be given a hosts file of its own here (${namespaceFailure(tried)})`;
+  return `a process cannot be given a hosts file of its own here (${namespaceFailure(tried)}); that needs unshare, and root or user namespaces`;
 }

@@ -16,6 +16,11 @@ import type { Supervisor } from '../supervisor/supervisor.ts';
 
 export interface NodeCommand {
   readonly node: NodeId;
+  /**
+   * Enters the node's network. It precedes every other wrapper, because a process that has joined a
+   * nested user namespace may no longer do so.
+   */
+  readonly networkPrefix?: readonly string[];
   readonly file: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
@@ -39,7 +44,8 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
   mkdirSync(command.dataFolder, { recursive: true });
   const output = openSync(join(folder, 'stdout.log'), 'a');
   const errors = openSync(join(folder, 'stderr.log'), 'a');
-  const subprocess = execa(command.file, command.arguments, {
+  const [file, ...args] = [...(command.networkPrefix ?? []), command.file, ...command.arguments];
+  const subprocess = execa(file!, args, {
     env: command.environment,
     cwd: command.workingFolder ?? process.cwd(),
     stdin: 'pipe',

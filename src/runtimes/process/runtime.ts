@@ -98,7 +98,7 @@ async function openBackend(
   const processes = new Map<NodeId, NodeProcess>();
   const host = hostFaultsOfPrograms(spec);
   const clocks = resources.use(clocksOfServers(spec));
-  const disks = resources.use(disksOfServers(spec, supervisor));
+  const disks = resources.use(disksOfServers(spec, supervisor, places.toxiproxyIn));
   const versions = nodeVersions();
   return {
     async launch(node) {

@@ -52,10 +52,15 @@ export interface DiskProcess {
 const isRoot = process.getuid?.() === 0;
 
 /** Starts a process that leads its own group and ends with this one. It mounts nothing yet. */
-export function startDiskProcess(folder: string, seed: string): DiskProcess {
+export function startDiskProcess(
+  folder: string,
+  seed: string,
+  networkPrefix: readonly string[] = [],
+): DiskProcess {
   const main = fileURLToPath(new URL(`./disk-main${extname(import.meta.url)}`, import.meta.url));
   const namespaces = isRoot ? ['--mount'] : ['--mount', '--map-root-user'];
-  const started = spawn('unshare', [...namespaces, process.execPath, main, folder, seed], {
+  const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, process.execPath, main];
+  const started = spawn(file, [...args, folder, seed], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
   });

@@ -30,14 +30,19 @@ export interface DisksOfServers extends ServedDisks {
 export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
   !usesEnv(system) && needs.some((need) => need.startsWith('disks.'));
 
-/** For servers that run as processes; undefined if they need no served disks. */
+/**
+ * For servers that run as processes; undefined if they need no served disks. `networkPrefix` enters
+ * any namespace of the run's network: without root, a node can only join a disk's user namespace if
+ * it is nested in that of the network.
+ */
 export function disksOfServers(
   spec: ClusterSpec,
   supervisor: Supervisor,
+  networkPrefix: readonly string[],
 ): DisksOfServers | undefined {
   if (!needServedDisks(spec)) return undefined;
   refuseWithoutDisks(noServedDisks());
-  const served = serveDisks(spec, supervisor, (node) => dataFolderOf(spec, node));
+  const served = serveDisks(spec, supervisor, (node) => dataFolderOf(spec, node), networkPrefix);
   return {
     ...served,
     async mounted(command) {
@@ -60,12 +65,13 @@ export function serveDisks(
   { topology: { nodes }, seed, keepDisks }: ClusterSpec,
   supervisor: Supervisor,
   folderOf: (node: NodeId) => string,
+  networkPrefix: readonly string[] = [],
 ): ServedDisks {
   const processes = new Map(
     nodes.map((node) => {
       const folder = folderOf(node);
       mkdirSync(folder, { recursive: true });
-      const started = startDiskProcess(folder, `${seed}/disk/${node}`);
+      const started = startDiskProcess(folder, `${seed}/disk/${node}`, networkPrefix);
       supervisor.started(started.pid, `disk of ${node}`);
       return [node, started];
     }),

@@ -1,6 +1,7 @@
 /**
  * The addresses in a run's network. Each run has 256 of 198.18.0.0/15, the range that RFC 2544
  * reserves for measurements, so that neither the internet nor a company's network uses them.
+ * Without root they are loopback addresses; see `../rootless/gateway.ts`.
  */
 import { clientsHost, type HostId, type Link, type NodeId } from '../../../core/ids.ts';
 
@@ -24,15 +25,25 @@ export interface NetworkAddresses {
   behind(link: Link): string;
 }
 
-/** The addresses of the run's network with this number, from 0 to `networksMax` - 1. */
-export function addressesOf(network: number, nodes: readonly NodeId[]): NetworkAddresses {
-  const start = `198.${18 + (network >>> 8)}.${network & 255}`;
+/** The first three bytes of the network with this number, from 0 to `networksMax` - 1. */
+export const prefixOf = (network: number): string => `198.${18 + (network >>> 8)}.${network & 255}`;
+
+export const hubOf = (prefix: string): string => `${prefix}.254`;
+
+/**
+ * The source address of probes inside a node's namespace, by which its firewall tells them from the
+ * node's own connections. It is the dummy address of RFC 7600, and never leaves the namespace.
+ */
+export const probeSource = '192.0.0.8';
+
+/** The addresses of the network whose first three bytes are `start`. */
+export function addressesOf(start: string, nodes: readonly NodeId[]): NetworkAddresses {
   const numbers = new Map<HostId, number>(nodes.map((node, i) => [node, i + 1]));
   const numberOf = (host: HostId): number => numbers.get(host) ?? 0;
   const clients = `${start}.253`;
   return {
     clients,
-    hub: `${start}.254`,
+    hub: hubOf(start),
     subnet: `${start}.0/24`,
     of: (host) => (host === clientsHost ? clients : `${start}.${numberOf(host)}`),
     direct: (node) => `${start}.${numberOf(node) + directFrom}`,

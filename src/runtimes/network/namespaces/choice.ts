@@ -5,7 +5,6 @@
  * start there. With `auto` the cluster is then started again in the host's network, so that a
  * configuration works on every machine.
  */
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { NetworkChoice } from '../../../core/plan.ts';
@@ -14,22 +13,32 @@ import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams
 import { isAddressProblem } from '../../error-line.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { nodeFolder } from '../../nodes.ts';
-import { nodesMax } from './addresses.ts';
+import { noNetworks, requirements } from './available.ts';
 import type { Network } from './network.ts';
 
 type Start = (network: 'own' | 'host') => Promise<AddressedCluster>;
+
+export interface RuntimeNetworks {
+  /** The network that all nodes share if they have no separate ones, as messages name it. */
+  readonly usual: string;
+  /** Why that many nodes cannot have separate networks; undefined if they can. */
+  readonly whyNot: (nodes: number) => string | undefined;
+}
 
 export async function inBestNetwork(
   spec: ClusterSpec,
   choice: NetworkChoice,
   start: Start,
-  usual = "the host's network",
+  { usual, whyNot }: RuntimeNetworks = { usual: "the host's network", whyNot: noNetworks },
 ): Promise<AddressedCluster> {
   if (usesEnv(spec.system) || choice === 'host') return start('host');
-  const why = noNetworks(spec.topology.nodes.length);
+  const why = whyNot(spec.topology.nodes.length);
   if (why !== undefined) {
     if (choice === 'own') throw environmentError(`no node can have a network of its own: ${why}`);
-    return { ...(await start('host')), network: `all nodes use ${usual}: ${why}` };
+    const started = await start('host').catch((error: unknown) => {
+      throw withRemedy(error, `all nodes share ${usual} (${why})`);
+    });
+    return { ...started, network: `all nodes use ${usual}: ${why}` };
   }
   try {
     return await start('own');
@@ -43,6 +52,13 @@ export async function inBestNetwork(
     });
     return { ...started, network };
   }
+}
+
+/** Adds advice to the error of a server that could not listen in a shared network. */
+function withRemedy(error: unknown, cause: string): unknown {
+  if (!(error instanceof DspError) || !isAddressProblem(error.message)) return error;
+  const hint = `${cause}: listen on listenHost, or provide what separate networks need: ${requirements}`;
+  return environmentError(error.message, hint, error);
 }
 
 /** An error that another network may avoid. */
@@ -84,25 +100,4 @@ async function withOutside(thrown: unknown, network: Network): Promise<unknown> 
 function emptyFolder(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-}
-
-/** Needs the programs and the rights that a network of a run needs, and changes nothing. */
-const trial = [
-  'ip link add host type veth peer name other',
-  'nft add table ip dsp',
-  'nft add chain ip dsp lead "{ type nat hook prerouting priority dstnat; }"',
-  'echo 1 >/proc/sys/net/ipv4/ip_forward',
-  'nsenter --net=/proc/self/ns/net true',
-].join(' && ');
-
-/** Why this host cannot give that many nodes networks of their own; undefined if it can. */
-export function noNetworks(nodes = 1): string | undefined {
-  if (process.platform !== 'linux') return 'only Linux has network namespaces';
-  if (process.getuid?.() !== 0) return 'dsp does not run as root';
-  if (nodes > nodesMax) return `a network has at most ${nodesMax} nodes`;
-  // Root of a user namespace may have networks, but not connect them with this host.
-  const script = 'ip link set lo up && exec unshare --net sh -c "$0"';
-  const { status, stderr, error } = spawnSync('sh', ['-c', script, trial], { encoding: 'utf8' });
-  if (status === 0) return undefined;
-  return error?.message ?? stderr.trim().split('\n').at(-1) ?? 'unshare failed';
 }

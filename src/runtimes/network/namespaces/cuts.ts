@@ -2,7 +2,7 @@
  * Links whose cuts are made by the kernel: nothing confirms or answers what it drops, whatever port
  * or protocol is used. All other faults are the proxies'.
  */
-import { clientsHost, type NodeId } from '../../../core/ids.ts';
+import { clientsHost, type HostPair, type NodeId } from '../../../core/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { OpenLinks } from '../../../links/links.ts';
 import { createMutex } from '../../../links/mutex.ts';
@@ -17,12 +17,20 @@ const setFor: Partial<Record<LinkFaultKind, FirewallSet>> = {
   disconnect: 'refused',
 };
 
-export function withCuts(links: OpenLinks, { namespaces, addresses }: Network): OpenLinks {
+export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: Network): OpenLinks {
   const inTurn = createMutex();
   const change = (rules: string): Promise<unknown> =>
     inTurn(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
   const setsOf = (kinds: readonly LinkFaultKind[] = ['blackhole', 'disconnect']): FirewallSet[] =>
     kinds.flatMap((kind) => setFor[kind] ?? []);
+  const setRefused = async (
+    { from, to }: HostPair,
+    kinds: readonly LinkFaultKind[] | undefined,
+    isRefused: boolean,
+  ): Promise<void> => {
+    if (from === clientsHost && to !== clientsHost && setsOf(kinds).includes('refused'))
+      await gateway?.setRefused(isRefused, to);
+  };
   const contacted = new Map<NodeId, readonly unknown[]>();
   return {
     ...links,
@@ -39,16 +47,19 @@ export function withCuts(links: OpenLinks, { namespaces, addresses }: Network): 
       const set = setFor[fault.kind];
       if (set !== undefined) await change(addPair(set, addresses, pair));
       if (fault.kind !== 'blackhole') await links.install(pair, fault);
+      await setRefused(pair, [fault.kind], true);
     },
     async heal(pair, kinds) {
       const rules = setsOf(kinds).map((set) => removePair(set, addresses, pair));
       if (rules.length > 0) await change(rules.join(''));
       await links.heal(pair, kinds);
+      await setRefused(pair, kinds, false);
     },
     async healAll(kinds) {
       const rules = setsOf(kinds).map(removeAll);
       if (rules.length > 0) await change(rules.join(''));
       await links.healAll(kinds);
+      if (setsOf(kinds).includes('refused')) await gateway?.setRefused(false);
     },
   };
 }

@@ -1,14 +1,15 @@
 /**
  * The network namespaces of a run: one for each node, and the hub that connects them with each
  * other and with this host. They have no names, so they disappear with their last process, and
- * their interfaces with them. Linux only, as root.
+ * their interfaces with them. Linux only.
  */
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/ids.ts';
-import { type NetworkAddresses, networksMax } from './addresses.ts';
+import { type NetworkAddresses, networksMax, probeSource } from './addresses.ts';
+import { isRootless, newNetworkFlags, toolsEnvironment } from './privileges.ts';
 
 /** The processes that keep the namespaces open. */
 export interface Namespaces {
@@ -19,6 +20,7 @@ export interface Namespaces {
 /** The command that runs another one in the namespace of this process. */
 export const inNetworkOf = (pid: number): readonly string[] => [
   'nsenter',
+  ...(isRootless ? [`--user=/proc/${pid}/ns/user`, '--preserve-credentials'] : []),
   `--net=/proc/${pid}/ns/net`,
 ];
 
@@ -33,7 +35,7 @@ export async function openNamespaces(
   nodes: readonly NodeId[],
   onSpawn: (pid: number) => void,
 ): Promise<Namespaces> {
-  const started = execa('unshare', ['--net', 'sh', '-c', keepers, hubName, ...nodes], {
+  const started = execa('unshare', [...newNetworkFlags, 'sh', '-c', keepers, hubName, ...nodes], {
     stdin: 'pipe',
     stderr: 'pipe',
     buffer: false,
@@ -64,7 +66,11 @@ export async function inNetwork(
   input = '',
 ): Promise<string> {
   const [file, ...args] = [...inNetworkOf(pid), ...command] as [string, ...string[]];
-  const { failed, stdout, stderr } = await execa(file, args, { input, reject: false });
+  const { failed, stdout, stderr } = await execa(file, args, {
+    input,
+    env: toolsEnvironment(),
+    reject: false,
+  });
   if (failed) throw environmentError(`${command.join(' ')} failed: ${stderr.trim()}`);
   return stdout;
 }
@@ -95,12 +101,8 @@ export async function disconnectHost(network: number): Promise<void> {
   await execa('ip', link, { stdin: 'ignore', reject: false });
 }
 
-/** Gives all interfaces their addresses, and sets the way between them. */
-export async function configure(
-  { hub, nodes }: Namespaces,
-  network: number,
-  addresses: NetworkAddresses,
-): Promise<void> {
+/** Gives this host's end of the network its address and routes. */
+export async function configureHost(network: number, addresses: NetworkAddresses): Promise<void> {
   const own = interfaceOf(network);
   await onHost([
     `address add ${addresses.clients}/32 dev ${own}`,
@@ -108,6 +110,27 @@ export async function configure(
     `route add ${addresses.hub} dev ${own} src ${addresses.clients}`,
     `route add ${addresses.subnet} via ${addresses.hub} dev ${own} src ${addresses.clients}`,
   ]);
+}
+
+/** Connects the hub with the namespace of this process, which stands in for the host. */
+export async function connectClients(
+  hub: number,
+  pid: number,
+  addresses: NetworkAddresses,
+): Promise<void> {
+  await inNetwork(
+    hub,
+    ['ip', '-batch', '-'],
+    `link add host type veth peer name eth0 netns ${pid}\n`,
+  );
+  await configureEnd(pid, addresses.clients, addresses);
+}
+
+/** Gives the interfaces of the hub and the nodes their addresses and routes. */
+export async function configure(
+  { hub, nodes }: Namespaces,
+  addresses: NetworkAddresses,
+): Promise<void> {
   const ways = Array.from(nodes, ([node, pid], i) => [
     `link add node${i} type veth peer name eth0 netns ${pid}`,
     `link set node${i} up`,
@@ -115,10 +138,10 @@ export async function configure(
   ]);
   await inNetwork(
     hub,
-    ['sh', '-c', `${settings} && exec ip -batch -`],
+    ['sh', '-c', `${hubSettings} && exec ip -batch -`],
     lines([
-      'link set lo up',
-      `address add ${addresses.hub}/32 dev host`,
+      ...loopback,
+      `address add ${addresses.hub}/32 dev host scope global`,
       'link set host up',
       `route add ${addresses.clients} dev host src ${addresses.hub}`,
       // Where proxies reach nodes; replaced before a packet leaves.
@@ -128,29 +151,46 @@ export async function configure(
     ]),
   );
   await Promise.all(
-    Array.from(nodes, ([node, pid]) =>
-      inNetwork(
-        pid,
-        ['ip', '-batch', '-'],
-        lines([
-          'link set lo up',
-          'link set eth0 up',
-          `address add ${addresses.of(node)}/32 dev eth0`,
-          `route add ${addresses.hub} dev eth0`,
-          `route add default via ${addresses.hub} dev eth0`,
-        ]),
-      ),
-    ),
+    Array.from(nodes, ([node, pid]) => configureEnd(pid, addresses.of(node), addresses)),
   );
 }
+
+const configureEnd = (pid: number, address: string, { hub }: NetworkAddresses): Promise<string> =>
+  inNetwork(
+    pid,
+    ['sh', '-c', [...rootlessSettings, 'exec ip -batch -'].join(' && ')],
+    lines([
+      ...loopback,
+      'link set eth0 up',
+      `address add ${address}/32 dev eth0 scope global`,
+      `route add ${hub} dev eth0`,
+      `route add default via ${hub} dev eth0`,
+      `route add local ${probeSource} dev lo`,
+    ]),
+  );
+
+/** Without root the network's addresses are in the upper half of 127.0.0.0/8, so `lo` cedes it. */
+const loopback = [
+  'link set lo up',
+  ...(isRootless ? ['address delete 127.0.0.1/8 dev lo', 'address add 127.0.0.1/9 dev lo'] : []),
+];
+
+/** Routes loopback addresses, and lets servers bind every port; see the kernel's ip-sysctl.rst. */
+const rootlessSettings: readonly string[] = isRootless
+  ? [
+      'echo 1 >/proc/sys/net/ipv4/conf/all/route_localnet',
+      'echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start',
+    ]
+  : [];
 
 /**
  * After a cut, a connection goes on with numbers that the firewall would take for wrong ones. The
  * second file appears with the first rule.
  */
-const settings = [
+export const hubSettings = [
   'echo 1 >/proc/sys/net/ipv4/ip_forward',
   'echo 1 >/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal',
+  ...rootlessSettings,
 ].join(' && ');
 
 const lines = (commands: readonly string[]): string => `${commands.join('\n')}\n`;

@@ -8,11 +8,12 @@ import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { type Places, toxiproxyPort } from '../places.ts';
-import { addressesOf, type NetworkAddresses, networksMax } from './addresses.ts';
+import type { Gateway } from '../rootless/gateway.ts';
+import { exposeNodes } from '../rootless/expose.ts';
+import type { NetworkAddresses } from './addresses.ts';
+import { openHostEnd } from './host-end.ts';
 import {
   configure,
-  connectHost,
-  disconnectHost,
   inNetwork,
   inNetworkOf,
   type Namespaces,
@@ -25,6 +26,8 @@ export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
   readonly places: Places;
   readonly namespaces: Namespaces;
+  /** Without root: how this host reaches the network. */
+  readonly gateway: Gateway | undefined;
   /** What nodes have tried to reach outside the network: `localhost:5432`. */
   outside(): Promise<readonly string[]>;
 }
@@ -46,36 +49,40 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
   const { nodes } = topology;
   const kept = openNodes === undefined ? nodes : [];
   const opened = await openNamespaces(kept, (pid) => onSpawn(pid, keepersGroup));
-  const network = await connectHost(opened.hub, process.pid % networksMax);
-  const addresses = addressesOf(network, nodes);
+  await using starting = new AsyncDisposableStack();
+  const { addresses, gateway } = starting.use(await openHostEnd(opened.hub, nodes, onSpawn));
   const namespaces = openNodes ? { ...opened, nodes: await openNodes(addresses) } : opened;
   const proxies = proxiesIn(addresses, spec);
   const links = topology.links.map((link) => ({ link, proxies: proxies(link) }));
   await inNetwork(namespaces.hub, ['nft', '-f', '-'], hubRules(addresses, nodes, links));
-  await configure(namespaces, network, addresses);
+  await configure(namespaces, addresses);
   await Promise.all(
-    Array.from(namespaces.nodes.values(), (pid) =>
-      inNetwork(pid, ['nft', '-f', '-'], nodeRules(addresses, asLocalhost)),
+    Array.from(namespaces.nodes, ([node, pid]) =>
+      inNetwork(pid, ['nft', '-f', '-'], nodeRules(addresses, addresses.of(node), asLocalhost)),
     ),
   );
+  const inside: Places = {
+    toxiproxy: { host: addresses.hub, port: toxiproxyPort },
+    toxiproxyIn: inNetworkOf(namespaces.hub),
+    node: (node) => addressAt(addresses.direct(node), roleAt(spec, node).ports),
+    nodeIn: (node) => ({
+      listenHost: addresses.of(node),
+      prefix: inNetworkOf(namespaces.nodes.get(node)!),
+      clientHosts: [addresses.clients, addresses.hub],
+    }),
+    client: (node) => addressAt(addresses.of(node), roleAt(spec, node).ports),
+    link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
+    proxyAddresses: proxies,
+  };
+  const places = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
+  const started = starting.move();
   return {
     addresses,
     namespaces,
-    places: {
-      toxiproxy: { host: addresses.hub, port: toxiproxyPort },
-      toxiproxyIn: inNetworkOf(namespaces.hub),
-      node: (node) => addressAt(addresses.direct(node), roleAt(spec, node).ports),
-      nodeIn: (node) => ({
-        listenHost: addresses.of(node),
-        prefix: inNetworkOf(namespaces.nodes.get(node)!),
-        clientHosts: [addresses.clients, addresses.hub],
-      }),
-      client: (node) => addressAt(addresses.of(node), roleAt(spec, node).ports),
-      link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
-      proxyAddresses: proxies,
-    },
+    gateway,
+    places,
     outside: () => outsideAttempts(namespaces),
-    [Symbol.asyncDispose]: () => disconnectHost(network),
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }
 

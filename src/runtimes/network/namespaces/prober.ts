@@ -1,13 +1,14 @@
 /**
  * Probes links from where their senders are: a link between nodes from inside the sender's network,
- * by a program that starts there with the first probe.
+ * by a program that starts there with the first probe. Without root, the clients have a network
+ * too; a probe through the relay would seem connected even if its packets are dropped.
  */
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
-import { clientsHost, type Link, type NodeId } from '../../../core/ids.ts';
+import { clientsHost, type HostId, type Link } from '../../../core/ids.ts';
 import type { LinkProbe } from '../../../core/seams/runtime.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import {
@@ -18,6 +19,7 @@ import {
   type ProbeScripts,
 } from '../../../links/probe.ts';
 import { nodeFlags } from '../../node-flags.ts';
+import { inNetworkOf } from './namespaces.ts';
 import type { Network } from './network.ts';
 
 export interface ProbeRequest {
@@ -34,15 +36,16 @@ type Probes = (request: Omit<ProbeRequest, 'id'>) => Promise<LinkProbe>;
 
 /** `onSpawn` receives each program that it starts. */
 export function proberIn(
-  { places, namespaces, addresses }: Network,
+  { places, namespaces, addresses, gateway }: Network,
   scripts: ProbeScripts,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
-  const started = new Map<NodeId, Probes>();
-  const probesFrom = (node: NodeId): Probes => {
+  const started = new Map<HostId, Probes>();
+  const probesFrom = (node: HostId): Probes => {
+    const keeper = node === clientsHost ? gateway!.pid : namespaces.nodes.get(node)!;
     const probes =
       started.get(node) ??
-      startProgram(places.nodeIn(node).prefix, (pid) => onSpawn(pid, `probes of ${node}`));
+      startProgram(inNetworkOf(keeper), (pid) => onSpawn(pid, `probes of ${node}`));
     started.set(node, probes);
     return probes;
   };
@@ -55,13 +58,18 @@ export function proberIn(
     async probe(link, _, timeoutMs, bytesMin) {
       const script = scriptFor(scripts, link, bytesMin);
       const address = places.link(link);
-      if (link.from === clientsHost) return probeLink(link, address, script, timeoutMs);
+      if (link.from === clientsHost && gateway === undefined)
+        return probeLink(link, address, script, timeoutMs);
       const ask = Buffer.from(script.ask).toString('base64');
       return probesFrom(link.from)({ link, address, greets: script.greets, ask, timeoutMs });
     },
     /** The address is the one at which only the link's proxy reaches the node. */
-    accepts: ({ host, port }, timeoutMs) =>
-      acceptsConnection({ host: addresses.direct(nodeBehind.get(host)!), port }, timeoutMs),
+    async accepts({ host, port }, timeoutMs) {
+      const node = nodeBehind.get(host)!;
+      return gateway === undefined
+        ? acceptsConnection({ host: addresses.direct(node), port }, timeoutMs)
+        : gateway.isListening(node, port);
+    },
   };
 }
 

@@ -11,7 +11,7 @@
  */
 import { type HostPair, type Link, type NodeId } from '../../../core/ids.ts';
 import type { ProxyAddresses } from '../../../links/links.ts';
-import type { NetworkAddresses } from './addresses.ts';
+import { type NetworkAddresses, probeSource } from './addresses.ts';
 
 export const table = 'dsp';
 
@@ -75,9 +75,6 @@ export function hubRules(
 `;
 }
 
-/** The group id of the process that probes links from inside a node's network. */
-export const proberGid = 64_997;
-
 /**
  * A node's own rules record the hosts that it contacts, except by probes, and the ports at which it
  * was refused on its own loopback address. With `asLocalhost`, it sees all connections as coming
@@ -86,15 +83,20 @@ export const proberGid = 64_997;
  */
 export const nodeRules = (
   { subnet }: NetworkAddresses,
+  address: string,
   asLocalhost: boolean,
 ): string => `table inet ${table} {
   set refused { type inet_service; flags dynamic; size 256; }
   set contacted { type ipv4_addr; flags dynamic; size 256; }
   chain leaving {
     type filter hook output priority filter;
-    ct state new ip daddr ${subnet} meta skgid != ${proberGid} add @contacted { ip daddr }
-    oifname "lo" ct original ip saddr 127.0.0.0/8 ${isRefusal} add @refused { tcp sport }
+    ct state new ip daddr ${subnet} ip saddr != ${probeSource} add @contacted { ip daddr }
+    oifname "lo" ct original ip saddr 127.0.0.0/9 ${isRefusal} add @refused { tcp sport }
     oifname "lo" ct original ip6 saddr ::1 ${isRefusal} add @refused { tcp sport }
+  }
+  chain probing {
+    type nat hook postrouting priority srcnat;
+    ip saddr ${probeSource} snat ip to ${address}
   }
   chain arriving {
     type nat hook input priority 100;

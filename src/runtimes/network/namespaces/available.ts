@@ -1,0 +1,48 @@
+/** Whether this host can give nodes separate networks, found out by trying it. */
+import { spawnSync } from 'node:child_process';
+import { namespaceFailure } from '../namespace-failure.ts';
+import { addressesOf, nodesMax, prefixOf } from './addresses.ts';
+import { hubSettings } from './namespaces.ts';
+import { isRootless, newNetworkFlags, toolsEnvironment } from './privileges.ts';
+import { hubRules, nodeRules } from './rules.ts';
+
+export const requirements =
+  'Linux, root or user namespaces, and ip and nft (Debian: iproute2, nftables)';
+
+/** Why this host cannot give that many processes separate networks; undefined if it can. */
+export function noNetworks(nodes = 1): string | undefined {
+  if (process.platform !== 'linux') return 'only Linux has network namespaces';
+  if (nodes > nodesMax) return `a network has at most ${nodesMax} nodes`;
+  // Root of a user namespace may have networks, but not connect them with this host.
+  const script = `${isRootless ? '' : 'ip link set lo up && '}exec unshare "$@"`;
+  const command = [...newNetworkFlags, 'sh', '-c', trial, 'sh', trialRules()];
+  const tried = spawnSync('sh', ['-c', script, 'sh', ...command], {
+    encoding: 'utf8',
+    env: { ...process.env, ...toolsEnvironment() },
+  });
+  if (tried.status === 0) return undefined;
+  const missing = /\b(ip|nft): (command )?not found/.exec(tried.stderr ?? '')?.[1];
+  if (missing !== undefined) return `${missing} is not installed`;
+  // nft prints its error above the offending rule.
+  return namespaceFailure({
+    ...tried,
+    stderr: /Error: .*/.exec(tried.stderr)?.[0] ?? tried.stderr,
+  });
+}
+
+/** The same for containers, whose namespaces belong to root. */
+export const noContainerNetworks = (nodes = 1): string | undefined =>
+  isRootless ? 'dsp does not run as root' : noNetworks(nodes);
+
+/** Needs the programs, privileges and kernel modules that a run needs. `$1` is the firewall. */
+const trial = [
+  'ip link add host type veth peer name other',
+  'nft "$1"',
+  hubSettings,
+  'nsenter --net=/proc/self/ns/net true',
+].join(' && ');
+
+function trialRules(): string {
+  const addresses = addressesOf(prefixOf(0), []);
+  return hubRules(addresses, [], []) + nodeRules(addresses, addresses.clients, true);
+}

@@ -1,0 +1,36 @@
+/** Connects a network's hub with this host: by a veth pair as root, otherwise by a gateway. */
+import type { NodeId } from '../../../core/ids.ts';
+import { type Gateway, openGateway } from '../rootless/gateway.ts';
+import { addressesOf, type NetworkAddresses, networksMax, prefixOf } from './addresses.ts';
+import { configureHost, connectClients, connectHost, disconnectHost } from './namespaces.ts';
+import { isRootless } from './privileges.ts';
+
+export interface HostEnd extends AsyncDisposable {
+  /** Reserved for this run until disposal. */
+  readonly addresses: NetworkAddresses;
+  readonly gateway?: Gateway;
+}
+
+/** `hub` is a process in the hub's namespace, which gets an interface named `host`. */
+export async function openHostEnd(
+  hub: number,
+  nodes: readonly NodeId[],
+  onSpawn: (pid: number, what: string) => void,
+): Promise<HostEnd> {
+  await using starting = new AsyncDisposableStack();
+  const opened = (end: Pick<HostEnd, 'addresses' | 'gateway'>): HostEnd => {
+    const started = starting.move();
+    return { ...end, [Symbol.asyncDispose]: () => started.disposeAsync() };
+  };
+  if (isRootless) {
+    const gateway = starting.use(await openGateway(hub, (pid) => onSpawn(pid, 'relay')));
+    const addresses = addressesOf(gateway.prefix, nodes);
+    await connectClients(hub, gateway.pid, addresses);
+    return opened({ addresses, gateway });
+  }
+  const network = await connectHost(hub, process.pid % networksMax);
+  starting.defer(() => disconnectHost(network));
+  const addresses = addressesOf(prefixOf(network), nodes);
+  await configureHost(network, addresses);
+  return opened({ addresses });
+}

@@ -1,0 +1,129 @@
+/**
+ * Connects this host with a run's network without root, which a veth pair would need.
+ *
+ * The network uses a /24 of loopback addresses, so every address in it also exists on this host.
+ * The controller listens at those that it and its clients connect to, and the relay continues each
+ * connection from the clients' namespace, to the same address. From there on, packets take the same
+ * path as under root. An address that a server advertises is thus valid on both sides.
+ *
+ * A relay accepts before it connects. To keep "connection refused" definite, a port is open on this
+ * host only while it is open inside: a proxy's unless its link is disconnected, a node's while the
+ * node listens there. TCP only.
+ */
+import { environmentError } from '../../../core/errors.ts';
+import type { NodeId } from '../../../core/ids.ts';
+import type { Address, NodeAddress } from '../../../core/seams/system.ts';
+import { createMutex } from '../../../links/mutex.ts';
+import { loopbackSubnets } from '../loopback.ts';
+import { hubOf } from '../namespaces/addresses.ts';
+import { inNetworkOf } from '../namespaces/namespaces.ts';
+import { toxiproxyPort } from '../places.ts';
+import { HostPorts } from './host-ports.ts';
+import { ListeningPorts } from './listening-ports.ts';
+import { startRelay } from './relay.ts';
+
+export interface Gateway extends Disposable {
+  /** The first three bytes of the network's addresses. */
+  readonly prefix: string;
+  /** A process in the clients' namespace. */
+  readonly pid: number;
+  /** Makes the node reachable from this host. */
+  expose(node: NodeId, exposed: ExposedNode): Promise<void>;
+  /** Where this host reaches an address inside the network. */
+  onHost(address: Address): Address;
+  /** Refuses new connections of clients to the node, or to all nodes; or accepts them again. */
+  setRefused(isRefused: boolean, node?: NodeId): Promise<void>;
+  isListening(node: NodeId, port: number): Promise<boolean>;
+}
+
+export interface ExposedNode {
+  /** A process in its namespace. */
+  readonly pid: number;
+  readonly address: NodeAddress;
+  /** The host at which it is reached without the clients' link. */
+  readonly directHost: string;
+  /** The ports of `address` that lead to a proxy of the clients' link. */
+  readonly proxied: readonly number[];
+}
+
+const pollMs = 20;
+
+/** `hub` is a process in the hub's namespace. `onSpawn` receives the relay's process. */
+export async function openGateway(hub: number, onSpawn: (pid: number) => void): Promise<Gateway> {
+  const relay = await startRelay([...inNetworkOf(hub), 'unshare', '--net'], onSpawn);
+  const ports = new HostPorts((accepted, target) => relay.forward(accepted, target));
+  const prefix = await reserveSubnet(ports);
+  const mirrors = new Map<NodeId, Mirror>();
+  const timer = setInterval(() => mirrors.forEach((mirror) => mirror.poll()), pollMs);
+  return {
+    prefix,
+    pid: relay.pid,
+    async expose(node, exposed) {
+      const { address } = exposed;
+      for (const each of [address, ...Object.values(address.others)]) await ports.reserve(each);
+      const mirror = mirrorOf(exposed, ports);
+      mirrors.set(node, mirror);
+      await mirror.refresh();
+    },
+    onHost: (address) => ports.addressOf(address),
+    async setRefused(isRefused, node) {
+      for (const [each, mirror] of mirrors)
+        if (node === undefined || each === node) await mirror.setRefused(isRefused);
+    },
+    isListening: async (node, port) => (await mirrors.get(node)!.refresh()).has(port),
+    [Symbol.dispose]() {
+      clearInterval(timer);
+      ports[Symbol.dispose]();
+    },
+  };
+}
+
+/** The port of Toxiproxy's API can be bound once, so it also reserves the subnet. */
+async function reserveSubnet(ports: HostPorts): Promise<string> {
+  for (const prefix of loopbackSubnets())
+    if (await ports.set(hubOf(prefix), new Set([toxiproxyPort]))) return prefix;
+  throw environmentError(
+    `port ${toxiproxyPort} is in use at every loopback address`,
+    'stop the server that listens there; dsp clean ends what earlier runs left behind',
+  );
+}
+
+/** Keeps the ports of one node open on this host while they are open inside. */
+interface Mirror {
+  poll(): void;
+  /** Returns the ports at which the node listens. */
+  refresh(): Promise<ReadonlySet<number>>;
+  setRefused(isRefused: boolean): Promise<void>;
+}
+
+function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: HostPorts): Mirror {
+  const listening = new ListeningPorts(pid, address);
+  const inTurn = createMutex();
+  let isRefused = false;
+  let isPolling = false;
+  const apply = async (): Promise<void> => {
+    await ports.set(address.host, new Set(isRefused ? [] : [...proxied, ...listening.ports]));
+    await ports.set(directHost, listening.ports);
+  };
+  const refresh = (): Promise<ReadonlySet<number>> =>
+    inTurn(async () => {
+      await listening.read();
+      await apply();
+      return listening.ports;
+    });
+  return {
+    poll() {
+      if (isPolling || !listening.isStale()) return;
+      isPolling = true;
+      // A read fails if the namespace has just ended. Otherwise the next poll repeats it.
+      void refresh()
+        .catch(() => {})
+        .then(() => (isPolling = false));
+    },
+    refresh,
+    setRefused(refused) {
+      isRefused = refused;
+      return inTurn(apply);
+    },
+  };
+}

@@ -1,0 +1,70 @@
+/** Listeners on this host, each of which stands for one address inside the run's network. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import type { Address } from '../../../core/seams/system.ts';
+
+export class HostPorts implements Disposable {
+  readonly #onConnection: (accepted: Socket, target: Address) => void;
+  /** By host, then by the port inside the network. */
+  readonly #listeners = new Map<string, Map<number, Server>>();
+  readonly #substitutes = new Map<number, number>();
+  #isDisposed = false;
+
+  constructor(onConnection: (accepted: Socket, target: Address) => void) {
+    this.#onConnection = onConnection;
+  }
+
+  /**
+   * Chooses a substitute if the port cannot be bound on this host: it is privileged, or a server
+   * listens there at every address, such as the developer's own copy of the service.
+   */
+  async reserve({ host, port }: Address): Promise<void> {
+    if (this.#substitutes.has(port)) return;
+    const trial = (await listen({ host, port })) ?? (await listen({ host, port: 0 }));
+    if (trial === undefined) return;
+    this.#substitutes.set(port, (trial.address() as AddressInfo).port);
+    trial.close();
+  }
+
+  /** Where this host reaches the address. */
+  addressOf({ host, port }: Address): Address {
+    return { host, port: this.#substitutes.get(port) ?? port };
+  }
+
+  /**
+   * Opens exactly these ports of the host; connections to others are refused, and established ones
+   * stay. Returns whether all could be bound. Calls for one host must not overlap.
+   */
+  async set(host: string, ports: ReadonlySet<number>): Promise<boolean> {
+    const open = this.#listeners.get(host) ?? new Map<number, Server>();
+    this.#listeners.set(host, open);
+    for (const port of new Set(open.keys()).difference(ports)) {
+      open.get(port)!.close();
+      open.delete(port);
+    }
+    for (const port of ports.difference(open)) {
+      const server = await listen(this.addressOf({ host, port }));
+      server?.on('connection', (accepted) => this.#onConnection(accepted, { host, port }));
+      if (this.#isDisposed) server?.close();
+      else if (server !== undefined) open.set(port, server);
+    }
+    return open.size === ports.size;
+  }
+
+  [Symbol.dispose](): void {
+    this.#isDisposed = true;
+    for (const open of this.#listeners.values()) for (const server of open.values()) server.close();
+    this.#listeners.clear();
+  }
+}
+
+/** Undefined if the address cannot be bound. */
+async function listen(address: Address): Promise<Server | undefined> {
+  // A failed accept concerns one connection, whose client sees it.
+  const server = createServer({ pauseOnConnect: true }).on('error', () => {});
+  server.listen({ ...address, exclusive: true, backlog: 4096 });
+  return once(server, 'listening').then(
+    () => server,
+    () => undefined,
+  );
+}

@@ -1,0 +1,83 @@
+/**
+ * Tracks the TCP ports at which a node listens, through /proc of a process in its namespace.
+ *
+ * Reading a socket table takes milliseconds, because the kernel walks the connections of the whole
+ * host. The socket counters take microseconds, so they decide when the tables are read.
+ */
+import { readFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { listenersAt } from '../../tcp-table.ts';
+import type { Address } from '../../../core/seams/system.ts';
+
+/** A server opens its ports one after another, so they are tracked closely for this long. */
+const startupMs = 2000;
+/** The longest time between two reads, depending on whether the counters have changed. */
+const ageMsMax = {
+  starting: { changed: 0, unchanged: 500 },
+  running: { changed: 1000, unchanged: 5000 },
+} as const;
+
+export class ListeningPorts {
+  ports: ReadonlySet<number> = new Set();
+  readonly #folder: string;
+  readonly #main: Address;
+  #counts: readonly number[] = [0, 0];
+  #readAtMs = 0;
+  #changedAtMs = 0;
+
+  /** `main` is the node's address; the node counts as starting until it listens at that port. */
+  constructor(pid: number, main: Address) {
+    this.#folder = `/proc/${pid}/net`;
+    this.#main = main;
+  }
+
+  isStale(): boolean {
+    const counts = this.#countSockets();
+    if (counts[0]! + counts[1]! < this.ports.size) return true;
+    const nowMs = performance.now();
+    const isRunning = this.ports.has(this.#main.port) && nowMs - this.#changedAtMs > startupMs;
+    const { changed, unchanged } = ageMsMax[isRunning ? 'running' : 'starting'];
+    const hasChanged = counts.some((count, i) => count !== this.#counts[i]);
+    return nowMs - this.#readAtMs >= (hasChanged ? changed : unchanged);
+  }
+
+  async read(): Promise<void> {
+    this.#counts = this.#countSockets();
+    const names = ['tcp', 'tcp6'].filter((_, i) => this.#counts[i]! > 0);
+    const tables = await Promise.all(names.map((name) => headOf(`${this.#folder}/${name}`)));
+    const ports = new Set(listenersAt(tables.join('\n'), this.#main.host));
+    this.#readAtMs = performance.now();
+    if (ports.symmetricDifference(this.ports).size > 0) this.#changedAtMs = this.#readAtMs;
+    this.ports = ports;
+  }
+
+  /** For IPv4 and IPv6. A file is missing without IPv6, and when the namespace is gone. */
+  #countSockets(): readonly number[] {
+    return ['sockstat', 'sockstat6'].map((name) => {
+      try {
+        const counters = readFileSync(`${this.#folder}/${name}`, 'utf8');
+        return Number(/^TCP6?: inuse (\d+)/m.exec(counters)?.[1] ?? 0);
+      } catch {
+        return 0;
+      }
+    });
+  }
+}
+
+/** A row whose state, the fourth field, is not LISTEN. */
+const connectionRow = /^ *\d+: \S+ \S+ (?!0A)\w\w /m;
+/** About one row: the kernel looks for as many rows as a read has room for. */
+const chunkBytes = 150;
+
+/** A table up to its first connection. Listeners come first; see the kernel's proc_net_tcp.rst. */
+async function headOf(path: string): Promise<string> {
+  await using file = await open(path);
+  const chunk = Buffer.alloc(chunkBytes);
+  let head = '';
+  while (!connectionRow.test(head)) {
+    const { bytesRead } = await file.read(chunk, 0, chunkBytes);
+    if (bytesRead === 0) break;
+    head += chunk.toString('latin1', 0, bytesRead);
+  }
+  return head;
+}
