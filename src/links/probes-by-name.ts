@@ -3,6 +3,7 @@
  * requests authenticates or changes anything.
  */
 import type { ProbeScript } from '../core/seams/system.ts';
+import { clientHello } from './client-hello.ts';
 
 const text = (ask: string): ProbeScript => ({ greets: false, ask: Buffer.from(ask, 'latin1') });
 const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'hex');
@@ -58,6 +59,8 @@ export const probesByName = {
   /** The header of AMQP 0-9-1. */
   rabbitmq: text('AMQP\0\0\x09\x01'),
   redis: text('PING\r\n'),
+  /** Any protocol inside TLS, such as HTTPS. */
+  tls: { greets: false, ask: clientHello() },
   /** The only command that is allowed by default. */
   zookeeper: text('srvr'),
 } as const satisfies Record<string, ProbeScript>;
