@@ -22,6 +22,12 @@ export type {
   Probe,
   SystemDefinition,
 } from './definitions/define-system.ts';
+export { mysql } from './definitions/stock/mysql.ts';
+export type { MysqlOptions } from './definitions/stock/mysql.ts';
+export { postgres } from './definitions/stock/postgres.ts';
+export type { PostgresOptions } from './definitions/stock/postgres.ts';
+export { redis } from './definitions/stock/redis.ts';
+export type { RedisOptions } from './definitions/stock/redis.ts';
 export { memberLookup } from './links/member-lookup.ts';
 export { defineWorkload } from './definitions/define-workload.ts';
 export type { OwnOperation, Performed, WorkloadDefinition } from './definitions/define-workload.ts';

@@ -1,0 +1,29 @@
+/** One request on a new connection: enough for a readiness check, without a driver. */
+import { connect } from 'node:net';
+import type { Address } from '../../core/seams/system.ts';
+import { formatAddress } from '../../links/addresses.ts';
+
+/** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */
+export function firstReply(
+  { host, port }: Address,
+  request: Uint8Array | string,
+  isComplete: (reply: string) => boolean,
+  signal: AbortSignal,
+): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const socket = connect({ host, port, signal }).setEncoding('latin1');
+    let reply = '';
+    socket.on('data', (chunk: string) => {
+      reply += chunk;
+      if (!isComplete(reply)) return;
+      resolve(reply);
+      // A reset would put an error in the server's log at every check.
+      socket.end();
+    });
+    socket.on('error', reject);
+    socket.on('close', () =>
+      reject(new Error(`${formatAddress({ host, port })} closed the connection`)),
+    );
+    socket.write(request);
+  });
+}

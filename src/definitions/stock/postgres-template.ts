@@ -1,0 +1,149 @@
+/** Finds PostgreSQL and initialises a data folder in the way that its official image does. */
+import { appendFileSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { environmentError, usageError } from '../../core/errors.ts';
+import { installedPaths } from '../../core/installed.ts';
+import type { Environment } from '../define-system.ts';
+import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
+import type { Settings, SqlOptions } from './options.ts';
+import { scratchFolder } from './scratch-folder.ts';
+import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+import { cachedTemplate } from './template-cache.ts';
+
+export interface Account {
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+}
+
+interface Content {
+  readonly account: Account;
+  readonly settings: Settings;
+  readonly init: SqlOptions['init'];
+}
+
+/** The path of the server. Among several versions, the one in the image's tag is preferred. */
+export function findPostgres(image = ''): string {
+  const complete = installedPaths('postgres')
+    .map((path) => realpathSync(path))
+    .filter((path) => ['initdb', 'psql'].every((tool) => existsSync(join(dirname(path), tool))));
+  const major = /:(?:pg)?(\d+)[^/]*$/.exec(image.replace(/@.*/, ''))?.[1];
+  const server =
+    complete.find((path) => /(\d+)(\.\d+)?\/bin\/postgres$/.exec(path)?.[1] === (major ?? '')) ??
+    complete[0];
+  if (server !== undefined) return server;
+  throw environmentError(
+    'PostgreSQL is not installed',
+    'apt-get install postgresql, or conda install -c conda-forge postgresql, or --runtime docker',
+  );
+}
+
+export async function postgresTemplate(
+  server: string,
+  content: Content,
+  signal: AbortSignal,
+): Promise<string> {
+  const locales = await runTool(['locale', '-a'], { signal });
+  // The image's locale where it is installed: it decides the order of strings.
+  const locale = /^en_US\.utf-?8$/im.exec(locales.output)?.[0] ?? 'C.UTF-8';
+  const version = await versionOf(server, signal);
+  const inputs = { ...content, init: initDigest(content.init), server, version, locale };
+  return cachedTemplate('postgres', inputs, async (dataFolder) => {
+    using scratch = scratchFolder();
+    const { user, database } = content.account;
+    const environment = {
+      ...variablesOf(content.account),
+      PGDATA: dataFolder,
+      PGHOST: scratch.path,
+      PGPORT: setupPort,
+      PGUSER: user,
+      PGDATABASE: database,
+      TZ: 'UTC',
+    };
+    const setup = { signal, environment, path: [dirname(server)] };
+    await initdb(content.account, locale, dataFolder, { ...setup, workingFolder: scratch.path });
+    await populate(content, scratch.path, setup);
+  });
+}
+
+/** The variables that configure the official image, and that init scripts read. */
+export const variablesOf = ({ user, password, database }: Account): Environment => ({
+  POSTGRES_USER: user,
+  POSTGRES_DB: database,
+  ...(password === '' ? { POSTGRES_HOST_AUTH_METHOD: 'trust' } : { POSTGRES_PASSWORD: password }),
+});
+
+export const flagsOf = (settings: Settings): readonly string[] =>
+  Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+
+/**
+ * PostgreSQL refuses to run as root. In a user namespace the caller has the id 65534 and keeps
+ * its own files, which also works where the caller is only root of another user namespace.
+ */
+export const asOtherUser = ['unshare', '--map-user=65534', '--map-group=65534'] as const;
+
+const unlessRoot = (): readonly string[] => (process.getuid?.() === 0 ? asOtherUser : []);
+
+/** Only names the socket. With 5432, `psql -h localhost` in a script could reach a real server. */
+const setupPort = '1';
+
+async function initdb(
+  { user, password }: Account,
+  locale: string,
+  dataFolder: string,
+  setup: Setup & { readonly workingFolder: string },
+): Promise<void> {
+  const method = password === '' ? 'trust' : 'scram-sha-256';
+  writeFileSync(join(setup.workingFolder, 'password'), `${password}\n`);
+  const flags = [
+    `--username=${user}`,
+    ...(password === '' ? [] : ['--pwfile=password']),
+    '--auth-local=trust',
+    `--auth-host=${method}`,
+    '--encoding=UTF8',
+    `--locale=${locale}`,
+    '--no-sync',
+  ];
+  const { ok, output } = await runTool([...unlessRoot(), 'initdb', ...flags], setup);
+  if (!ok) throw environmentError(`PostgreSQL's initdb failed: ${errorIn(output)}`);
+  appendFileSync(join(dataFolder, 'pg_hba.conf'), `host all all all ${method}\n`);
+}
+
+async function populate(content: Content, socketFolder: string, setup: Setup): Promise<void> {
+  const { account, settings, init } = content;
+  const own = { listen_addresses: '', port: setupPort, unix_socket_directories: socketFolder };
+  const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
+  const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
+  const server = {
+    command: ['env', '-C', socketFolder, ...unlessRoot(), 'postgres', ...flags],
+    stopSignal: 'INT' as const,
+    isReady: async () => (await runTool(inPostgres, setup)).ok,
+    failure: (output: string) =>
+      (/parameter "/.test(errorIn(output)) ? usageError : environmentError)(
+        `PostgreSQL did not start: ${errorIn(output)}`,
+      ),
+  };
+  await withServer(server, setup, async () => {
+    if (account.database !== 'postgres') {
+      const { ok, output } = await runTool(inPostgres, setup, 'CREATE DATABASE :"name"');
+      if (!ok) throw usageError(`cannot create the database: ${errorIn(output)}`);
+    }
+    for (const path of initFiles(init))
+      await (path.endsWith('.sh') ? runInitScript(path, setup) : runSql(path, setup));
+  });
+}
+
+const psql = ['psql', '--no-psqlrc', '--no-password', '--quiet', '--set=ON_ERROR_STOP=1'];
+
+async function runSql(path: string, setup: Setup): Promise<void> {
+  // psql needs the path of a file to resolve `\ir` in it.
+  const [file, input] = path.endsWith('.gz') ? ['-', sqlOf(path)] : [path, ''];
+  const command = [...psql, '--output=/dev/null', `--file=${file}`];
+  const { ok, output } = await runTool(command, setup, input);
+  if (ok) return;
+  const found = /^psql:(.+?):(\d+): (?:ERROR|FATAL|error): +(.*)/m.exec(output);
+  if (found === null) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`);
+  const [, source, line, message] = found;
+  const name = nameOf(source === '<stdin>' ? path : source!);
+  throw usageError(`the init file ${name} failed at line ${line}: ${message}`);
+}

@@ -1,0 +1,76 @@
+/** `redis()`: a ready-made role with one Redis or Valkey server. It needs no template. */
+import { environmentError } from '../../core/errors.ts';
+import { installedPaths } from '../../core/installed.ts';
+import type { Address, OptionValues } from '../../core/seams/system.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import { firstReply } from './first-reply.ts';
+import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
+import { urlOf } from './url.ts';
+
+export interface RedisOptions extends StockOptions {
+  /** Arguments of `redis-server`, such as a configuration file. `settings` override them. */
+  readonly arguments?: readonly string[] | undefined;
+}
+
+/** The installed Redis or Valkey, or the official image under Docker. It is empty in each run. */
+export function redis(given: RedisOptions = {}): RoleDefinition {
+  checkOptions('redis', given, ['image', 'settings', 'arguments']);
+  const argumentsFor = (options: OptionValues): readonly string[] => [
+    ...(given.arguments ?? []),
+    ...flagsOf(settingsOf(given, options)),
+  ];
+  const port = portOf('redis', valueOf('--port', argumentsFor({})) ?? 6379);
+  const password = valueOf('--requirepass', argumentsFor({}));
+  return {
+    image: given.image ?? 'redis:8',
+    ports: { client: port },
+    probe: 'redis',
+    dataFolder: '/data',
+    prepare({ runtime }) {
+      if (runtime === 'process') findRedis(given.image);
+    },
+    command({ runtime, options, listenHost, dataFolder }) {
+      if (runtime === 'docker') return [];
+      const own = { port, bind: listenHost, dir: dataFolder, daemonize: 'no', pidfile: '' };
+      // Protected mode, which the images turn off too, refuses clients on other addresses.
+      const flags = flagsOf({ ...own, 'protected-mode': 'no' });
+      return [findRedis(given.image), ...argumentsFor(options), ...flags];
+    },
+    // Given only arguments, each image starts its own server: redis-server or valkey-server.
+    container: ({ options }) => ({ command: argumentsFor(options) }),
+    ready: (address, { signal }) => hasLoaded(address, password, signal),
+    url: (address) => urlOf('redis', address, { password }),
+  };
+}
+
+const flagsOf = (settings: Settings): readonly string[] =>
+  Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
+
+const valueOf = (flag: string, all: readonly string[]): string | undefined =>
+  all.includes(flag) ? all[all.lastIndexOf(flag) + 1] : undefined;
+
+/** If both are installed, the image's name decides. */
+function findRedis(image = ''): string {
+  const names = ['redis-server', 'valkey-server'];
+  const [server] = (/valkey/.test(image) ? names.toReversed() : names).flatMap(installedPaths);
+  if (server !== undefined) return server;
+  throw environmentError(
+    'neither Redis nor Valkey is installed',
+    'apt-get install redis-server, or conda install -c conda-forge valkey-server, or --runtime docker',
+  );
+}
+
+/** While the server reads its data from disk, it replies to commands with `-LOADING`. */
+async function hasLoaded(
+  address: Address,
+  password: string | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
+  const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;
+  const request = commands.map((words) => `*${words.length}\r\n${words.map(bulk).join('')}`);
+  const isComplete = (reply: string): boolean => reply.split('\r\n').length > commands.length;
+  const reply = await firstReply(address, request.join(''), isComplete, signal);
+  const refusal = /^-((?:LOADING|DENIED) .*)/m.exec(reply);
+  if (refusal !== null) throw new Error(refusal[1]);
+}
