@@ -12,6 +12,7 @@ export type Need =
   | 'docker'
   | 'etcd'
   | 'histories'
+  | 'mysql'
   | 'namespaces'
   | 'networks'
   | 'porcupine'
