@@ -1,10 +1,10 @@
-/** Finds MySQL or MariaDB and initialises a data folder as their official images do. */
-import { existsSync, realpathSync, symlinkSync, writeFileSync, mkdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+/** Initialises a data folder for MySQL or MariaDB as their official images do. */
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
-import { installedPaths } from '../../core/installed.ts';
 import type { Environment } from '../define-system.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
+import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';
 import { scratchFolder } from './scratch-folder.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
@@ -20,19 +20,6 @@ interface Content {
   readonly accounts: Accounts;
   readonly settings: Settings;
   readonly init: SqlOptions['init'];
-}
-
-/** The path of the server. If both are installed, the image's name decides. */
-export function findMysql(image = ''): string {
-  // MariaDB installs mysqld as a link to mariadbd.
-  const all = ['mysqld', 'mariadbd'].flatMap(installedPaths).map((path) => realpathSync(path));
-  const wanted = /mariadb/.test(image) ? 'mariadbd' : 'mysqld';
-  const server = all.find((path) => image !== '' && basename(path) === wanted) ?? all[0];
-  if (server !== undefined) return server;
-  throw environmentError(
-    'neither MySQL nor MariaDB is installed',
-    'apt-get install mariadb-server, or conda install -c conda-forge mysql, or --runtime docker',
-  );
 }
 
 export async function mysqlTemplate(
@@ -121,31 +108,6 @@ function mariadbInstall(
     '--skip-name-resolve',
     ...flagsOf(Object.fromEntries(Object.entries(settings).filter(([name]) => fixed.test(name)))),
   ];
-}
-
-/**
- * Returns a folder for PATH whose clients connect to the server that is being set up. The host's
- * my.cnf would send an init script's `mysql` to the host's own server.
- */
-function wrapClients(server: string, scratch: string): string {
-  const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
-  const client = toolOf(server, ['mariadb', 'mysql']);
-  const flags = ['--no-defaults', '--protocol=socket', `--socket=${scratch}/socket`];
-  const script = `#!/bin/sh\nexec ${[client, ...flags].map(quoted).join(' ')} "$@"\n`;
-  for (const name of ['mysql', 'mariadb'])
-    writeFileSync(join(scratch, name), script, { mode: 0o700 });
-  return scratch;
-}
-
-/** Prefers the tool that was installed with the server. */
-function toolOf(server: string, names: readonly string[]): string {
-  const beside = names.map((name) => join(dirname(server), '../bin', name)).filter(existsSync);
-  const [tool] = [...beside, ...names.flatMap(installedPaths)];
-  if (tool !== undefined) return tool;
-  throw environmentError(
-    `${names.join(' or ')} is not installed, and ${server} cannot be set up without it`,
-    "install the server's client package too",
-  );
 }
 
 const failure = (output: string): Error =>

@@ -2,8 +2,8 @@
 import { usageError } from '../../core/errors.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initMounts } from './init-files.ts';
+import { findMysql } from './mysql-programs.ts';
 import {
-  findMysql,
   flagsOf,
   mysqlTemplate,
   serverCommand,
