@@ -1,5 +1,7 @@
 /** `redis()`: a ready-made role with one Redis or Valkey server. It needs no template. */
-import { environmentError } from '../../core/errors.ts';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/installed.ts';
 import type { Address, OptionValues } from '../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
@@ -15,12 +17,15 @@ export interface RedisOptions extends StockOptions {
 /** The installed Redis or Valkey, or the official image under Docker. It is empty in each run. */
 export function redis(given: RedisOptions = {}): RoleDefinition {
   checkOptions('redis', given, ['image', 'settings', 'arguments']);
-  const argumentsFor = (options: OptionValues): readonly string[] => [
-    ...(given.arguments ?? []),
+  const [first = '--', ...rest] = given.arguments ?? [];
+  const file = first.startsWith('--') ? undefined : resolve(first);
+  const argumentsFor = (options: OptionValues, fileAt = file): readonly string[] => [
+    ...(fileAt === undefined ? (given.arguments ?? []) : [fileAt, ...rest]),
     ...flagsOf(settingsOf(given, options)),
   ];
-  const port = portOf('redis', valueOf('--port', argumentsFor({})) ?? 6379);
-  const password = valueOf('--requirepass', argumentsFor({}));
+  const configured = [...directivesIn(file), ...argumentsFor({})];
+  const port = portOf('redis', valueOf('--port', configured) ?? 6379);
+  const password = valueOf('--requirepass', configured);
   return {
     image: given.image ?? 'redis:8',
     ports: { client: port },
@@ -31,16 +36,40 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
     },
     command({ runtime, options, listenHost, dataFolder }) {
       if (runtime === 'docker') return [];
-      const own = { port, bind: listenHost, dir: dataFolder, daemonize: 'no', pidfile: '' };
-      // Protected mode, which the images turn off too, refuses clients on other addresses.
-      const flags = flagsOf({ ...own, 'protected-mode': 'no' });
+      const flags = flagsOf({ ...ownSettings, port, bind: listenHost, dir: dataFolder });
       return [findRedis(given.image), ...argumentsFor(options), ...flags];
     },
     // Given only arguments, each image starts its own server: redis-server or valkey-server.
-    container: ({ options }) => ({ command: argumentsFor(options) }),
+    container: ({ options }) =>
+      file === undefined
+        ? { command: argumentsFor(options) }
+        : { command: argumentsFor(options, fileInContainer), files: { [fileInContainer]: file } },
     ready: (address, { signal }) => hasLoaded(address, password, signal),
     url: (address) => urlOf('redis', address, { password }),
   };
+}
+
+const ownSettings = {
+  // As in the images. It would refuse clients on other addresses.
+  'protected-mode': 'no',
+  // A configuration file may name the files of a server that runs on this host.
+  daemonize: 'no',
+  pidfile: '',
+  logfile: '',
+  unixsocket: '',
+};
+
+const fileInContainer = '/etc/dsp-redis.conf';
+
+/** The directives with one value in a configuration file, as arguments. */
+function directivesIn(file: string | undefined): readonly string[] {
+  if (file === undefined) return [];
+  try {
+    const found = readFileSync(file, 'utf8').matchAll(/^[ \t]*(\w+)[ \t]+(["']?)(.*?)\2\s*$/gm);
+    return [...found].flatMap(([, name, , value]) => [`--${name}`, value!]);
+  } catch (cause) {
+    throw usageError(`redis(): cannot read the configuration file: ${messageOf(cause)}`);
+  }
 }
 
 const flagsOf = (settings: Settings): readonly string[] =>

@@ -1,12 +1,14 @@
 /** The ready-made roles, as far as no server is needed: see test/e2e/databases.test.ts. */
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { ServerNode } from '../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
 import { redis } from './redis.ts';
+import { scratchFolder } from './scratch-folder.ts';
 
 test.each([
   [postgres(), 'postgres://postgres@db:5432/postgres'],
@@ -18,7 +20,7 @@ test.each([
   [redis(), 'redis://db:6379'],
   [redis({ arguments: ['--requirepass', 'p', '--port', '7000'] }), 'redis://:p@db:7000'],
 ])('the URL has the account and the port: %#', (role, url) => {
-  expect(role.url!({ host: 'db', port: role.ports!.client! })).toBe(url);
+  expect(role.url!({ host: 'db', port: role.ports!.client })).toBe(url);
 });
 
 test.each([
@@ -29,6 +31,7 @@ test.each([
   [() => redis({ settings: { appendonly: true } } as never), 'settings must be an object of'],
   [() => redis({ settings: () => 'fast' } as never), 'settings must return an object of'],
   [() => redis({ settings: { port: 0 } }), 'redis(): the port must be from 1 to 65535'],
+  [() => redis({ arguments: ['gone.conf'] }), 'redis(): cannot read the configuration file'],
   [() => mysql({ user: 'app' }), 'mysql(): the user app needs a password'],
 ])('a wrong option is a usage error: %#', (define, sentence) => {
   expect(define).toThrow(sentence);
@@ -37,9 +40,9 @@ test.each([
 
 describe('in a container', () => {
   function launchOf({ environment, container, dataFolder }: RoleDefinition): object {
-    const node = { runtime: 'docker', dataFolder, options: { sync: 'off' } } as unknown;
+    const node = { runtime: 'docker', dataFolder, options: { sync: 'off' } };
     const resolved = (field: unknown): unknown =>
-      typeof field === 'function' ? field(node as ServerNode) : field;
+      typeof field === 'function' ? field(node) : field;
     return { environment: resolved(environment), ...(resolved(container) as object) };
   }
 
@@ -69,6 +72,18 @@ describe('in a container', () => {
     });
   });
 
+  test('Redis gets its configuration file, whose port and password are in the URL', () => {
+    using folder = scratchFolder();
+    const file = join(folder.path, 'redis.conf');
+    writeFileSync(file, '# port 1\nport 7000\nrequirepass "a b"\n');
+    const role = redis({ arguments: [file] });
+    expect(launchOf(role)).toEqual({
+      command: ['/etc/dsp-redis.conf'],
+      files: { '/etc/dsp-redis.conf': file },
+    });
+    expect(role.url!({ host: 'db', port: role.ports!.client })).toBe('redis://:a%20b@db:7000');
+  });
+
   test('Redis gets its settings after its arguments', () => {
     const role = redis({ arguments: ['--save', ''], settings: { appendonly: 'yes' } });
     expect(launchOf(role)).toEqual({ command: ['--save', '', '--appendonly', 'yes'] });
@@ -81,7 +96,7 @@ describe('a server is ready', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { port } = server.address() as AddressInfo;
     const asked = { node: 'db', options: {}, signal: new AbortController().signal };
-    return await role.ready!({ host: '127.0.0.1', port, others: {} }, asked as never);
+    return await role.ready!({ host: '127.0.0.1', port, others: {} }, asked);
   }
 
   test.each([
