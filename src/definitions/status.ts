@@ -62,13 +62,14 @@ async function answers(
   surroundings: Surroundings,
 ): Promise<void> {
   const link: Link = { from: clientsHost, to: node };
-  const { forward } = await probeLink(link, address, script, timeoutMs, surroundings);
+  const { forward, unconnected } = await probeLink(link, address, script, timeoutMs, surroundings);
   if (forward === 'open') return;
   const where = formatAddress(address);
+  if (forward === 'silent') throw new Error(`${where} did not answer the probe`);
   throw new Error(
-    forward === 'silent'
-      ? `${where} did not answer the probe`
-      : `the connection to ${where} was refused or closed`,
+    unconnected
+      ? `the connection to ${where} was refused`
+      : `${where} closed the connection and did not answer the probe`,
   );
 }
 

@@ -19,6 +19,15 @@ test('one that answers something else is told what it is asked', () => {
   expect(didNotAnswer(server, 5, new Error('status 404')).hint).toMatch(/^ready, status and/);
 });
 
+test('a port that accepts the probe and does not reply may use TLS; a closed port does not', () => {
+  const hintFor = (cause: string) => didNotAnswer(server, 5, new Error(cause)).hint;
+  expect(hintFor('n1:443 did not answer the probe')).toContain("probe: 'tls'");
+  expect(hintFor('n1:443 closed the connection and did not answer the probe')).toMatch(
+    /probe: 'tls'.*listenHost/,
+  );
+  expect(hintFor('the connection to n1:443 was refused')).not.toContain('tls');
+});
+
 test('our own programs need neither advice, and a server none that failed for another reason', () => {
   expect(didNotAnswer(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
   expect(diedAtStart(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');

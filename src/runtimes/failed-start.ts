@@ -64,10 +64,18 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
       `${cause}: ready or status threw this for node ${start.node} until ${timeoutMs} ms after its start`,
       `thrown at ${origin}`,
     );
-  const advice = /refused|closed/i.test(cause) ? listenHint : statusHint;
+  const advice = silenceHint(cause);
   return failed(start, `did not answer within ${timeoutMs} ms of its start: ${cause}`, advice);
 }
 
+function silenceHint(cause: string): string {
+  if (!cause.endsWith('did not answer the probe'))
+    return /refused|closed/i.test(cause) ? listenHint : statusHint;
+  // Docker's port forwarding also accepts and closes while the server does not listen.
+  return cause.includes('closed') ? `${probeHint}; otherwise ${listenHint}` : probeHint;
+}
+
+const probeHint = "set probe to the port's protocol, such as probe: 'tls' if it uses TLS";
 const listenHint =
   'it must listen on the address that it is given, listenHost, at the ports of its system';
 const statusHint = 'ready, status and clientProbe of its system say what it is asked';
