@@ -69,8 +69,10 @@ describe('a definition becomes a system', () => {
     expect(new TextDecoder().decode(roleIn(made()).probe.ask)).toMatch(
       /^GET \/ HTTP\/1\.1\r\nHost: /,
     );
-    expect(made()).not.toHaveProperty('clientProbe');
-    expect(made({ probe: { ask: 'PING\r\n' }, clientProbe: { ask: '?', greets: true } })).toEqual(
+    expect(roleIn(made())).not.toHaveProperty('clientProbe');
+    expect(
+      roleIn(made({ probe: { ask: 'PING\r\n' }, clientProbe: { ask: '?', greets: true } })),
+    ).toEqual(
       expect.objectContaining({
         probe: { greets: false, ask: new TextEncoder().encode('PING\r\n') },
         clientProbe: { greets: true, ask: new TextEncoder().encode('?') },

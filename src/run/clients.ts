@@ -36,9 +36,9 @@ export interface Clients {
 }
 
 /**
- * Thread t uses node t modulo the number of nodes that serve clients. If a server refuses a session or an operation
- * because it is not the leader, the thread's next client uses the next node, as a driver would.
- * dsp's own nodes forward requests to their leader, so their clients stay.
+ * Thread t uses node t modulo the number of nodes that serve clients. If sessions follow the leader
+ * and a node refuses one for not being it, the thread's next client uses the next node, as a driver
+ * would.
  */
 export function clientsOf(
   cluster: Cluster,

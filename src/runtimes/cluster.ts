@@ -6,7 +6,8 @@
 import { type NodeId, clientsHost, type HostId } from '../core/ids.ts';
 import { present } from '../core/present.ts';
 import type { Clocks, Cluster, ClusterSpec, Disks } from '../core/seams/runtime.ts';
-import { type HealthChecks, type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
+import type { HealthChecks } from './health.ts';
+import { type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
 
 /** The members of a cluster that every runtime has in the same way. */
 type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;

@@ -5,8 +5,9 @@
  * That is no bug, so a restarted node that depends on other roles is relaunched until it has been
  * ready once. One that never gets there fails the check of recovery; an exit after that is a crash.
  */
+import { type Deployment, roleAt } from '../core/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
-import type { RunningNode } from './nodes.ts';
+import type { RunningNode, Launch } from './nodes.ts';
 
 const relaunchDelayMs = 500;
 
@@ -62,7 +63,14 @@ export async function relaunching(
 const workerStartupMs = 1000;
 
 /** Nothing can be asked of a node without ports. It is ready when it has stayed up for a while. */
-export function asWorker(node: RunningNode, clock: Clock): RunningNode {
+export const withWorkers =
+  (deployment: Deployment, launch: Launch, clock: Clock): Launch =>
+  (node) =>
+    roleAt(deployment, node).ports === undefined
+      ? launch(node).then((started) => asWorker(started, clock))
+      : launch(node);
+
+function asWorker(node: RunningNode, clock: Clock): RunningNode {
   const readyNs = clock.now() + workerStartupMs * nsPerMs;
   return {
     ...node,

@@ -1,4 +1,4 @@
-/** What starts one node: the same in every runtime, given the addresses and folders that it chose. */
+/** What starts one node, given the addresses and folders that its runtime has chosen. */
 import type { NodeId } from '../core/ids.ts';
 import { addressAt, roleAt } from '../core/roles.ts';
 import type { ContainerSettings, Program, Role, RoleNode } from '../core/seams/role.ts';

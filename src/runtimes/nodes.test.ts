@@ -4,13 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.ts';
 import { nodeIds, type NodeId } from '../core/ids.ts';
-import {
-  atTheirAddresses,
-  launchedNodes,
-  nodeFolder,
-  type HealthChecks,
-  type NodeDisks,
-} from './nodes.ts';
+import { atTheirAddresses, type HealthChecks } from './health.ts';
+import { launchedNodes, nodeFolder, type NodeDisks } from './nodes.ts';
 import { openStage, type Stage } from './nodes.fixture.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];

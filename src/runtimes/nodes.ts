@@ -10,22 +10,24 @@ import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
 import { areSettled, roleAt, usesEnv } from '../core/roles.ts';
-import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/runtime.ts';
-import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
-import { type Clock, hostClock, hostDate, nsPerMs, sleep } from '../core/time.ts';
+import type { NodeAddress } from '../core/seams/system.ts';
+import { hostDate } from '../core/time.ts';
 import { serviceNodes } from '../core/topology.ts';
 import { createMutex } from '../links/mutex.ts';
 import type { DiskInjector } from './cluster.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
-import { asWorker, relaunching } from './dependent-node.ts';
+import { relaunching, withWorkers } from './dependent-node.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
-import { diedAtStart, didNotAnswer, jobFailed, jobTimedOut } from './failed-start.ts';
+import {
+  type Question,
+  type Startup,
+  untilFinished,
+  untilReady,
+  untilReadyOrLater,
+} from './readiness.ts';
+import { type HealthChecks, nodeHealth } from './health.ts';
 import { startInOrder } from './start-order.ts';
-
-const readyPollMs = 20;
-const dependentPollMs = 100;
-const dependentWaitMs = 2000;
 
 /** A node that has been started and may not be ready yet. */
 export interface RunningNode {
@@ -43,17 +45,6 @@ export interface RunningNode {
   checkHealth?(): Promise<void>;
   /** What it has logged; by default read from the files of its output. */
   output?(): string;
-}
-
-type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Promise<Answer>;
-
-/** How the controller requests a node's status, and the clock for its timeouts. */
-export interface HealthChecks {
-  readonly clock: Clock;
-  /** Rejects when the node has not answered in time. */
-  readonly status: Ask<NodeStatus>;
-  /** Replaces `status` until the nodes are set up, for systems with a `setUp`. */
-  readonly canBeSetUp?: Ask<unknown>;
 }
 
 /** What starting and stopping nodes needs from their disks. */
@@ -88,26 +79,30 @@ export const nodeFolder = (runFolder: string, node: NodeId): string =>
 export function launchedNodes(
   spec: ClusterSpec,
   launch: Launch,
-  { clock, status: ask, canBeSetUp }: HealthChecks,
+  checks: HealthChecks,
   { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
 ): LaunchedNodes {
   const ids = serviceNodes(spec.topology);
   const running = new Map<NodeId, RunningNode>();
   /** The size of each node's output at its last start. */
   const outputBefore = new Map<NodeId, OutputSizes>();
-  /** The error of each node's last status request, if it failed. */
-  const unanswered = new Map<NodeId, unknown>();
   const readyAt = new Map<NodeId, Date>();
   let closed = false;
-  let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
   /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
-  const healthy = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const unexpectedEnds: Parameters<ExitListener>[] = [];
   const listeners: ExitListener[] = [];
   const inTurn = mutexPerNode(spec.topology.nodes);
+
+  const health = nodeHealth(spec, checks, running, (node, asked) => {
+    if (!startingUp.delete(asked)) return;
+    readyAt.set(node, hostDate());
+    onRestarted?.(node);
+  });
+  const { status } = health;
+  const launchOnce = withWorkers(spec, launch, checks.clock);
 
   const killNow = async (node: NodeId): Promise<void> => {
     const victim = running.get(node);
@@ -119,19 +114,8 @@ export function launchedNodes(
   const kill = (node: NodeId) => inTurn(node, () => killNow(node));
   const whileDead: WhileDead = (node, act) => inTurn(node, () => killNow(node).then(act));
 
-  const isWorker = (node: NodeId) => roleAt(spec, node).ports === undefined;
-  const launchOnce: Launch = (node) =>
-    isWorker(node) ? launch(node).then((started) => asWorker(started, clock)) : launch(node);
-  const launchUntilReady: Launch = (node) =>
-    relaunching(
-      () => launchOnce(node),
-      (started) => startingUp.has(started),
-      clock,
-    );
-  const hasDependencies = (node: NodeId) => (roleAt(spec, node).dependsOn ?? []).length > 0;
-
   /** Launches the node. An earlier process of it that still runs is replaced. */
-  const start = async (node: NodeId, launchIt = launchOnce): Promise<RunningNode> => {
+  const start = async (node: NodeId, launchIt: Launch = launchOnce): Promise<RunningNode> => {
     await killNow(node);
     if (closed) throw harnessError(`${node} was to be started after the end of its cluster`);
     const folder = nodeFolder(spec.runFolder, node);
@@ -152,110 +136,45 @@ export function launchedNodes(
   };
 
   const restart = async (node: NodeId): Promise<void> => {
+    const { clock } = checks;
+    const hasDependencies = (roleAt(spec, node).dependsOn ?? []).length > 0;
+    const isStartingUp = (started: RunningNode) => startingUp.has(started);
+    const launchUntilReady = () => relaunching(() => launchOnce(node), isStartingUp, clock);
     const started = await inTurn(node, async () => {
       const present = running.get(node);
       if (present !== undefined && restarting.has(present)) return present;
-      const fresh = await start(node, hasDependencies(node) ? launchUntilReady : launchOnce);
+      const fresh = await start(node, hasDependencies ? launchUntilReady : launchOnce);
       restarting.add(fresh);
       startingUp.add(fresh);
       readyAt.delete(node);
       void fresh.ended.then(() => restarting.delete(fresh));
       return fresh;
     });
-    const waiting = hasDependencies(node) ? readyOrWaiting(node, started) : ready(node, started);
+    const isWaiting = async () =>
+      isStartingUp(started) && !expectedEnds.has(started) && (await status(node)) === undefined;
+    const waiting = hasDependencies
+      ? untilReadyOrLater(isWaiting, clock)
+      : ready(startupOf(node, started), status);
     await waiting.finally(() => restarting.delete(started));
   };
 
-  /** A node may wait for others that a fault keeps down, so it is watched in the background. */
-  const readyOrWaiting = async (node: NodeId, started: RunningNode): Promise<void> => {
-    const isStarting = () => startingUp.has(started) && !expectedEnds.has(started) && !closed;
-    const watch = async () => {
-      while (isStarting() && (await status(node)) === undefined)
-        await sleep(clock, dependentPollMs * nsPerMs);
+  const startupOf = (node: NodeId, started: RunningNode): Startup => {
+    const folder = nodeFolder(spec.runFolder, node);
+    return {
+      node,
+      system: spec.system,
+      folder,
+      started,
+      clock: checks.clock,
+      timeoutMs: spec.readyTimeoutMs,
+      errorLine: () => errorLineIn(outputsOf(started, folder, outputBefore.get(node)!)),
+      lastError: () => health.lastError(node),
+      hasFaultyDisk: () => hasFaultyDisk(node),
     };
-    const waited = Promise.withResolvers<void>();
-    const cancel = clock.after(dependentWaitMs * nsPerMs, waited.resolve);
-    await Promise.race([watch(), waited.promise]).finally(cancel);
   };
 
-  /** A node's own check is needed until it has passed once. */
-  const checkHealth = async (started: RunningNode): Promise<void> => {
-    if (!healthy.has(started)) await started.checkHealth?.();
-    if ((await started.state()) !== 'running') throw new Error('it is not running');
-  };
-
-  const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
-    const asked = running.get(node);
-    if (asked === undefined) return undefined;
-    try {
-      if (isWorker(node) || (asked.checkHealth && !healthy.has(asked))) await checkHealth(asked);
-      const answer = await ask(asked, spec.statusTimeoutMs, node);
-      healthy.add(asked);
-      if (startingUp.delete(asked)) {
-        readyAt.set(node, hostDate());
-        onRestarted?.(node);
-      }
-      const { leader, generation } = answer;
-      if (leader !== undefined && generation >= (lastLeader?.generation ?? generation))
-        lastLeader = { leader, generation };
-      return answer;
-    } catch (error) {
-      unanswered.set(node, error);
-      return undefined;
-    }
-  };
-
-  /**
-   * Resolves when the node answers, is paused by a nemesis that will resume it, or ended because of
-   * its disk. Throws when it ends otherwise or takes too long.
-   */
-  const ready = async (node: NodeId, started: RunningNode, wait: Wait = {}): Promise<void> => {
-    const start = { node, system: spec.system, folder: nodeFolder(spec.runFolder, node) };
-    const deadline = clock.now() + spec.readyTimeoutMs * nsPerMs;
-    let ended: string | undefined;
-    const end = started.ended.then((how) => void (ended = how));
-    // A user's status code may wait forever for a server that has ended. That cannot happen with
-    // dsp's own nodes and code.
-    const { question = status, signal } = wait;
-    const ask = usesEnv(spec.system) ? question : orEnd(question, end);
-    while ((await ask(node)) === undefined) {
-      signal?.throwIfAborted();
-      if (ended !== undefined && hasFaultyDisk(node)) return;
-      if (ended !== undefined)
-        throw diedAtStart(
-          start,
-          ended,
-          errorLineIn(outputsOf(started, start.folder, outputBefore.get(node)!)),
-        );
-      if ((await started.state()) === 'paused') return;
-      if (clock.now() > deadline)
-        throw didNotAnswer(start, spec.readyTimeoutMs, unanswered.get(node));
-      await sleep(clock, readyPollMs * nsPerMs);
-    }
-    readyAt.set(node, hostDate());
-  };
-
-  /** Resolves when the job has exited with 0. */
-  const finished = async (
-    node: NodeId,
-    started: RunningNode,
-    signal: AbortSignal,
-  ): Promise<void> => {
-    const job = { node, system: spec.system, folder: nodeFolder(spec.runFolder, node) };
-    const deadline = clock.now() + spec.readyTimeoutMs * nsPerMs;
-    let ended: string | undefined;
-    void started.ended.then((how) => (ended = how));
-    for (;;) {
-      if (ended === 'exit code 0') return;
-      if (ended !== undefined)
-        throw jobFailed(
-          job,
-          ended,
-          errorLineIn(outputsOf(started, job.folder, outputBefore.get(node)!)),
-        );
-      if (clock.now() > deadline) throw jobTimedOut(job, spec.readyTimeoutMs);
-      await sleep(clock, readyPollMs * nsPerMs, signal);
-    }
+  const ready = async (startup: Startup, ask: Question, signal?: AbortSignal): Promise<void> => {
+    if (await untilReady(startup, ask, signal)) readyAt.set(startup.node, hostDate());
   };
 
   return {
@@ -263,7 +182,7 @@ export function launchedNodes(
     kill,
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status,
-    lastKnownLeader: () => lastLeader?.leader,
+    lastKnownLeader: health.lastKnownLeader,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
@@ -283,16 +202,10 @@ export function launchedNodes(
       listeners.push(listener);
     },
     startAll(signal) {
-      const askNew = async (node: NodeId) => {
-        const started = running.get(node)!;
-        if (started.checkHealth) await checkHealth(started);
-        return canBeSetUp!(started, spec.statusTimeoutMs, node);
-      };
-      const question = canBeSetUp && answered(askNew, unanswered);
       return startInOrder(spec, async (node, isJob) => {
         signal.throwIfAborted();
-        const started = await inTurn(node, () => start(node));
-        return isJob ? finished(node, started, signal) : ready(node, started, { question, signal });
+        const startup = startupOf(node, await inTurn(node, () => start(node)));
+        return isJob ? untilFinished(startup, signal) : ready(startup, health.firstRequest, signal);
       });
     },
     [Symbol.asyncDispose]() {
@@ -312,50 +225,6 @@ async function allSettled(ends: readonly Promise<void>[]): Promise<void> {
   const outcomes = await Promise.allSettled(ends);
   const failed = outcomes.find((outcome) => outcome.status === 'rejected');
   if (failed !== undefined) throw failed.reason;
-}
-
-/** The request that decides whether a node is ready; undefined means that there was no answer. */
-type Question = (node: NodeId) => Promise<unknown>;
-
-interface Wait {
-  /** By default the status request. */
-  readonly question?: Question | undefined;
-  readonly signal?: AbortSignal;
-}
-
-/** Wraps a request: if it fails, the result is undefined and the error is stored. */
-const answered =
-  (question: Question, unanswered: Map<NodeId, unknown>): Question =>
-  async (node) => {
-    try {
-      await question(node);
-      return true;
-    } catch (error) {
-      unanswered.set(node, error);
-      return undefined;
-    }
-  };
-
-/** Wraps a request: it is abandoned when the node ends. */
-const orEnd =
-  (question: Question, end: Promise<void>): Question =>
-  (node) =>
-    Promise.race([question(node), end]);
-
-/** Requests the status at the nodes' addresses, with timeouts in the host's time. */
-export function atTheirAddresses(
-  spec: ClusterSpec,
-  addressOf?: (node: NodeId) => NodeAddress,
-): HealthChecks {
-  const ask =
-    <Answer>(requestOf: (role: Role) => HealthRequest<Answer>): Ask<Answer> =>
-    ({ address }, timeoutMs, node) =>
-      requestOf(roleAt(spec, node))(addressOf?.(node) ?? address, timeoutMs, node, spec.options);
-  return {
-    clock: hostClock,
-    status: ask(({ status }) => status),
-    ...(spec.system.setUp && { canBeSetUp: ask(({ canBeSetUp, status }) => canBeSetUp ?? status) }),
-  };
 }
 
 const outputsOf = (

@@ -4,7 +4,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { Deployment } from '../core/roles.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 
-/** `start` resolves when a node is ready, or when a job has finished. Rejects with the first error. */
+/** `start` resolves when a node is ready, or a job has finished. Rejects with the first error. */
 export async function startInOrder(
   { system, topology }: Deployment,
   start: (node: NodeId, isJob: boolean) => Promise<void>,

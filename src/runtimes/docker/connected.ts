@@ -1,5 +1,6 @@
 /** How a run's containers are connected: by a gate in a network of Docker, or directly. */
 import type { Cluster } from '../../core/seams/runtime.ts';
+import { serviceNodes } from '../../core/topology.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
@@ -45,7 +46,10 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
     toxiproxy: `toxiproxy ${gate.version} (${images.toxiproxy})`,
     agent: gate.agent,
     members: ({ all }) => ({
-      directlyConnected: async () => directlyConnected(await hostedNodes(all, network)),
+      async directlyConnected() {
+        const running = serviceNodes(spec.topology).map((node) => [node, all.get(node)!] as const);
+        return directlyConnected(await hostedNodes(new Map(running), network));
+      },
     }),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };

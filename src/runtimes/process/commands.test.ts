@@ -99,6 +99,10 @@ describe('the command of a server', () => {
     expect(told).toEqual([
       {
         id: n1,
+        role: 'node',
+        runtime: 'process',
+        nodes: Object.fromEntries(nodes.map((host) => [host, { host, port: 2379, others: {} }])),
+        ipAddresses: { n1: '127.128.0.1', n2: '127.128.1.2', n3: '127.128.1.3' },
         listenHost: '127.128.0.1',
         members: nodes,
         clientAddress: places.client(n1),
