@@ -2,6 +2,7 @@
 import { nemeses } from '../../nemeses/registry.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
+import type { PlannedRole } from '../core/topology.ts';
 import {
   hasHostFaults,
   runtimeTraits,
@@ -32,13 +33,18 @@ export function familiesOf(runtime: string, kind: NodeKind, system?: System): st
 /** Why the nemesis cannot affect the system; undefined if it can. */
 export function whyUseless(
   { family, needsLeader, needsNextVersion, needsCalls = [] }: Nemesis,
-  { name, leaderless, offers, roles }: System,
+  { name, leaderless, offers, roles, plannedRoles }: System,
 ): string | undefined {
   if (needsNextVersion && Object.values(roles).every(({ next }) => next === undefined))
     return `${family} needs a second version, and ${name} has none`;
   if (needsLeader && leaderless) return `${family} strikes leaders, and ${name} has none`;
+  if (needsLeader && plannedRoles?.some(mayElect) === false)
+    return `${family} strikes leaders, and ${name} has no replicated role that allows faults`;
   const missing = needsCalls.filter((call) => !offers.includes(call));
   return missing.length === 0
     ? undefined
     : `${family} needs ${missing.join(', ')}, which ${name} does not offer`;
 }
+
+const mayElect = ({ replicated, faults, count }: PlannedRole): boolean =>
+  replicated === true && faults && count !== 1;
