@@ -33,3 +33,10 @@ test('it is unknown if a node ended by itself, or none was asked', async () => {
   for (const entries of [[exited, final, ...answer(1, 'n1')], [final]])
     expect(await check(...entries)).toMatchObject({ verdict: { verdict: 'unknown' } });
 });
+
+test('a node must list the nodes of its own role, and no others', async () => {
+  const roles = [{ nodes: ['n1'] }, { nodes: ['n2'] }];
+  const load: RecordedEntry = { process: 'phase', type: 'info', f: 'load', value: { roles } };
+  expect((await check(load, final, ...answer(1, 'n1'))).verdict.verdict).toBe('valid');
+  expect((await check(load, final, ...answer(1, 'n2'))).verdict.verdict).toBe('invalid');
+});

@@ -145,3 +145,18 @@ test('in a history without phases the reads after the last write are judged', as
     verdict: { verdict: 'invalid' },
   });
 });
+
+describe('a node that answers no final read', () => {
+  const verdictWith = async (servesClients: boolean) => {
+    const roles = [
+      { nodes: ['n1', 'n2'], servesClients: true },
+      { nodes: ['n3'], servesClients },
+    ];
+    return (await check([mark('load', { roles }), final, ...rounds(6, 6)])).verdict.verdict;
+  };
+
+  test('is missed only if its role serves clients', async () => {
+    expect(await verdictWith(false)).toBe('valid');
+    expect(await verdictWith(true)).toBe('unknown');
+  });
+});
