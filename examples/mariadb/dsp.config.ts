@@ -1,21 +1,19 @@
-import { fileURLToPath } from 'node:url';
-import { defineConfig, defineSystem, fail, type TransactionStep } from 'dsp-harness';
+import { defineConfig, defineSystem, fail, mysql, type TransactionStep } from 'dsp-harness';
 import { createConnection, type Connection, type RowDataPacket } from 'mysql2/promise';
-
-const server = fileURLToPath(new URL('mariadb.sh', import.meta.url));
 
 const mariadb = defineSystem({
   description: 'one MariaDB server, with transactions at REPEATABLE READ',
-  command: ({ listenHost, temporaryFolder, options }) => [
-    server,
-    `--bind-address=${listenHost}`,
-    `--socket=${temporaryFolder}/socket`,
-    `--innodb-snapshot-isolation=${options['innodb-snapshot-isolation'] ?? 'on'}`,
-    `--innodb-flush-log-at-trx-commit=${options['innodb-flush-log-at-trx-commit'] ?? '1'}`,
-  ],
-  environment: ({ dataFolder }) => ({ DATA: dataFolder }),
-  ports: { client: 3306, peers: [] },
-  probe: 'mysql',
+  roles: {
+    db: mysql({
+      image: 'mariadb:10.11',
+      database: 'dsp',
+      init: `${import.meta.dirname}/schema.sql`,
+      settings: ({ options }) => ({
+        'innodb-snapshot-isolation': options['innodb-snapshot-isolation'] ?? 'on',
+        'innodb-flush-log-at-trx-commit': options['innodb-flush-log-at-trx-commit'] ?? '1',
+      }),
+    }),
+  },
   options: {
     'innodb-snapshot-isolation': {
       description:
@@ -28,14 +26,8 @@ const mariadb = defineSystem({
     },
   },
   offers: ['transact', 'add-to-set', 'read-set'],
-  async setUp({ n1 }) {
-    const client = await open(n1);
-    await client.query('CREATE DATABASE dsp');
-    await client.query('CREATE TABLE dsp.data (k VARCHAR(40) PRIMARY KEY, v JSON NOT NULL)');
-    await client.end();
-  },
-  async connect(address) {
-    const client = await open(address);
+  async connect({ host, port }) {
+    const client = await createConnection({ host, port, user: 'root', database: 'dsp' });
     const transact = async (steps: readonly TransactionStep[]): Promise<TransactionStep[]> => {
       const done: TransactionStep[] = [];
       try {
@@ -61,15 +53,12 @@ const mariadb = defineSystem({
   },
 });
 
-const open = ({ host, port }: { host: string; port: number }): Promise<Connection> =>
-  createConnection({ host, port, user: 'root' });
-
 /** One table has all lists and registers. */
 const statements = {
-  r: 'SELECT v FROM dsp.data WHERE k = ?',
-  w: 'INSERT INTO dsp.data VALUES (?, ?) ON DUPLICATE KEY UPDATE v = VALUES(v)',
-  add: 'INSERT INTO dsp.data VALUES (?, ?) ON DUPLICATE KEY UPDATE v = v + VALUES(v)',
-  append: `INSERT INTO dsp.data VALUES (?, JSON_ARRAY(?))
+  r: 'SELECT v FROM data WHERE k = ?',
+  w: 'INSERT INTO data VALUES (?, ?) ON DUPLICATE KEY UPDATE v = VALUES(v)',
+  add: 'INSERT INTO data VALUES (?, ?) ON DUPLICATE KEY UPDATE v = v + VALUES(v)',
+  append: `INSERT INTO data VALUES (?, JSON_ARRAY(?))
            ON DUPLICATE KEY UPDATE v = JSON_MERGE_PRESERVE(v, VALUES(v))`,
 };
 
@@ -88,7 +77,5 @@ export default defineConfig({
   system: 'mariadb',
   workload: 'write-read',
   option: { consistency: 'snapshot-isolation' },
-  nodes: 1,
   concurrency: 10,
-  readyTimeoutMs: 60_000, // The first start makes the database.
 });

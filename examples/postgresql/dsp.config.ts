@@ -1,28 +1,18 @@
-import { fileURLToPath } from 'node:url';
-import { defineConfig, defineSystem, fail, type TransactionStep } from 'dsp-harness';
+import { defineConfig, defineSystem, fail, postgres, type TransactionStep } from 'dsp-harness';
 import pg from 'pg';
-
-const server = fileURLToPath(new URL('postgresql.sh', import.meta.url));
 
 const postgresql = defineSystem({
   description: 'one PostgreSQL server',
-  // PostgreSQL refuses to run as root; in namespaces of its own it does not, and ends as a whole.
-  command: [
-    'unshare',
-    '--map-user=1000',
-    '--map-group=1000',
-    '--ipc',
-    '--pid',
-    '--kill-child',
-    server,
-  ],
-  environment: ({ listenHost, dataFolder, options }) => ({
-    HOST: listenHost,
-    DATA: dataFolder,
-    SYNCHRONOUS_COMMIT: options['synchronous-commit'] ?? 'on',
-  }),
-  ports: { client: 5432, peers: [] },
-  probe: { ask: Uint8Array.of(0, 0, 0, 8, 4, 210, 22, 47) }, // Whether it speaks TLS.
+  roles: {
+    db: postgres({
+      init: `${import.meta.dirname}/schema.sql`,
+      settings: ({ options }) => ({
+        synchronous_commit: options['synchronous-commit'] ?? 'on',
+        // Transactions lock keys in any order: the sooner a deadlock is found, the less they wait.
+        deadlock_timeout: '20ms',
+      }),
+    }),
+  },
   options: {
     isolation: {
       description: 'the isolation level of transactions [serializable]',
@@ -95,7 +85,5 @@ export default defineConfig({
   system: 'postgresql',
   workload: 'write-skew',
   option: { consistency: 'serializable' },
-  nodes: 1,
   concurrency: 10,
-  readyTimeoutMs: 60_000, // The first start makes the database.
 });

@@ -1,15 +1,20 @@
-import { defineConfig, defineSystem, fail } from 'dsp-harness';
+import { defineConfig, defineSystem, fail, redis } from 'dsp-harness';
 
 const workers = defineSystem({
   description: 'workers that change lists in Redis under a lock',
-  command: ['./worker.sh'],
-  environment: ({ id, listenHost, dataFolder, options }) => ({
-    NAME: id,
-    HOST: listenHost,
-    DATA: dataFolder,
-    FENCING: options['fencing'] ?? 'on',
-  }),
-  ports: { client: 8080, peers: [8080, 6379] },
+  roles: {
+    redis: redis({ settings: { save: '', appendonly: 'yes', appendfsync: 'always' } }),
+    worker: {
+      command: ['node', 'worker.mjs'],
+      count: 'nodes',
+      dependsOn: ['redis'],
+      environment: ({ listenHost, options }) => ({
+        HOST: listenHost,
+        FENCING: options['fencing'] ?? 'on',
+      }),
+      ports: { client: 8080 },
+    },
+  },
   options: {
     fencing: {
       description: 'whether lists refuse workers that held the lock before [on]',

@@ -11,7 +11,7 @@ const leaseMs = 500;
 const workMs = 50;
 const triesMax = 20;
 
-const redis = createClient({ url: 'redis://n1:6379', disableOfflineQueue: true });
+const redis = createClient({ url: 'redis://redis:6379', disableOfflineQueue: true });
 redis.on('error', () => {}); // An error also rejects the command that it concerns.
 
 const run = (script) => (key, values) =>

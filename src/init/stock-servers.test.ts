@@ -58,7 +58,7 @@ describe('dsp init', () => {
   test('copies the example of the database in a Compose file, with what it needs', () => {
     const { folder, rows } = initIn({ 'compose.yaml': database });
     const printed = rows();
-    expect(readdirSync(folder)).toEqual(['compose.yaml', 'dsp.config.mts', 'postgresql.sh']);
+    expect(readdirSync(folder)).toEqual(['compose.yaml', 'dsp.config.mts', 'schema.sql']);
     expect(printed[0]).toBe('system | PostgreSQL | compose.yaml (db)');
     expect(printed.join('\n')).toMatch(/next \| npm install .*\bpg@\d/);
     expect(printed.join('\n')).toMatch(

@@ -64,11 +64,4 @@ describe('one sentence says', () => {
     expect(stderr).toContain(sentence);
     expect(exitCode).toBe(64);
   });
-
-  test.runIf(isInstalled)('that the database is not installed', async () => {
-    const hidden = 'mount -t tmpfs none /usr/lib/postgresql && exec npx dsp test "$@"';
-    const { exitCode, stderr } = await run(`unshare --mount --map-root-user sh -c '${hidden}' -`);
-    expect(stderr).toContain('"PostgreSQL is not installed: apt-get install postgresql"');
-    expect(exitCode).toBe(69);
-  });
 });

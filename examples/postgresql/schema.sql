@@ -1,0 +1,1 @@
+CREATE TABLE data (key text PRIMARY KEY, value jsonb NOT NULL);
