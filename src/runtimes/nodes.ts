@@ -43,6 +43,8 @@ export interface RunningNode {
   resume(): Promise<void>;
   /** Rejects while a starting node is not healthy by a check of its own. */
   checkHealth?(): Promise<void>;
+  /** Added to the time that it has to become ready. */
+  readonly startPeriodMs?: number;
   /** What it has logged; by default read from the files of its output. */
   output?(): string;
 }
@@ -166,7 +168,7 @@ export function launchedNodes(
       folder,
       started,
       clock: checks.clock,
-      timeoutMs: spec.readyTimeoutMs,
+      timeoutMs: spec.readyTimeoutMs + (started.startPeriodMs ?? 0),
       errorLine: () => errorLineIn(outputsOf(started, folder, outputBefore.get(node)!)),
       lastError: () => health.lastError(node),
       hasFaultyDisk: () => hasFaultyDisk(node),

@@ -94,6 +94,8 @@ export interface ContainerSettings {
   readonly workingFolder?: string;
   /** A starting node is not ready until this command exits with 0 in its container. */
   readonly healthCheck?: readonly string[];
+  /** Added to `readyTimeoutMs`, for an image that initialises its data when it starts [0]. */
+  readonly startPeriodMs?: number;
 }
 
 export interface PrepareContext<Option extends string = string> {

@@ -11,7 +11,7 @@ import {
   type Accounts,
 } from './mysql-template.ts';
 import { checkOptions, portOf, settingsOf, type SqlOptions } from './options.ts';
-import { fromTemplate } from './template-role.ts';
+import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
 export interface MysqlOptions extends SqlOptions {
@@ -53,6 +53,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     container: ({ options }) => ({
       command: flagsOf(settingsOf(given, options)),
       files: initMounts(init),
+      startPeriodMs,
     }),
     url: (address) => urlOf('mysql', address, { ...other, database }),
   };

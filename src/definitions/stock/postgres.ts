@@ -13,7 +13,7 @@ import {
   variablesOf,
   type Account,
 } from './postgres-template.ts';
-import { fromTemplate } from './template-role.ts';
+import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
 export interface PostgresOptions extends SqlOptions {
@@ -60,6 +60,7 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     container: ({ options }) => ({
       command: ['postgres', ...flagsOf(settingsOf(given, options))],
       files: initMounts(init),
+      startPeriodMs,
     }),
     ready: (address, { signal }) => acceptsSessions(address, account, signal),
     url: (address) => urlOf('postgres', address, account),

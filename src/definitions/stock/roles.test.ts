@@ -57,6 +57,7 @@ describe('in a container', () => {
       environment: { ...common, POSTGRES_HOST_AUTH_METHOD: 'trust' },
       command: ['postgres', '-c', 'fsync=off'],
       files: {},
+      startPeriodMs: 60_000,
     });
     expect(launchOf(postgres({ password: 'p' }))).toHaveProperty('environment', {
       ...common,
@@ -69,6 +70,7 @@ describe('in a container', () => {
       environment: { MYSQL_ROOT_PASSWORD: 'p' },
       command: [],
       files: {},
+      startPeriodMs: 60_000,
     });
   });
 

@@ -12,6 +12,9 @@ export interface Prepared {
   command(node: ServerNode, dataFolder: string): readonly string[];
 }
 
+/** In a container there is no template: the image initialises an empty disk and runs `init`. */
+export const startPeriodMs = 60_000;
+
 export function fromTemplate(
   given: SqlOptions,
   prepare: (settings: Settings, signal: AbortSignal) => Promise<Prepared>,

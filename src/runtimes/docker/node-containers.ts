@@ -110,7 +110,7 @@ export function nodeContainers(
       const isOther = created.has(node) && created.get(node) !== version;
       if (isOther) await containers.get(node)!.container.remove({ force: true, v: true });
       const before = isOther ? undefined : containers.get(node);
-      const { healthCheck, ...container } = containerOf(run, places, node, version);
+      const { healthCheck, startPeriodMs, ...container } = containerOf(run, places, node, version);
       const wanted: ContainerSpec = { ...container, beforeStart: async () => disks?.show(node) };
       created.set(node, version);
       const started = await startOnDisk(node, () =>
@@ -126,7 +126,7 @@ export function nodeContainers(
       return {
         ...nodeIn(started, places.address(node, started)),
         ended,
-        ...present({ checkHealth }),
+        ...present({ checkHealth, startPeriodMs }),
       };
     },
     all: containers,
@@ -155,7 +155,7 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
   };
 }
 
-type NodeContainer = ContainerSpec & Pick<ContainerSettings, 'healthCheck'>;
+type NodeContainer = ContainerSpec & Pick<ContainerSettings, 'healthCheck' | 'startPeriodMs'>;
 
 function containerOf(
   run: DockerRun,
