@@ -10,6 +10,7 @@ import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../src/core/time.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
+import { withRole } from '../test/support/sole-role.ts';
 import { measured } from './measured.ts';
 import { nemeses } from './registry.ts';
 
@@ -43,7 +44,7 @@ function idleCluster(envs = new Map<NodeId, Env>()): Promise<Cluster> {
     const files = { ...env.files, append: ignored, rename: ignored, syncFile: ignored };
     return real.program({ ...env, network, files }, settings);
   };
-  const system = { ...gossip, settled: () => true };
+  const system = withRole(gossip, { settled: () => true });
   return simulatedCluster({ system }, { system: { ...real, program } });
 }
 
