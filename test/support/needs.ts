@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 export type Need =
   | 'chromium'
   | 'clocks'
+  | 'compose'
   | 'disks'
   | 'docker'
   | 'etcd'

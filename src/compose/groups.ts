@@ -1,0 +1,56 @@
+/**
+ * Finds the services that form a cluster. `etcd1`, `etcd2` and `etcd3` do: they run one image, and
+ * their names differ in a number or a last letter. `api` and `worker` from one image do not.
+ */
+import { readyMadeFor } from './images.ts';
+import { settingsOf, type Service } from './service.ts';
+
+/** The services of one role: a cluster, or one service. */
+export interface Group {
+  readonly name: string;
+  readonly members: readonly [Service, ...Service[]];
+}
+
+/** In the order of the file. Services without replicas are left out. */
+export function groupServices(all: readonly Service[]): Group[] {
+  const services = all.filter(({ replicas }) => replicas > 0);
+  const taken = new Set(services.flatMap(({ name, aliases }) => [name, ...aliases]));
+  const candidates = Map.groupBy(services, (service) =>
+    mayBeMember(service)
+      ? JSON.stringify([stemOf(service.name), service.build ?? service.image])
+      : service,
+  );
+  return [...candidates.values()].flatMap(([first, ...others]): Group[] => {
+    const members = [first!, ...others] as const;
+    if (!isCluster(members, services))
+      return members.map((member) => ({ name: member.name, members: [member] }));
+    const isShared = (alias: string) => members.every(({ aliases }) => aliases.includes(alias));
+    let name = stemOf(first!.name);
+    while (taken.has(name) && !isShared(name)) name += '-cluster';
+    taken.add(name);
+    return [{ name, members }];
+  });
+}
+
+/** The official PostgreSQL and MySQL images do not replicate: `db1` and `db2` are two databases. */
+const mayBeMember = ({ image, isJob, replicas }: Service): boolean =>
+  !isJob && replicas === 1 && (readyMadeFor(image) ?? 'redis') === 'redis';
+
+const stemOf = (name: string): string => name.replace(/(?<=.)([-_.]?\d+|[-_.][a-z])$/, '');
+
+function isCluster(members: readonly Service[], services: readonly Service[]): boolean {
+  // The nodes of a role listen on the same ports, though often only one member publishes them.
+  const firstPorts = new Set(members.flatMap(({ ports }) => ports.slice(0, 1)));
+  if (members.length < 2 || firstPorts.size > 1) return false;
+  // An alias belongs to a whole role, so a member that is addressed by its own one stays separate.
+  const words = new Set(settingsOf(services).split(/[^\w.-]+/));
+  const aliases = members.flatMap((member) => member.aliases).filter((alias) => words.has(alias));
+  if (aliases.some((alias) => members.some((each) => !each.aliases.includes(alias)))) return false;
+  // A role starts as a whole, so no other service can start between two of its members.
+  const names = members.map(({ name }) => name);
+  const needed = new Set(members.flatMap(({ dependsOn }) => dependsOn)).difference(new Set(names));
+  for (const name of needed)
+    for (const next of services.find((each) => each.name === name)?.dependsOn ?? [])
+      needed.add(next);
+  return !names.some((name) => needed.has(name));
+}

@@ -1,0 +1,44 @@
+/** The entries of a service's `volumes`, in their short and long forms. */
+import { homedir } from 'node:os';
+import { posix, resolve } from 'node:path';
+import { asBoolean, asString, expected, isMapping, optional } from './values.ts';
+
+export interface Mount {
+  /** `bind`, `volume`, `tmpfs`, … */
+  readonly type: string;
+  /** An absolute path of this host, or a volume's name. Empty for an anonymous volume. */
+  readonly source: string;
+  readonly target: string;
+  readonly readOnly: boolean;
+}
+
+/** `folder` is what relative paths start from. */
+export function parseMount(entry: unknown, folder: string): Mount {
+  const { type, source, target, readOnly } = isMapping(entry)
+    ? {
+        type: asString(entry['type']),
+        source: optional(entry['source'], asString) ?? '',
+        target: asString(entry['target']),
+        readOnly: optional(entry['read_only'], asBoolean) ?? false,
+      }
+    : parseShortForm(asString(entry));
+  return {
+    type,
+    source: type === 'bind' ? hostPath(source, folder) : source,
+    target: posix.normalize(target).replace(/(?<=.)\/$/, ''),
+    readOnly,
+  };
+}
+
+export const hostPath = (path: string, folder: string): string =>
+  resolve(folder, path.replace(/^~(?=\/|$)/, homedir()));
+
+function parseShortForm(entry: string): Mount {
+  // The colon of a Windows drive separates nothing.
+  const parts = entry.split(/(?<!(?:^|:)[A-Za-z]):|:(?![\\/])|(?<=^[A-Za-z]):(?=\/[^:]*$)/);
+  if (parts.length > 3 || parts.includes('')) throw expected('SOURCE:TARGET[:MODE]', entry);
+  const [source = '', target, mode = ''] = parts;
+  if (target === undefined) return { type: 'volume', source: '', target: source, readOnly: false };
+  const type = /^([./~]|[A-Za-z]:|\\\\)/.test(source) ? 'bind' : 'volume';
+  return { type, source, target, readOnly: mode.split(',').includes('ro') };
+}
