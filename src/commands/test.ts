@@ -2,9 +2,10 @@
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../cli/command.ts';
 import { gateFlags } from '../cli/gate-flags.ts';
-import { printJson } from '../cli/output.ts';
+import { printJson, say } from '../cli/output.ts';
 import { patternFlag } from '../cli/pattern-flag.ts';
 import { settingFlags, typedSettings } from '../cli/setting-flags.ts';
+import { systemNotes } from '../cli/system-notes.ts';
 import { resolveWithFile } from '../config/resolve.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -61,6 +62,7 @@ export class Test extends DspCommand {
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
     const plans = plansOf(config, definitions, resolved.given);
+    if (!flags.quiet) say(systemNotes([config], definitions));
     if (flags['dry-run']) {
       printJson(plans.next().value);
       return exitStatus.valid;

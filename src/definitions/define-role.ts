@@ -1,4 +1,5 @@
 /** A role of a system: one program with its nodes, such as a service or its database. */
+import type { ComposeSource } from '../compose/project.ts';
 import type {
   ContainerSettings,
   ImageBuild,
@@ -95,7 +96,10 @@ export interface RolesDefinition<
   Session extends object = object,
   Option extends string = string,
 > extends Omit<SystemDefinition<Session, Option>, keyof ServerDefinition | 'ports' | 'connect'> {
-  readonly roles: Readonly<Record<string, RoleDefinition<Option>>>;
+  /** Compose files whose services are the roles, relative to the configuration file. */
+  readonly compose?: ComposeSource;
+  /** Beside `compose`, these change single fields of its roles, or add roles. */
+  readonly roles?: Readonly<Record<string, RoleDefinition<Option>>>;
   /** The roles that clients use [those with ports on which no other role depends]. */
   readonly clients?: string | readonly string[];
   /** Opens a client's session with one node [the session is the node's address]. */

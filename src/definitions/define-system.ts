@@ -113,7 +113,7 @@ export function defineSystem<
   Session extends Pick<KnownCalls, Offered> = NodeAddress & Pick<KnownCalls, Offered>,
   const Option extends string = never,
 >(
-  definition: Omit<RolesDefinition<Session, Option>, 'offers'> & Offering<Offered>,
+  definition: Omit<RolesDefinition<Session, Option>, 'offers'> & Offering<Offered> & HasRoles,
 ): RolesDefinition<Session>;
 export function defineSystem<
   Session extends Pick<KnownCalls, Offered> & SessionFields,
@@ -126,6 +126,9 @@ export function defineSystem<
 export function defineSystem(definition: object): object {
   return definition;
 }
+
+/** Selects the first overload, before the types of any function's parameters are inferred. */
+type HasRoles = { readonly roles: unknown } | { readonly compose: unknown };
 
 interface Offering<Offered> {
   readonly offers?: readonly Offered[];

@@ -1,4 +1,5 @@
 /** Checks the systems and workloads that a configuration file defines. */
+import { dirname } from 'node:path';
 import type { LoadedConfig } from '../config/load.ts';
 import { usageError } from '../core/errors.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
@@ -16,7 +17,7 @@ export const systemsIn = (
   surroundings?: Surroundings,
 ): Readonly<Record<string, System>> =>
   defined(file, 'systems', taken, (place, name, value) =>
-    systemFrom(place, name, checkedSystem(place, value), surroundings),
+    systemFrom(place, name, checkedSystem(place, value), surroundings, dirname(file!.path)),
   );
 
 /** Throws a usage error that names the file and the field. */

@@ -3,14 +3,28 @@ import { usageError } from '../core/errors.ts';
 import { clientsHost } from '../core/ids.ts';
 import { nearestHint } from '../core/nearest.ts';
 import { type PlannedRole, roleNameForm, topologyOf } from '../core/topology.ts';
+import { rolesFromCompose, type ComposeRoles } from './compose-roles.ts';
 import type { RoleDefinition, RolesDefinition } from './define-role.ts';
-import { checkedRole } from './system-schema.ts';
+import { checkedRole, checkRoleFields } from './system-schema.ts';
 
 export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 
-/** Throws a usage error that names the field. `place` is `dsp.config.ts: systems.shop`. */
-export function rolesOf(place: string, definition: RolesDefinition): RoleDefinitions {
-  const roles = definition.roles;
+/**
+ * Throws a usage error that names the field. `place` is `dsp.config.ts: systems.shop`, and `folder`
+ * is that file's.
+ */
+export function rolesOf(
+  place: string,
+  { compose, roles: given = {} }: RolesDefinition,
+  folder: string,
+): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
+  if (compose === undefined) return { roles: checkedRoles(place, given) };
+  for (const [name, role] of Object.entries(given)) checkRoleFields(`${place}.roles.${name}`, role);
+  const { roles, notes } = rolesFromCompose(compose, given, folder);
+  return { roles: checkedRoles(place, roles), notes };
+}
+
+function checkedRoles(place: string, roles: RoleDefinitions): RoleDefinitions {
   if (Object.keys(roles).length === 0) throw usageError(`${place}.roles must have a role`);
   for (const [name, role] of Object.entries(roles)) {
     checkedRole(`${place}.roles.${name}`, role);

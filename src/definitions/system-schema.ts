@@ -132,10 +132,21 @@ const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const flag = is('true or false', (value) => typeof value === 'boolean').optional();
 
+const isFiles = (value: unknown): boolean => isText(value) || isSomeNames(value);
+const composeOptions = z.strictObject({
+  files: z.custom(isFiles),
+  profiles: z.custom(isNames).optional(),
+  exclude: z.custom(isNames).optional(),
+});
+
 const rolesSchema = z.strictObject(
   {
     ...system,
-    roles: is('an object of roles by their names', isObject),
+    compose: is(
+      'a Compose file, a list of them, or { files, profiles, exclude }',
+      (value) => isFiles(value) || composeOptions.safeParse(value).success,
+    ).optional(),
+    roles: is('an object of roles by their names', isObject).optional(),
     clients: is(
       'the name of a role, or a list of them',
       (value) => isText(value) || isSomeNames(value),
@@ -180,7 +191,7 @@ const roleSchema = z.strictObject(
 );
 
 export const hasRoles = (value: unknown): value is RolesDefinition =>
-  isObject(value) && 'roles' in value;
+  isObject(value) && ('roles' in value || 'compose' in value);
 
 /**
  * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
@@ -201,9 +212,13 @@ export function checkedSystem(place: string, value: unknown): SystemDefinition |
 
 /** Throws like `checkedSystem`. */
 export function checkedRole(place: string, value: unknown): void {
-  checkDefinition(roleSchema, place, 'role', value);
+  checkRoleFields(place, value);
   checkServer(place, value as RoleDefinition);
 }
+
+/** For a role that may be incomplete, because it changes one from a Compose file. */
+export const checkRoleFields = (place: string, value: unknown): void =>
+  checkDefinition(roleSchema, place, 'role', value);
 
 function checkServer(place: string, { image, command, build, ports: given }: RoleDefinition): void {
   if ((image ?? command ?? build) === undefined)

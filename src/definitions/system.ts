@@ -20,6 +20,7 @@ export function systemFrom(
   name: string,
   definition: SystemDefinition | RolesDefinition,
   surroundings?: Surroundings,
+  folder = '.',
 ): System {
   return {
     name,
@@ -30,7 +31,7 @@ export function systemFrom(
     patterns: [],
     ...optionsOf(definition.options ?? {}),
     ...present({ varied: definition.varied }),
-    ...rolesFrom(place, definition, surroundings),
+    ...rolesFrom(place, definition, surroundings, folder),
     sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined
       ? {}
@@ -72,16 +73,18 @@ function rolesFrom(
   place: string,
   definition: SystemDefinition | RolesDefinition,
   surroundings: Surroundings | undefined,
-): Pick<System, 'roles' | 'plannedRoles'> {
+  folder: string,
+): Pick<System, 'roles' | 'plannedRoles' | 'notes'> {
   if (!hasRoles(definition))
     return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
-  const defined = rolesOf(place, definition);
+  const { roles: defined, notes } = rolesOf(place, definition, folder);
   const roles = Object.entries(defined).map(
     ([name, role]) => [name, roleFrom(`${place}.roles.${name}`, role, surroundings)] as const,
   );
   return {
     roles: Object.fromEntries(roles),
     plannedRoles: plannedRoles(place, defined, definition.clients),
+    ...present({ notes }),
   };
 }
 

@@ -23,6 +23,7 @@ import { say } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { withSelection, type ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
+import { systemNotes } from '../system-notes.ts';
 import { trustedPlan } from '../trusted-plan.ts';
 import { besideMerge, besideResume } from './flags.ts';
 import { newCampaign, type Usual } from './new-campaign.ts';
@@ -76,6 +77,8 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     usual,
     definitions,
   );
+  const plans = campaign.cells.map(({ plan }) => plan);
+  if (flags['quiet'] !== true) say(systemNotes(plans, definitions));
   return {
     campaign,
     origin: originFrom(flags, workersFrom(flags, campaign)),

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../ids.ts';
 import type { PlannedRole } from '../topology.ts';
-import type { Role } from './role.ts';
+import type { Role, RuntimeName } from './role.ts';
 
 export interface Address {
   readonly host: string;
@@ -167,6 +167,8 @@ export interface System<Opened extends Session = Session> {
   readonly roles: Readonly<Record<string, Role>>;
   /** What a plan records of the roles; absent for a system that declares none. */
   readonly plannedRoles?: readonly PlannedRole[];
+  /** Lines for the user about parts of its definition that have no effect in this runtime. */
+  readonly notes?: (runtime: RuntimeName) => readonly string[];
   readonly sessions: SessionProperties;
   /**
    * The longest time without any successful operation while a majority of the nodes is up and

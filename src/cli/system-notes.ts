@@ -1,0 +1,14 @@
+/** What the user should know about the systems of some plans before their runs start. */
+import type { Plan } from '../core/plan.ts';
+import type { RuntimeName } from '../core/seams/role.ts';
+import type { Definitions } from '../run/definitions.ts';
+
+export function systemNotes(
+  plans: readonly Pick<Plan, 'system' | 'runtime'>[],
+  { systems }: Definitions,
+): string[] {
+  const notes = plans.flatMap(
+    ({ system, runtime }) => systems[system]?.notes?.(runtime as RuntimeName) ?? [],
+  );
+  return [...new Set(notes)];
+}
