@@ -9,13 +9,6 @@ export interface Found<T> {
   readonly from: string;
 }
 
-/** A variable of a process's environment. */
-export interface Variable {
-  readonly name: string;
-  /** An expression of TypeScript, in which `id` and `listenHost` are the member's. */
-  readonly value: string;
-}
-
 export interface Findings {
   readonly name?: Found<string>;
   /** Program and arguments. */
@@ -28,7 +21,6 @@ export interface Findings {
   /** The client's port first. */
   readonly ports?: Found<readonly number[]>;
   readonly dataFolder?: Found<string>;
-  readonly environment?: Found<readonly Variable[]>;
 }
 
 /** The findings of several files: for each field, the first file that says something. */

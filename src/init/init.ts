@@ -5,7 +5,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../config/load.ts';
-import { brokenRows, exampleRows, foundRows, ownServerRows, type Row } from './next-steps.ts';
+import { composeSystemOf } from './compose-scaffold.ts';
+import {
+  brokenRows,
+  composeRows,
+  exampleRows,
+  foundRows,
+  ownServerRows,
+  type Row,
+} from './next-steps.ts';
 import { survey } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
@@ -28,15 +36,17 @@ export function init(
   const examples = new URL('examples/', dspPackage);
   const surveyed = survey(folder, taken);
   const { findings, stock, isModule } = surveyed;
-  const hasOwnServer = findings.command !== undefined || findings.image !== undefined;
+  const system = composeSystemOf(surveyed);
+  const hasOwnServer = (system ?? findings.command ?? findings.image) !== undefined;
   const found = hasOwnServer ? undefined : stock[0];
   const name = server === undefined ? found?.value.example : exampleNamed(server, examples);
   if (name === undefined) {
     const path = writeConfig(folder, surveyed);
     const rows = [
       ...brokenRows(surveyed),
-      ...foundRows(surveyed),
-      ...ownServerRows(surveyed, dspPackage),
+      ...(system
+        ? composeRows(surveyed, system, dspPackage)
+        : [...foundRows(surveyed), ...ownServerRows(surveyed, dspPackage)]),
     ];
     return { written: [path], rows };
   }

@@ -1,5 +1,6 @@
 /** The rows that `dsp init` prints: what was found and where, and what to do next. */
 import { fileURLToPath } from 'node:url';
+import type { ComposeSystem } from './compose-scaffold.ts';
 import { commandOf } from './examples.ts';
 import { missingPrograms } from './programs.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
@@ -12,18 +13,13 @@ export const brokenRows = ({ broken }: Survey): readonly Row[] =>
   broken.map(({ from, value }) => ['broken', `${from}, left out`, value]);
 
 export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
-  const { command, image, ports, dataFolder, environment } = findings;
+  const { command, image, ports, dataFolder } = findings;
   const rows = [
     ['system', name, findings.name?.from ?? 'the name of the folder'],
     command && ['command', command.value.join(' '), command.from],
     image && ['image', image.value, image.from],
     ports && ['ports', ports.value.join(', '), ports.from],
     dataFolder && ['data', dataFolder.value, dataFolder.from],
-    environment && [
-      'environment',
-      environment.value.map(({ name }) => name).join(', '),
-      environment.from,
-    ],
     ...stock.map(({ value, from }) => [
       'database',
       value.title,
@@ -47,6 +43,29 @@ export function ownServerRows({ hasDsp, findings }: Survey, dspPackage: URL): re
     ...(isNodeJs ? [['next', simulated, 'simulated: a seed repeats the run']] : []),
     ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
     ...(findings.command === undefined && findings.image === undefined ? [stockServerRow] : []),
+  ];
+}
+
+export function composeRows(
+  { name, findings, hasDsp }: Survey,
+  { compose, clients, addsServer }: ComposeSystem,
+  dspPackage: URL,
+): readonly Row[] {
+  const { file, roles, tools } = compose;
+  return [
+    ['system', name, file],
+    ...roles.map((role) => [
+      role.kind === 'job' ? 'job' : 'role',
+      role.nodes > 1 ? `${role.name} (${role.nodes} nodes)` : role.name,
+      role.origin,
+    ]),
+    ...(addsServer ? [['role', `${clients} (2 nodes)`, findings.command!.from]] : []),
+    ...(tools.length > 0 ? [['excluded', tools.join(', '), 'no service depends on it']] : []),
+    ['clients', clients, 'the role that clients connect to'],
+    ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
+    ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],
+    ['next', 'npx dsp test --dry-run', 'whether it can be read'],
+    ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
   ];
 }
 

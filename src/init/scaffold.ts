@@ -2,13 +2,13 @@
  * The text of a new `dsp.config.ts`: what was found stands in it with its source, what was not is
  * marked FILL IN.
  */
-import type { Found, Findings, Variable } from './findings.ts';
+import type { Found, Findings } from './findings.ts';
 import type { Survey } from './survey.ts';
-import { fieldName, quoted } from './typescript.ts';
+import { quoted } from './typescript.ts';
 
 /** The text type-checks and loads as it is, but its author must adapt it to the server. */
 export function scaffold({ name, findings }: Survey): string {
-  const { command, image, ports, dataFolder, environment } = findings;
+  const { command, image, ports, dataFolder } = findings;
   const [client = 8080, ...peers] = ports?.value ?? [];
   const inContainersOnly = command === undefined && image !== undefined;
   const said = ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
@@ -17,22 +17,22 @@ export function scaffold({ name, findings }: Survey): string {
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 
 const server = defineSystem({
-${imageLines(image)}${commandLines(command, inContainersOnly)}${environmentLines(environment)}  ${said}
+${imageLines(image)}${commandLines(command, inContainersOnly)}${environmentLines}  ${said}
   ports: { client: ${client}, peers: [${(peers.length === 0 ? [client] : peers).join(', ')}] },
 ${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quoted(dataFolder.value)},\n`}${statusLines(findings)}${clientLines}});
 
-${exportLines(name, inContainersOnly).join('\n')}
+${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : [])])}
 `;
 }
 
-const exportLines = (name: string, inContainersOnly: boolean): readonly string[] => [
-  'export default defineConfig({',
-  `  systems: { ${quoted(name)}: server },`,
-  `  system: ${quoted(name)},`,
-  '  nodes: 3,',
-  ...(inContainersOnly ? ["  runtime: 'docker',"] : []),
-  '});',
-];
+export const exportLines = (name: string, settings: readonly string[]): string =>
+  [
+    'export default defineConfig({',
+    `  systems: { ${quoted(name)}: server },`,
+    `  system: ${quoted(name)},`,
+    ...settings.map((setting) => `  ${setting},`),
+    '});',
+  ].join('\n');
 
 /** A program that has been read and has no such path would answer every request with 404. */
 const statusLines = ({ program, status }: Findings): string =>
@@ -48,7 +48,7 @@ const statusLines = ({ program, status }: Findings): string =>
   },
 `;
 
-const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
+export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
   // FILL IN: how a client asks, and what of an answer is the value. A put that throws counts as
   // "may have happened"; where it has definitely not, throw a SessionError of dsp-harness.
   connect({ host, port }) {
@@ -86,30 +86,16 @@ function commandLines(
   return `  ${said}\n  command: [${words.map(quoted).join(', ')}],\n`;
 }
 
-/** Example variables for what dsp passes to a member. */
-const toldByDsp = {
-  id: { name: 'NODE_NAME', value: 'id' },
-  members: { name: 'MEMBERS', value: "members.join(',')" },
-  listenHost: { name: 'HOST', value: 'listenHost' },
-  dataFolder: { name: 'DATA_FOLDER', value: 'dataFolder' },
-};
-
-/** The variables that were found, and examples for the rest. */
-function environmentLines(environment: Found<readonly Variable[]> | undefined): string {
-  const copied = environment?.value ?? [];
-  const isCopied = ({ name, value }: Variable) =>
-    copied.some((each) => each.name === name || each.value === value);
-  const added = Object.entries(toldByDsp).filter(([, variable]) => !isCopied(variable));
-  const used = Object.keys(toldByDsp).filter(
-    (told) => added.some(([each]) => each === told) || copied.some(({ value }) => value === told),
-  );
-  const line = ({ name, value }: Variable) => `    ${fieldName(name)}: ${value},\n`;
-  return `${environment === undefined ? '' : `  ${source(environment)}\n`}  ${fillIn('how a member gets its name, its address and its peers')}
-  environment: ({ ${used.join(', ')} }) => ({
-${copied.map(line).join('')}${added.map(([, variable]) => line(variable)).join('')}  }),
+const environmentLines = `  // FILL IN: how a member gets its name, its address and its peers.
+  environment: ({ id, members, listenHost, dataFolder }) => ({
+    NODE_NAME: id,
+    MEMBERS: members.join(','),
+    HOST: listenHost,
+    DATA_FOLDER: dataFolder,
+  }),
 `;
-}
 
-const fillIn = (what: string): string => `// FILL IN: ${what}.`;
+export const fillIn = (what: string): string => `// FILL IN: ${what}.`;
 
-const source = ({ from }: Found<unknown>): string => `// From ${from.replaceAll(/\s+/g, ' ')}`;
+export const source = ({ from }: Found<unknown>): string =>
+  `// From ${from.replaceAll(/\s+/g, ' ')}`;

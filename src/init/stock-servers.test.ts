@@ -74,7 +74,10 @@ describe('dsp init', () => {
   });
 
   test('tests the server of the user where there is one, and names the database', () => {
-    const { folder, rows } = initIn({ 'compose.yaml': database, 'server.js': '' });
+    const { folder, rows } = initIn({
+      'package.json': '{"dependencies":{"pg":"8"}}',
+      'server.js': '',
+    });
     expect(rows()).toContainEqual(expect.stringMatching(/^database \| PostgreSQL .*--server post/));
     expect(readFileSync(join(folder, 'dsp.config.mts'), 'utf8')).toContain("['node', 'server.js']");
   });

@@ -26,25 +26,10 @@ test.each<[string, (text: string) => string | Buffer]>([
 ])('files saved with %s say the same', (_, change) => {
   for (const [file, text] of Object.entries({ 'compose.yml': compose, 'package.json': manifest })) {
     const surveyed = survey(saved(file, change(text)), []);
-    expect(surveyed).toMatchObject({ findings: { ports: { value: [7000] } }, broken: [] });
+    expect(surveyed.broken).toEqual([]);
+    expect(surveyed.compose?.roles[0]?.port ?? surveyed.findings.ports?.value[0]).toBe(7000);
     expect(surveyed).toEqual(survey(saved(file, text), []));
   }
-});
-
-test.each([
-  ['{ image: "ghcr.io/shopify/toxiproxy:2.12.0" }', '{ image: acme/kv }'],
-  ['{ image: "nginx:1" }', '{ image: acme/kv }'],
-  ['{ image: "rabbitmq:4" }', '{ image: acme/kv }'],
-  ['{ build: ./nginx }', '{ image: acme/kv, build: . }'],
-  ['{ image: acme/load }', '{ image: acme/kv, deploy: { replicas: 5 } }'],
-])('%s is passed over for %s', (first, own) => {
-  const folder = saved('compose.yml', `services:\n  first: ${first}\n  own: ${own}\n`);
-  expect(survey(folder, []).findings.image?.from).toBe('compose.yml (own)');
-});
-
-test('a proxy is tested where there is nothing else', () => {
-  const folder = saved('compose.yml', 'services:\n  edge: { image: haproxy }\n');
-  expect(survey(folder, []).findings.image?.value).toBe('haproxy');
 });
 
 test.each([

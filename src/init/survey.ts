@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { composeFindings, composeProblem, stockServersIn } from './compose.ts';
+import { surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings } from './dockerfile.ts';
 import { firstOf, type Findings, type Found } from './findings.ts';
 import {
@@ -21,6 +21,7 @@ export interface Survey {
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
   readonly findings: Findings;
+  readonly compose: ComposeSurvey | undefined;
   /** Why files could not be parsed. */
   readonly broken: readonly Found<string>[];
   /** Databases and brokers that are used here, each once. */
@@ -33,8 +34,6 @@ export interface Survey {
   readonly hasDsp: boolean;
 }
 
-const composeFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
-
 /** `taken` are names that no system of a user's may have. */
 export function survey(folder: string, taken: readonly string[]): Survey {
   const here = resolve(folder);
@@ -42,13 +41,9 @@ export function survey(folder: string, taken: readonly string[]): Survey {
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(here, file)));
   const name = systemName(fromPackage.name?.value ?? basename(here), taken);
   const dockerfile = readProjectFile(join(here, 'Dockerfile'));
-  const composed = composeFiles.map((file) => ({
-    file,
-    text: readProjectFile(join(here, file)) ?? '',
-  }));
+  const { compose, problem } = surveyCompose(here, name);
   const program = fromPackage.program?.value;
   const findings = firstOf([
-    ...composed.map(({ file, text }) => composeFindings(text, name, file)),
     dockerfile === undefined ? {} : dockerfileFindings(dockerfile, name),
     fromPackage,
     program === undefined
@@ -60,14 +55,11 @@ export function survey(folder: string, taken: readonly string[]): Survey {
   return {
     name,
     findings,
-    broken: [
-      { from: 'package.json', value: packageProblem(manifest) },
-      ...composed.map(({ file, text }) => ({ from: file, value: composeProblem(text) })),
-    ].filter((each): each is Found<string> => each.value !== undefined),
-    stock: onceEach([
-      ...composed.flatMap(({ file, text }) => stockServersIn(text, file)),
-      ...serversOfDrivers(dependencies),
-    ]),
+    compose,
+    broken: [{ from: 'package.json', value: packageProblem(manifest) }, problem].filter(
+      (each): each is Found<string> => each?.value !== undefined,
+    ),
+    stock: onceEach([...(compose?.stock ?? []), ...serversOfDrivers(dependencies)]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
     hasDsp: foldersUpFrom(here).some((each) =>

@@ -29,24 +29,10 @@ describe('what is written', () => {
     const { text } = written({
       'package.json': '{"name":"@acme/kv","scripts":{"start":"node kv.js"}}',
       Dockerfile: 'EXPOSE 80 81\nVOLUME /var/kv',
-      'compose.yml':
-        'services:\n  kv:\n    image: acme/kv:3\n    environment: { LOG: debug, me: kv, "a-b": "1" }',
     });
-    expect(text).toContain("// From compose.yml (kv)\n  image: 'acme/kv:3',");
     expect(text).toContain("// From package.json (start)\n  command: ['node', 'kv.js'],");
     expect(text).toContain('// From Dockerfile (EXPOSE)\n  ports: { client: 80, peers: [81] },');
     expect(text).toContain("dataFolder: '/var/kv',");
-    expect(text).toContain(`  // From compose.yml (kv)
-  // FILL IN: how a member gets its name, its address and its peers.
-  environment: ({ id, members, listenHost, dataFolder }) => ({
-    LOG: 'debug',
-    me: id,
-    'a-b': '1',
-    MEMBERS: members.join(','),
-    HOST: listenHost,
-    DATA_FOLDER: dataFolder,
-  }),
-`);
     expect(text).toContain("systems: { 'kv': server }");
   });
 

@@ -3,14 +3,17 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../config/load.ts';
 import { environmentError, messageOf, usageError } from '../core/errors.ts';
+import { composeScaffold, composeSystemOf } from './compose-scaffold.ts';
 import { scaffold } from './scaffold.ts';
 import type { Survey } from './survey.ts';
 
 /** Returns its path. Throws a usage error where a configuration exists already. */
 export function writeConfig(folder: string, surveyed: Survey): string {
   const path = newConfigPath(folder, surveyed.isModule);
+  const system = composeSystemOf(surveyed);
+  const text = system ? composeScaffold(surveyed, system) : scaffold(surveyed);
   try {
-    writeFileSync(path, scaffold(surveyed), { flag: 'wx' });
+    writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') throw alreadyExists(path);
     throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);

@@ -12,6 +12,7 @@ const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] 
   ['nothing', {}],
   ['a-package', { 'package.json': '{"name":"kv","type":"module","main":"kv.js"}', 'kv.js': '' }],
   ['a-dockerfile', { Dockerfile: 'FROM scratch\nEXPOSE 2379 2380\nVOLUME /var/kv\n' }],
+  ['a-database', { 'server.js': '', 'compose.yaml': 'services:\n  cache: { image: redis }\n' }],
   [
     'all-of-them',
     {
@@ -21,12 +22,6 @@ const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] 
   it-s:
     image: "kv:'1'"
     ports: ["80:80"]
-    environment:
-      NODE_NAME: it-s
-      HOST: here
-      PEERS: a,b
-      TOKEN:
-      'a.b': "\${X}'\\\`"
 `,
     },
   ],
@@ -52,10 +47,14 @@ test.each(servers)(
     );
     const listed = await project.dsp('list', 'systems', '--config', path, '--json');
     const system = (JSON.parse(listed.stdout) as { name: string }[]).at(-1)!.name;
-    if (name === 'a-dockerfile')
+    if (name === 'a-dockerfile' || name === 'all-of-them')
       expect(planned.stderr).toContain(
         'has an image and no command, so it runs in containers only',
       );
+    else if (name === 'a-database')
+      expect(JSON.parse(planned.stdout)).toMatchObject({
+        roles: [{ name: 'cache' }, { name: system, count: 2, servesClients: true }],
+      });
     else expect(JSON.parse(planned.stdout)).toMatchObject({ system, nodes: 3 });
   },
 );

@@ -1,0 +1,39 @@
+/** A service with PostgreSQL and Redis from one Compose file, from `dsp init` to a verdict. */
+import { cpSync, globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { hasProgram, isAvailable } from '../support/needs.ts';
+import { hasNetworks } from '../support/networks.ts';
+import { ownProject, type OwnProject } from '../support/own-project.ts';
+
+const initdb = '/usr/lib/postgresql/*/bin/initdb';
+const canRun =
+  hasNetworks &&
+  hasProgram('redis', 'redis-server') &&
+  isAvailable('postgresql', globSync(initdb).length > 0 ? undefined : `${initdb} is missing`);
+
+let project: OwnProject;
+beforeAll(async () => {
+  project = await ownProject([]);
+  cpSync(new URL('../fixtures/compose/shop', import.meta.url), project.folder, { recursive: true });
+  await project.dsp('init');
+});
+afterAll(() => project[Symbol.dispose]());
+
+test.runIf(canRun)('it runs as processes, and the keys without effect are named', async () => {
+  const flags = ['--nemesis', 'kill', '--option', 'kill.target=db', '--time-limit', '6', '--json'];
+  const { stdout, stderr } = await project.dsp('test', ...flags);
+  expect(stderr).toContain('compose.yaml: ignored in api: restart\n');
+  expect(JSON.parse(stdout) as VerdictFile).toMatchObject({ verdict: 'valid' });
+});
+
+test('a mistake in the file gets one sentence, and exit status 64', async () => {
+  const text = readFileSync(join(project.folder, 'compose.yaml'), 'utf8');
+  project.write('compose.yaml', text.replace('depends_on: [db]', 'depends_on: [database]'));
+  const { stderr, exitCode } = await project.dsp('test');
+  expect(stderr).toMatch(
+    /^dsp: compose\.yaml: services\.migrate depends on database, which is not/,
+  );
+  expect(exitCode).toBe(64);
+});
