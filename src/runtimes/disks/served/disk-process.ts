@@ -1,6 +1,6 @@
 /** The controller's side of a process that serves a node's disk. */
 import { spawn } from 'node:child_process';
-import { extname } from 'node:path';
+import { extname, resolve as resolvePath } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError } from '../../../core/errors.ts';
 import type { ServedDisk } from './served-disk.ts';
@@ -45,6 +45,8 @@ export interface DiskProcess {
   readonly pid: number;
   /** Runs a program in the mount namespace where the disk is, with the same working folder. */
   readonly prefix: readonly string[];
+  /** The same with another working folder. */
+  prefixIn(workingFolder: string): readonly string[];
   readonly disk: Calls;
 }
 
@@ -96,16 +98,17 @@ export function startDiskProcess(
       (...given: readonly unknown[]) => ask(call as keyof ServedDisk, given),
     ]),
   ) as unknown as Calls;
-  return { pid, prefix: inNamespaceOf(pid), disk };
+  const prefixIn = (workingFolder: string) => inNamespaceOf(pid, workingFolder);
+  return { pid, prefix: prefixIn('.'), prefixIn, disk };
 }
 
 /** Entering a mount namespace changes the working folder. */
-const inNamespaceOf = (pid: number): readonly string[] => [
+const inNamespaceOf = (pid: number, workingFolder: string): readonly string[] => [
   'nsenter',
   ...(isRoot ? [] : [`--user=/proc/${pid}/ns/user`, '--preserve-credentials']),
   `--mount=/proc/${pid}/ns/mnt`,
   'sh',
   '-c',
   'cd "$0" && exec "$@"',
-  process.cwd(),
+  resolvePath(workingFolder),
 ];

@@ -46,8 +46,9 @@ export function disksOfServers(
   return {
     ...served,
     async mounted(command) {
-      const { disk, prefix } = served.of(command.node);
-      await disk.open();
+      const diskProcess = served.of(command.node);
+      await diskProcess.disk.open();
+      const prefix = diskProcess.prefixIn(command.workingFolder ?? '.');
       const [file, ...args] = [...prefix, command.file, ...command.arguments];
       return { ...command, file: file!, arguments: args };
     },
