@@ -41,24 +41,28 @@ export function plannedRoles(
   clients: RolesDefinition['clients'],
 ): readonly PlannedRole[] {
   const serving = clientRoles(place, roles, clients);
-  const planned = Object.entries(roles).map(([name, role]): PlannedRole => {
-    const { count = 1, ports, faults = true, job = false } = role;
-    const [listens, hasPeers] = [ports !== undefined, ports?.peers?.length !== 0];
-    const isReplicated = hasPeers && (ports?.peers ?? role.status) !== undefined;
-    return {
-      name,
-      count,
-      listens,
-      hasPeers,
-      ...(isReplicated && { replicated: true }),
-      ...(role.next !== undefined && { upgradable: true }),
-      servesClients: serving.includes(name),
-      faults,
-      job,
-    };
-  });
+  const planned = Object.entries(roles).map(([name, role]) =>
+    plannedRole(name, role, serving.includes(name)),
+  );
   refuseBadNames(place, roles, planned);
   return planned;
+}
+
+function plannedRole(name: string, role: RoleDefinition, servesClients: boolean): PlannedRole {
+  const { count = 1, ports, faults = true, job = false } = role;
+  const [listens, hasPeers] = [ports !== undefined, ports?.peers?.length !== 0];
+  const isReplicated = hasPeers && (ports?.peers !== undefined || role.status !== undefined);
+  return {
+    name,
+    count,
+    listens,
+    hasPeers,
+    ...(isReplicated && { replicated: true }),
+    ...(role.next !== undefined && { upgradable: true }),
+    servesClients,
+    faults,
+    job,
+  };
 }
 
 function refuseUnknown(field: string, name: string, roles: RoleDefinitions): void {

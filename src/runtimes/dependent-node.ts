@@ -22,13 +22,14 @@ export async function relaunching(
   let wanted: 'running' | 'paused' | 'dead' = 'running';
   let isWaiting = false;
   const killed = Promise.withResolvers<void>();
+  const isPaused = () => wanted === 'paused';
   const supervise = async (): Promise<string> => {
     for (;;) {
       const how = await current.ended;
       isWaiting = wanted !== 'dead' && isStartingUp(node);
       if (!isWaiting) return how;
       do await Promise.race([sleep(clock, relaunchDelayMs * nsPerMs), killed.promise]);
-      while (wanted === 'paused');
+      while (isPaused());
       launching = wanted === 'dead' ? launching : launch().then((next) => (current = next));
       const isLaunched = await launching.then(Boolean, () => false);
       isWaiting = false;

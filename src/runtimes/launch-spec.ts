@@ -22,7 +22,7 @@ export interface NodePlacement extends Pick<
   'runtime' | 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder'
 > {
   /** The IP address at which the node reaches this one, which may be itself. */
-  ipAddressOf(node: NodeId): string;
+  readonly ipAddressOf: (node: NodeId) => string;
 }
 
 export type Launched = Pick<ClusterSpec, 'system' | 'topology' | 'seed' | 'options'>;

@@ -68,7 +68,7 @@ export interface Program {
   /** Absent for one that runs on this host only. `--image` overrides it. */
   readonly image?: string;
   /** Program and arguments; absent to use the image's own, and then it runs in containers only. */
-  command?(node: RoleNode): readonly string[];
+  readonly command?: (node: RoleNode) => readonly string[];
   environment?(node: RoleNode): Readonly<Record<string, string>>;
 }
 
