@@ -97,7 +97,9 @@ for (const server of servers)
     );
     const starts = logs.join('').match(/ready (to accept|for) connections/gi);
     expect(starts?.length).toBeGreaterThan(1);
-    expect(sharedMemory()).toEqual(before);
+    // Another test file may be building a template, which has such memory for a few seconds.
+    const added = () => sharedMemory().filter((name) => !before.includes(name));
+    await expect.poll(added, { timeout: 60_000 }).toEqual([]);
   });
 
 describe('one sentence names', () => {

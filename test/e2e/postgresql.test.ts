@@ -43,7 +43,9 @@ describe.runIf(isInstalled)('PostgreSQL', () => {
     const levels = '--option isolation=repeatable-read --option consistency=snapshot-isolation';
     const { stdout } = await run(`npx dsp test --time-limit 10 --workload append ${levels}`);
     expect(JSON.parse(stdout) as VerdictFile).toMatchObject({ verdict: 'valid' });
-    expect(sharedMemory()).toEqual(shared);
+    // Another test file may be building a template, which has such memory for a few seconds.
+    const added = () => sharedMemory().filter((name) => !shared.includes(name));
+    await expect.poll(added, { timeout: 60_000 }).toEqual([]);
   });
 });
 
