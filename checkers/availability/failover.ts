@@ -22,7 +22,7 @@ export const undeclaredPort = 'undeclared-port';
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
   const faults = disturbancesIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
-  // Among other roles, a single database has nobody to replace it.
+  // Among other roles, a single database has no replacement.
   const groups = roles.filter(
     (role) => role.replicated && (role.nodes.length > 1 || roles.length === 1),
   );

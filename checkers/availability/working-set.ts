@@ -2,7 +2,7 @@
  * Finds nodes that could certainly serve clients together, as far as faults decide it.
  *
  * A majority of all nodes says nothing about a system with roles: three instances of five nodes
- * serve nobody while the only database is down. So each role must be able to do its part:
+ * serve no client while the only database is down. So each role must be able to do its part:
  *
  * - A replicated role needs a connected majority.
  * - Any other role behind the service needs all its nodes. They may be shards.

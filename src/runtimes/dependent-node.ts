@@ -2,7 +2,7 @@
  * Nodes whose readiness takes more than a status request.
  *
  * Many services exit during startup when their database is down, and rely on being started again.
- * That is no bug, so a restarted node that depends on other roles is relaunched until it has been
+ * That is correct, so a restarted node that depends on other roles is relaunched until it has been
  * ready once. One that never gets there fails the check of recovery; an exit after that is a crash.
  */
 import { type Deployment, roleAt } from '../core/roles.ts';
