@@ -22,6 +22,7 @@ const model: OwnModel<number, number> = {
 test.each(['description', 'says'])('users describe what they define with %s', (field) => {
   const file = {
     name: 'dsp.config.ts',
+    path: 'dsp.config.ts',
     systems: {
       mine: changed({
         [field]: 'my kv',
@@ -39,7 +40,11 @@ test.each(['description', 'says'])('users describe what they define with %s', (f
 });
 
 test('another name is an unknown field', () => {
-  const file = { name: 'dsp.config.ts', systems: { mine: changed({ tells: 'my kv' }) } };
+  const file = {
+    name: 'dsp.config.ts',
+    path: 'dsp.config.ts',
+    systems: { mine: changed({ tells: 'my kv' }) },
+  };
   expect(() => systemsIn(file as unknown as Parameters<typeof systemsIn>[0], [])).toThrow(
     'systems.mine.tells is not a field of a system',
   );
