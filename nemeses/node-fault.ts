@@ -26,6 +26,7 @@ import {
   targetNames,
   targetOption,
 } from './targets.ts';
+import { unlessUnused } from './unused-role.ts';
 
 export interface NodeFault {
   readonly family: string;
@@ -97,16 +98,17 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
       const why = await kinds?.whyNot(cluster, start);
       if (why !== undefined) return { outcome: 'skipped', evidence: { why } };
       const { targets, within, evidence } = await resolveTarget(start, cluster);
-      const report = await applyToAll(fault, within, targets, start);
+      const report = await applyToAll(fault, { cluster: within, whole: cluster }, targets, start);
       return { ...report, evidence: { ...evidence, ...report.evidence } };
     },
     heal: (cluster) => undoAll(fault, cluster),
   };
 }
 
+/** `cluster` may be restricted to the role of the targets. */
 async function applyToAll(
   fault: NodeFault,
-  cluster: Cluster,
+  { cluster, whole }: Readonly<Record<'cluster' | 'whole', Cluster>>,
   targets: readonly NodeId[],
   start: object,
 ): Promise<FaultReport<object>> {
@@ -122,7 +124,8 @@ async function applyToAll(
   const more = Object.keys(struck).length === 0 ? {} : { struck };
   const evidence = { before, after, ...more, failures };
   const effect = effects.find(({ hit }) => hit) ?? effects[0];
-  const measure = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
+  const ofFault = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
+  const measure = unlessUnused(whole, running, ofFault);
   const report = { evidence, ...(measure && { measure }) };
   if (running.length === 0) return { outcome: 'skipped', ...report };
   const isInstalled = running.every((node) => after[node] === fault.leaves);

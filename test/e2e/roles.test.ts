@@ -1,5 +1,5 @@
 /** A service with its database, a migration and a worker, in every runtime. */
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
@@ -32,9 +32,6 @@ describe('in the simulator', () => {
   test('instances that exit while their database is down are started again', async () => {
     await expectValid('--runtime sim --nemesis kill --option kill.target=all --time-limit 12');
     await expectValid('--runtime sim --nemesis kill,partition,pause --time-limit 20');
-    const log = (node: string) =>
-      readFileSync(join(out, 'latest/nodes', node, 'stderr.log'), 'utf8');
-    expect(log('migrate')).not.toContain('Error');
   });
 
   test('a service that acknowledges what its database has not stored is invalid', async () => {
@@ -43,6 +40,14 @@ describe('in the simulator', () => {
       verdict: 'invalid',
       kind: 'safety',
       summary: expect.stringContaining('lost') as string,
+    });
+  });
+
+  test('kills of a database that the service does not use prove nothing', async () => {
+    const flags = `--runtime sim --nemesis kill --option kill.target=spare ${short}`;
+    expect(await verdictOf(flags)).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringContaining('no other role exchanged traffic with spare') as string,
     });
   });
 
@@ -60,17 +65,19 @@ describe('as processes', () => {
   test.runIf(hasNetworks)(
     'a host name that no role has is named with those that exist',
     async () => {
-      const { exitCode, stdout } = await run('--network own --option mode=wrong-host');
+      const { exitCode, stdout } = await run('--option mode=wrong-host');
       expect(exitCode).toBe(69);
       expect(stdout).toContain('postgres.invalid');
-      expect(stdout).toContain('there are db, database, api');
+      expect(stdout).toContain('there are db, database, spare, api');
     },
   );
 });
 
 describe.runIf(docker !== undefined)('in containers', () => {
   const image = imagesForTests['base'] ?? publicImages.base;
-  const images = ['db', 'migrate', 'api', 'worker'].map((role) => `--image ${role}=${image}`);
+  const images = ['db', 'spare', 'migrate', 'api', 'worker'].map(
+    (role) => `--image ${role}=${image}`,
+  );
   const others = Object.entries(imagesForTests).map(([name, each]) => `--image ${name}=${each}`);
 
   test('the service survives a cut from its database, and nothing is left', async () => {

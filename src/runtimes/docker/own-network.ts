@@ -54,7 +54,7 @@ export async function connectDirectly(
       client: (node) => places.client(node),
     },
     toxiproxy,
-    members: () => inOwnNetwork(network),
+    members: () => inOwnNetwork(network, spec),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

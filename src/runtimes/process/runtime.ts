@@ -119,7 +119,7 @@ async function openBackend(
       versions,
       hasOtherStorage: !usesEnv(system),
       // In a separate network, a node has no way around the links.
-      ...(network ? inOwnNetwork(network) : besideLinks(spec, places, processes)),
+      ...(network ? inOwnNetwork(network, spec) : besideLinks(spec, places, processes)),
       toxiproxy: proxy,
       ...clientsBy(spec, (node) => places.client(node)),
       lost: neverLost,

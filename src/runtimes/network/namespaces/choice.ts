@@ -3,12 +3,13 @@
  *
  * A server that needs something outside the cluster, such as a database on this host, does not
  * start there. With `auto` the cluster is then started again in the host's network, so that a
- * configuration works on every machine.
+ * configuration works on every machine. A system with roles is not: it brings its database, and a
+ * forgotten `localhost` in its settings must not lead the load into the developer's own.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { NetworkChoice } from '../../../core/plan.ts';
-import { usesEnv } from '../../../core/roles.ts';
+import { usesEnv, type Deployment } from '../../../core/roles.ts';
 import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { isAddressProblem } from '../../error-line.ts';
 import { isUnknownHost } from '../../failed-start.ts';
@@ -72,29 +73,31 @@ export class NeedsUsualNetwork extends DspError {
 }
 
 /** The members of a cluster that say what its own network means for it. */
-export const inOwnNetwork = (network: Network): Required<Pick<Cluster, 'network' | 'explain'>> => ({
+export const inOwnNetwork = (
+  network: Network,
+  { system }: Deployment,
+): Required<Pick<Cluster, 'network' | 'explain'>> => ({
   network: 'each node has a network of its own',
-  explain: (error) => withOutside(error, network),
+  explain: (error) => withOutside(error, network, system.plannedRoles === undefined),
 });
 
 /**
  * Adds to an error of the environment what nodes have tried to reach outside. Any other error, such
  * as an interruption, has another cause.
  */
-async function withOutside(thrown: unknown, network: Network): Promise<unknown> {
+async function withOutside(thrown: unknown, network: Network, mayRetry: boolean): Promise<unknown> {
   if (!(thrown instanceof DspError) || thrown.code !== 'environment') return thrown;
   const attempts = await network.outside();
   if (attempts.length === 0) return thrown;
   const outside = attempts.slice(0, 3).join(', ');
-  return new NeedsUsualNetwork(
-    messageOf(thrown),
-    // A look-up of a name is the only attempt of a server whose host name no role has.
+  // A look-up of a name is the only attempt of a server whose host name no role has.
+  const hint =
     isUnknownHost(thrown.message) && thrown.hint !== undefined
       ? thrown.hint
-      : `it tried to reach ${outside}, outside its own network; --network host lets it`,
-    `they tried to reach ${outside}`,
-    thrown,
-  );
+      : `it tried to reach ${outside}, outside its own network; --network host lets it`;
+  return mayRetry
+    ? new NeedsUsualNetwork(messageOf(thrown), hint, `they tried to reach ${outside}`, thrown)
+    : environmentError(messageOf(thrown), hint, thrown);
 }
 
 function emptyFolder(folder: string): void {

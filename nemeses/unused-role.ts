@@ -1,0 +1,31 @@
+/**
+ * A service that is configured with another database, or falls back to memory, survives every kill
+ * of the database that dsp started. Such a fault proves nothing.
+ */
+import type { NodeId } from '../src/core/ids.ts';
+import type { FaultEffect } from '../src/core/seams/nemesis.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
+import { roleOf } from '../src/core/topology.ts';
+
+type Measure = () => Promise<FaultEffect>;
+
+/** Extends the measurement of a fault of these nodes, if they are there for other roles only. */
+export function unlessUnused(
+  { topology, links }: Cluster,
+  targets: readonly NodeId[],
+  measure: Measure | undefined,
+): Measure | undefined {
+  const roles = [...new Set(targets.map((node) => roleOf(topology, node)!))];
+  if (roles.length === 0 || roles.some(({ listens, servesClients }) => servesClients || !listens))
+    return measure;
+  const isInside = (host: string) => roles.some(({ nodes }) => nodes.includes(host as NodeId));
+  return async () => {
+    for (const link of links.all.filter(({ from, to }) => isInside(from) !== isInside(to)))
+      if (await links.wasUsed(link, 'blackhole')) return measure?.() ?? { hit: true };
+    const names = roles.map(({ name }) => name).join(' or ');
+    return {
+      hit: false,
+      why: `no other role exchanged traffic with ${names}; check that they use it as their host name`,
+    };
+  };
+}
