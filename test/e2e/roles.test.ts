@@ -1,6 +1,5 @@
 /** A service with its database, a migration and a worker, in every runtime. */
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
