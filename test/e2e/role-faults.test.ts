@@ -69,8 +69,9 @@ describe('a correct service', () => {
   });
 
   test('has its leader found within the role that has one', async () => {
-    const { exitCode, faults } = await run('--nemesis pause --option pause.target=leader');
-    expect(exitCode).toBe(0);
+    const { stdout, faults } = await run('--nemesis pause --option pause.target=leader');
+    // The service never uses this role, so the pauses prove nothing.
+    expect(stdout).toMatch(/^unknown \(vacuous\): .*no other role exchanged traffic with locks/);
     expect(distinct(faults.map(({ label }) => label))).toEqual(['locks:leader, locks-2']);
   });
 });
