@@ -62,7 +62,7 @@ const configOf = ({
   });
   export default defineConfig({
     systems: { store }, system: 'store', workload: 'set', concurrency: 2, rate: 20,
-    timeLimit: 3, calmSeconds: [1, 1], faultSeconds: [0.3, 0.3],
+    timeLimit: 10, calmSeconds: [6, 6], faultSeconds: [0.3, 0.3], operationTimeoutMs: 5000,
   });`;
 
 let project: OwnProject;
