@@ -12,10 +12,9 @@ export function connectedMajority(
   nodes: readonly string[],
   disturbances: readonly Pick<Disturbance, 'touched'>[],
 ): readonly string[] | undefined {
-  if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
-  const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));
-  const isCut = (a: string, b: string): boolean =>
-    touched.has(`${a}→${b}`) || touched.has(`${b}→${a}`);
+  const affected = affectedBy(disturbances);
+  if (affected === undefined) return undefined;
+  const { touched, isCut } = affected;
   let left = nodes.filter((node) => !touched.has(node) && !isCut(clientsHost, node));
   while (left.length >= majorityOf(nodes.length)) {
     const cuts = left.map((node) => left.filter((other) => isCut(node, other)).length);
@@ -25,4 +24,20 @@ export function connectedMajority(
     left = left.toSpliced(worst, 1);
   }
   return undefined;
+}
+
+interface Affected {
+  /** The names of nodes and links. */
+  readonly touched: ReadonlySet<string>;
+  /** Whether the link between two hosts is affected in either direction. */
+  readonly isCut: (a: string, b: string) => boolean;
+}
+
+/** What these faults affect together; undefined if that is unknown for any of them. */
+export function affectedBy(
+  disturbances: readonly Pick<Disturbance, 'touched'>[],
+): Affected | undefined {
+  if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
+  const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));
+  return { touched, isCut: (a, b) => touched.has(`${a}→${b}`) || touched.has(`${b}→${a}`) };
 }

@@ -4,20 +4,11 @@ import type { Entry } from '../../src/core/history/entry.ts';
 import { linkName, type NodeId, nodeIds } from '../../src/core/ids.ts';
 import { bothWays, partitionShapes } from '../../nemeses/partition-shapes.ts';
 import { connectedMajority } from './connected-majority.ts';
+import { type Event, phase } from './events.fixture.ts';
 import { stallsIn } from './stalls.ts';
 
 const nodes = nodeIds(5);
 const [n1, n2, n3, n4, n5] = nodes as [NodeId, NodeId, NodeId, NodeId, NodeId];
-
-type Event = Omit<Entry, 'index' | 'timeNs'> & { readonly second: number };
-
-const phase = (second: number, f: string, value: unknown = null): Event => ({
-  second,
-  process: 'phase',
-  type: 'info',
-  f,
-  value,
-});
 
 /**
  * One operation per second at each of these nodes during this period, all with the same outcome.

@@ -4,6 +4,7 @@ import type { Entry } from '../../src/core/history/entry.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import { serviceNodes, topologyOf } from '../../src/core/topology.ts';
 import { shopRoles, shopRolesWithEtcd } from '../../test/support/shop-roles.ts';
+import { type Event, phase } from './events.fixture.ts';
 import { failoverNotes } from './failover.ts';
 import { stallsIn } from './stalls.ts';
 import { workingSet } from './working-set.ts';
@@ -39,16 +40,6 @@ describe('the nodes that could serve', () => {
     expect(without('etcd-1')).toEqual(['etcd-1']);
     expect(without('etcd-1', 'etcd-2→etcd-3')).toBeUndefined();
   });
-});
-
-type Event = Omit<Entry, 'index' | 'timeNs'> & { readonly second: number };
-
-const phase = (second: number, f: string, value: unknown = null): Event => ({
-  second,
-  process: 'phase',
-  type: 'info',
-  f,
-  value,
 });
 
 const kill = (role: string, node: string, [from, to]: readonly [number, number]): Event[] => {

@@ -12,7 +12,7 @@
  * The history does not say which roles a request needs, so all count, a cache or a worker too.
  */
 import { clientsHost } from '../../src/core/ids.ts';
-import { connectedMajority } from './connected-majority.ts';
+import { affectedBy, connectedMajority } from './connected-majority.ts';
 import type { Disturbance } from './disturbances.ts';
 import type { RecordedRole } from './roles.ts';
 
@@ -21,10 +21,9 @@ export function workingSet(
   roles: readonly RecordedRole[],
   disturbances: readonly Pick<Disturbance, 'touched'>[],
 ): readonly string[] | undefined {
-  if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
-  const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));
-  const isCut = (a: string, b: string): boolean =>
-    touched.has(`${a}→${b}`) || touched.has(`${b}→${a}`);
+  const affected = affectedBy(disturbances);
+  if (affected === undefined) return undefined;
+  const { touched, isCut } = affected;
   const chosen: string[] = [];
   // Those that serve clients come last, because some of them may be cut from the rest.
   for (const role of roles.toSorted((a, b) => Number(a.servesClients) - Number(b.servesClients))) {
