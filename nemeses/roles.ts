@@ -13,7 +13,7 @@ export function restrict(cluster: Cluster, role: string | undefined): Cluster {
   return { ...cluster, nodes: { ...cluster.nodes, ids } };
 }
 
-/** Whether its nodes form a group of their own, which may have a leader and a quorum. */
+/** Whether its nodes form a cluster, which may have a leader and a quorum. */
 export const isReplicated = ({ replicated, nodes }: RoleNodes): boolean =>
   replicated === true && nodes.length > 1;
 

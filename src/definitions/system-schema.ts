@@ -178,7 +178,7 @@ const roleSchema = z.strictObject(
         {
           context: is('the path of a folder', isText),
           dockerfile: text('the path of a file'),
-          args: is('an object of texts', isTexts).optional(),
+          args: is('an object of strings', isTexts).optional(),
           target: text('the name of a stage'),
         },
         { error: "an object such as { context: '.' }" },

@@ -65,8 +65,8 @@ export async function liveRun(
   const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const needs = cast.nemeses.flatMap((nemesis) => nemesis.needs);
-  const told = { system, topology, seed, bugs, options, images };
-  const spec = { ...told, runFolder, keepDisks, needs, ...timeouts };
+  const common = { system, topology, seed, bugs, options, images };
+  const spec = { ...common, runFolder, keepDisks, needs, ...timeouts };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());

@@ -41,7 +41,7 @@ export interface RunningNode {
   kill(): Promise<void>;
   pause(): Promise<void>;
   resume(): Promise<void>;
-  /** Rejects while a starting node is not healthy by a check of its own. */
+  /** Rejects while a starting node fails its health check. */
   checkHealth?(): Promise<void>;
   /** Added to the time that it has to become ready. */
   readonly startPeriodMs?: number;

@@ -16,7 +16,7 @@ export interface Relay {
 
 const program = fileURLToPath(new URL(`./relay-main${extname(import.meta.url)}`, import.meta.url));
 
-/** Starts the relay in a process group of its own. `prefix` selects its namespace. */
+/** Starts the relay in a new process group. `prefix` selects its namespace. */
 export async function startRelay(
   prefix: readonly string[],
   onSpawn: (pid: number) => void,
