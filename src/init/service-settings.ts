@@ -1,0 +1,10 @@
+/** The settings that `dsp init` writes for a service. The gallery of examples runs with the same. */
+import type { SettingsInput } from '../config/schema.ts';
+
+/** Faults are short, because five kinds run at once and clients must still get work done. */
+export const serviceSettings = {
+  nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
+  faultSeconds: [0.5, 1.5],
+  calmSeconds: [1, 4],
+  timeLimit: 15,
+} satisfies SettingsInput;
