@@ -1,13 +1,22 @@
 /** Examples: what they claim can be read, and become commands. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { settings } from '../examples/services/shared/settings.ts';
 import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
+import { serviceSettings } from '../src/init/service-settings.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 
-test('every example says what it shows, but for the code of the tutorial', () => {
+test('every example says what it shows, but for the gallery and the code of the tutorial', () => {
   const examples = readExamples(folder);
-  expect(readdirSync(folder).filter((name) => !examples.has(name))).toEqual(['tutorial']);
+  expect(readdirSync(folder).filter((name) => !examples.has(name))).toEqual([
+    'services',
+    'tutorial',
+  ]);
+});
+
+test('the gallery runs with the settings that dsp init writes', () => {
+  expect(settings).toEqual(serviceSettings);
 });
 
 const written = {

@@ -1,0 +1,7 @@
+# One image for all services. A Compose file chooses its service with `working_dir`.
+FROM node:24-slim
+WORKDIR /app
+COPY package.json .
+RUN npm pkg delete devDependencies && npm install
+COPY . .
+CMD ["node", "server.js"]

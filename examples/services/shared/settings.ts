@@ -1,0 +1,21 @@
+/** What the configurations of all services share. */
+
+/** The settings that `dsp init` writes for a service. */
+export const settings = {
+  nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
+  faultSeconds: [0.5, 1.5] as [number, number],
+  calmSeconds: [1, 4] as [number, number],
+  timeLimit: 15,
+};
+
+export const options = {
+  fixed: {
+    description: 'whether the service runs with its fix [false]',
+    values: ['true', 'false'],
+  },
+};
+
+/** Passes `--option fixed` to a role, as the variable `FIXED`. */
+export const environment = (node: { options: { fixed?: string | undefined } }) => ({
+  FIXED: node.options.fixed ?? 'false',
+});
