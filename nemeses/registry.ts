@@ -9,6 +9,7 @@ import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
 import { flakyLink } from './flaky-link.ts';
 import { kill } from './kill.ts';
+import { lostReply } from './lost-reply.ts';
 import { membership } from './membership.ts';
 import { narrowLink } from './narrow-link.ts';
 import { partition } from './partition.ts';
@@ -29,6 +30,7 @@ export const nemeses = {
   'slow-link': slowLink,
   'narrow-link': narrowLink,
   'flaky-link': flakyLink,
+  'lost-reply': lostReply,
   'power-loss': powerLoss,
   clock,
   'slow-disk': slowDisk,

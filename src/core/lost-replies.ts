@@ -1,4 +1,5 @@
 /** The replies that the `lost-reply` nemesis dropped, as the history records them. */
+import { fields } from './fields.ts';
 import { type Entry, nemesisProcess } from './history/entry.ts';
 
 export interface LostReply {
@@ -14,10 +15,20 @@ export interface LostReply {
   readonly request?: string;
 }
 
-/** The completion of each `stop` lists the replies that its fault dropped. */
+/** The evidence of each `stop` lists the replies that its fault dropped, up to a limit. */
 export function lostRepliesIn(entries: Iterable<Entry>): LostReply[] {
   const process = nemesisProcess('lost-reply');
   return [...entries]
     .filter((entry) => entry.process === process && entry.type !== 'invoke')
-    .flatMap(({ value }) => (value as { lostReplies?: LostReply[] } | null)?.lostReplies ?? []);
+    .flatMap(({ value }) => {
+      const { lostReplies } = { ...fields(value), ...fields(fields(value)['evidence']) };
+      return Array.isArray(lostReplies) ? lostReplies.filter(isLostReply) : [];
+    });
+}
+
+/** A history is data, and may have any shape. */
+function isLostReply(value: unknown): value is LostReply {
+  const { atNs, from, to, mode, request = '' } = fields(value);
+  const areNames = [from, to, request].every((each) => typeof each === 'string');
+  return typeof atNs === 'number' && areNames && (mode === 'reset' || mode === 'hang');
 }

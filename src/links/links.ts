@@ -24,6 +24,7 @@ import {
 } from './link-state.ts';
 import { createMutex, type Mutex } from './mutex.ts';
 import type { Prober } from './probe.ts';
+import { openRoutes, type Relayed, type RelayOptions } from './replies/relayed.ts';
 import type { RunningToxiproxy } from './serve.ts';
 import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
 import type { ProxySpec } from './toxics.ts';
@@ -38,6 +39,8 @@ export interface LinksOptions {
   readonly prober: Prober;
   /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
   readonly countsRefusals?: boolean;
+  /** Listens in place of the proxies, which get free ports. It needs fixed ports to listen at. */
+  readonly relay?: RelayOptions | undefined;
 }
 
 /** One proxy of a link, for one port of its receiver. */
@@ -61,7 +64,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
   const { server, links, prober, proxyAddresses, countsRefusals = false } = options;
   const traffic = trafficIn(server.logFile);
   const toxiproxy = toxiproxyAt(server.apiUrl);
-  const known = await openProxies(toxiproxy, options).catch((error: unknown) => {
+  const { known, relayed } = await openProxies(toxiproxy, options).catch((error: unknown) => {
     toxiproxy[Symbol.dispose]();
     throw error instanceof ToxiproxyRefusal && error.status === 500
       ? environmentError(`the links cannot be opened: ${error.reason}`, undefined, error)
@@ -79,18 +82,23 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     kinds: readonly LinkFaultKind[] = allFaultKinds,
   ): Promise<void> {
     const { lanes, inTurn } = linkOf(link);
-    await inTurn(() => undoFaults(toxiproxy, link, lanes, kinds));
+    await inTurn(async () => {
+      if (kinds.includes('disconnect')) await relayed?.setRefused(link, false);
+      await undoFaults(toxiproxy, link, lanes, kinds);
+    });
   }
 
   return {
     all: links,
+    ...(relayed && { replies: relayed.replies }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {
       const { lanes, inTurn } = linkOf(link);
       await inTurn(async () => {
         await installFault(toxiproxy, link, lanes, fault);
-        if (fault.kind !== 'disconnect' || !countsRefusals) return;
-        if (!(await traffic.wasUsed(link))) await logRefusals(toxiproxy, lanes);
+        if (fault.kind !== 'disconnect') return;
+        if (countsRefusals && !(await traffic.wasUsed(link))) await logRefusals(toxiproxy, lanes);
+        else await relayed?.setRefused(link, true);
       });
     },
     heal,
@@ -131,22 +139,40 @@ interface OpenLink {
 
 async function openProxies(
   toxiproxy: Toxiproxy,
-  { links, proxyAddresses }: LinksOptions,
-): Promise<ReadonlyMap<string, OpenLink>> {
+  { links, proxyAddresses, relay }: LinksOptions,
+): Promise<{ known: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
+  const addressesOf = (link: Link) => proxyAddresses(link).map(relay ? atFreePort : (own) => own);
   const proxies = new Map(
-    links.map((link) => [linkName(link), proxiesFor(link, proxyAddresses(link))]),
+    links.map((link) => [linkName(link), proxiesFor(link, addressesOf(link))]),
   );
   const shown = await toxiproxy.populate([...proxies.values()].flat());
   const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
-  return new Map(
+  const listenOf = (proxy: string): Address => parseAddress(shown.get(proxy)!.listen);
+  const routes = links.flatMap((link) =>
+    proxyAddresses(link).map(({ listen }, i) => ({
+      link,
+      listen,
+      proxy: listenOf(proxiesOf(link)[i]!),
+    })),
+  );
+  const relayed = relay && (await openRoutes(relay, routes));
+  const known = new Map(
     hostPairsOf(links).map((pair) => {
       const [name, back] = [linkName(pair), linkName({ from: pair.to, to: pair.from })];
-      const address = parseAddress((shown.get(name) ?? shown.get(back))!.listen);
+      const routeOf = (wanted: string) => routes.find(({ link }) => linkName(link) === wanted);
+      const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
+      const address = relay ? listen : proxy;
       const lanes = lanesOf(pair, proxiesOf);
       return [name, { link: pair, address, lanes, inTurn: createMutex() }];
     }),
   );
+  return { known, relayed };
 }
+
+const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({
+  listen: { host: listen.host, port: 0 },
+  upstream,
+});
 
 /** The first has the link's name, the others the link's name and their port. */
 const proxiesFor = (link: Link, proxyAddresses: readonly ProxyAddresses[]): ProxySpec[] =>

@@ -25,6 +25,7 @@ export function familiesOf(runtime: string, kind: NodeKind, system?: System): st
         entry !== undefined &&
         missingCapabilities(entry, kind, nemesis.needs).length === 0 &&
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
+        (kind === 'server' || nemesis.isForServers !== true) &&
         (system === undefined || whyUseless(nemesis, system) === undefined),
     )
     .map(({ family }) => family);

@@ -17,6 +17,7 @@ const commonCapabilities: readonly Capability[] = [
   'links.slice',
   'links.reset',
   'links.break',
+  'links.lose-replies',
 ];
 
 /** Faults of the clocks and disks of node programs, injected through their Env. */
@@ -39,6 +40,10 @@ export const clockCapabilities: readonly Capability[] = hostCapabilities.filter(
 /** Whether the run has faults of the clocks or disks of nodes. */
 export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => hostCapabilities.includes(each));
+
+/** Whether the run's links must be prepared to lose replies. */
+export const losesReplies = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
+  needs.includes('links.lose-replies');
 
 export interface RuntimeTraits {
   readonly capabilities: ReadonlySet<Capability>;

@@ -66,6 +66,8 @@ export interface Nemesis {
   readonly needsLeader?: true;
   /** It has no effect on a system that has only one version. */
   readonly needsNextVersion?: true;
+  /** `all` leaves it out for dsp's own systems, whose planted bugs do not need it. */
+  readonly isForServers?: true;
   /** Calls of a session that it uses; it has no effect on a system that lacks one. */
   readonly needsCalls?: readonly string[];
   /** Names and descriptions for `--option NAME=VALUE`. */

@@ -5,6 +5,7 @@
  */
 import type { Clock, MonotonicTimeMs, WallTimeMs } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
+import type { LostReply } from '../lost-replies.ts';
 import type { Topology } from '../topology.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
@@ -28,6 +29,7 @@ export type Capability =
   | 'links.slice'
   | 'links.reset'
   | 'links.break'
+  | 'links.lose-replies'
   | 'clocks.offset'
   | 'clocks.drift'
   | 'clocks.strobe'
@@ -238,6 +240,29 @@ export interface Links {
    * has opened a connection, tried to, or sent a datagram. Probes and status requests do not count.
    */
   wasUsed(link: Link, kind: LinkFaultKind): Promise<boolean>;
+  /** Present if the run needs `links.lose-replies`. */
+  readonly replies?: Replies;
+}
+
+export interface ReplyFault extends Pick<LostReply, 'mode'> {
+  /** The chance of each reply to be lost, 0 to 1. */
+  readonly share: number;
+}
+
+export interface DroppedReplies {
+  readonly count: number;
+  /** The first of them, up to a limit. */
+  readonly listed: readonly LostReply[];
+}
+
+/** Loses replies on connections that the senders of links opened, except those of probes. */
+export interface Replies {
+  /** Replaces the fault that is in force. It affects existing connections too. */
+  lose(links: readonly Link[], fault: ReplyFault): Promise<void>;
+  /** How many were lost since the last healing. */
+  lostCount(): Promise<number>;
+  /** Ends the fault and resets connections that hang. Returns what was lost since the last call. */
+  heal(): Promise<DroppedReplies>;
 }
 
 /** A node's clocks, read at one moment of true time. */

@@ -3,12 +3,14 @@
  * addresses can be reached, and mounts the nodes' disks if these have faults. Its HTTP interface
  * for the controller: `POST /probe` returns a LinkProbe, `POST /accepts` a boolean, and `POST
  * /host` the result of a call of `Clocks` or `Disks`. `POST /empty` empties the disk of a node.
+ * `POST /relay` controls the relay that loses replies, which runs in the agent.
  */
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { messageOf } from '../../core/errors.ts';
 import { createLocalServer } from '../../core/http.ts';
 import { acceptsConnection, probeLink } from '../../links/probe.ts';
+import { createRelay } from '../../links/replies/relay.ts';
 import { injectHostFaults } from '../host-faults.ts';
 import type { AgentConfig, AgentQuestions } from './agent.ts';
 import { perform } from './host-calls.ts';
@@ -30,6 +32,7 @@ const answers: {
     probeLink(link, address, { greets, ask: Buffer.from(ask, 'base64') }, timeoutMs),
   '/accepts': ({ address, timeoutMs }) => acceptsConnection(address, timeoutMs),
   '/host': (call) => perform(nodesHost!, call),
+  '/relay': createRelay().call,
   '/empty': ({ node }) => injector!.emptyDisk(node),
 };
 

@@ -7,6 +7,7 @@ import type { Link, NodeId } from '../../core/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Topology } from '../../core/topology.ts';
+import type { RelayCall } from '../../links/replies/relay.ts';
 import { createTransport } from '../../links/transport.ts';
 import type { HostCall } from './host-calls.ts';
 
@@ -32,6 +33,7 @@ export interface AgentQuestions {
   };
   readonly '/accepts': { readonly address: Address; readonly timeoutMs: number };
   readonly '/host': HostCall;
+  readonly '/relay': RelayCall;
   readonly '/empty': { readonly node: NodeId };
 }
 

@@ -1,7 +1,10 @@
 /** How a run's containers are connected: by a gate in a network of Docker, or directly. */
+import { probeScripts } from '../../core/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/topology.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
+import type { CallRelay } from '../../links/replies/relay.ts';
+import { losesReplies } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes } from './connections.ts';
@@ -30,6 +33,7 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
   const networked = { ...run, network };
   await using starting = new AsyncDisposableStack();
   const gate = starting.use(await startGate(networked, signal));
+  const call: CallRelay = (asked) => gate.agent.ask('/relay', asked);
   const links = starting.use(
     await openLinks({
       server: gate,
@@ -37,6 +41,9 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
       proxyAddresses: (link) => gate.proxyAddresses(link),
       prober: gate.prober,
       countsRefusals: true,
+      relay: losesReplies(spec)
+        ? { call, scripts: probeScripts(spec), seed: spec.seed }
+        : undefined,
     }),
   );
   const started = starting.move();

@@ -5,10 +5,12 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { proberFor } from '../../links/probe.ts';
 import { startToxiproxy } from '../../links/serve.ts';
+import { losesReplies } from '../capabilities.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
 import type { Places } from './places.ts';
+import { startReplyRelay } from './reply-relay.ts';
 
 interface LinksIn {
   /** See `Plan`. */
@@ -32,6 +34,9 @@ export async function startLinks(
   const { topology, seed, runFolder } = spec;
   const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
+  const relay = losesReplies(spec)
+    ? starting.use(startReplyRelay(places.toxiproxyIn, (pid) => onSpawn(pid, 'relay of replies')))
+    : undefined;
   const server = starting.use(
     await startToxiproxy(
       {
@@ -52,6 +57,7 @@ export async function startLinks(
     prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
     // In separate networks the firewall sees them.
     countsRefusals: network === undefined,
+    relay: relay && { call: relay.call, scripts, seed },
   });
   const links = starting.use(network ? withCuts(opened, network) : opened);
   const started = starting.move();

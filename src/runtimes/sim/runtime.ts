@@ -14,7 +14,7 @@ import { usesEnv, nameOfRole } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { topologyOf } from '../../core/topology.ts';
-import { runtimeTraits } from '../capabilities.ts';
+import { losesReplies, runtimeTraits } from '../capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import type { HealthChecks } from '../health.ts';
 import type { Launch } from '../nodes.ts';
@@ -24,6 +24,7 @@ import { describeConditions } from './conditions.ts';
 import { simulatedDisks } from './disk/disks.ts';
 import { simulatedLinks } from './network/links.ts';
 import type { Delivery } from './network/network.ts';
+import { simulatedReplies } from './network/replies.ts';
 import { conditionsOf } from './options.ts';
 import { isNodeJs, programOf } from './node-command.ts';
 import { outputInFolder, type SimulationOutput } from './output.ts';
@@ -135,7 +136,11 @@ function openBackend(
     },
     cluster: {
       clock,
-      links: { ...simulatedLinks(simulation, spec.topology.links), ...programs.links },
+      links: {
+        ...simulatedLinks(simulation, spec.topology.links),
+        ...programs.links,
+        ...(losesReplies(spec) && { replies: simulatedReplies(simulation.network) }),
+      },
       toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),

@@ -1,5 +1,6 @@
 /** Joins two TCP connections, so that each peer sees the other's data, half-close and reset. */
 import type { Socket } from 'node:net';
+import { resetSocket } from '../../../links/reset-socket.ts';
 
 export function splice(one: Socket, other: Socket): void {
   forward(one, other);
@@ -9,13 +10,6 @@ export function splice(one: Socket, other: Socket): void {
 function forward(from: Socket, to: Socket): void {
   from.allowHalfOpen = true;
   from.setNoDelay(true);
-  from.on('error', () => reset(to));
+  from.on('error', () => resetSocket(to));
   from.pipe(to);
-}
-
-function reset(socket: Socket): void {
-  // libuv refuses to reset a socket whose shutdown is pending, and Node.js then leaks it.
-  const isShuttingDown = socket.writableEnded && !socket.writableFinished;
-  if (socket.destroyed || socket.connecting || isShuttingDown) socket.destroy();
-  else socket.resetAndDestroy();
 }

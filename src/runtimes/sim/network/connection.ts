@@ -2,9 +2,10 @@
  * One simulated connection with its two endpoints. Frames arrive in the order in which they were
  * sent, or not at all.
  */
-import { clientsHost } from '../../../core/ids.ts';
+import { clientsHost, type Link } from '../../../core/ids.ts';
 import type { LinkFault } from '../../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
+import type { Conversation } from '../../../links/replies/dropper.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
 import { isStreamPart, release, type StreamPart } from './stream-part.ts';
@@ -20,6 +21,8 @@ export class SimulatedConnection {
   readonly diallerPort: number;
   /** Whether frames are delivered uncopied. False for clients: workloads may mutate values. */
   readonly sharesFrames: boolean;
+  /** Present if its replies may be lost. */
+  readonly #conversation: Conversation | undefined;
   #acceptor: Endpoint | undefined;
   /** Links on which a blackhole has dropped a frame of this connection. */
   #droppedOn: Set<SimulatedLink> | undefined;
@@ -37,6 +40,20 @@ export class SimulatedConnection {
     this.forward = network.link(from.host, to);
     this.backward = network.link(to, from.host);
     this.dialler = new Endpoint(this, from, this.forward, events);
+    this.#conversation = from.isProbe
+      ? undefined
+      : network.dropper?.follow({ from: from.host, to } as Link, () => this.break('reset'));
+  }
+
+  /** Whether the frame, or the close, is a lost reply or follows one. */
+  losesAsReply(sender: Endpoint, frame: Frame | undefined): boolean {
+    const conversation = this.#conversation;
+    if (conversation === undefined) return false;
+    const data = frame && (isStreamPart(frame) ? frame.bytes : frame.kind);
+    const isRequest = sender === this.dialler;
+    // The receiver learns that a sender has given up, but not the other way round.
+    if (data === undefined || data.length === 0) return conversation.isBroken && !isRequest;
+    return !(isRequest ? conversation.sent(data) : conversation.answered());
   }
 
   /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
@@ -179,10 +196,10 @@ class Endpoint implements NetworkConnection {
     const { peer } = this;
     const isOpen = peer !== undefined && peer.state === 'open';
     const lose = isOpen && this.#link.isLossy ? this.#lossOf(frame) : undefined;
-    if (frame !== undefined) this.#report(frame, sentMs, isOpen && lose === undefined);
-    if (!isOpen) return;
-    if (lose === undefined) peer.process.run(() => peer.#receive(frame));
-    else lose();
+    const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
+    if (frame !== undefined) this.#report(frame, sentMs, arrives);
+    if (arrives) peer.process.run(() => peer.#receive(frame));
+    else lose?.();
   }
 
   #receive(frame: Frame | undefined): void {

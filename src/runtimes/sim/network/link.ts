@@ -45,6 +45,7 @@ export class SimulatedLink {
   readonly #usual: Random;
   readonly #slow: Random;
   readonly #jitter: Random;
+  readonly #replies: Random;
   readonly #installed = new Map<LinkFaultKind, LinkFault>();
   #faults = byKind(this.#installed);
 
@@ -61,6 +62,7 @@ export class SimulatedLink {
     this.#usual = own.fork('usual');
     this.#slow = own.fork('slow');
     this.#jitter = own.fork('jitter');
+    this.#replies = own.fork('replies');
   }
 
   /** The faults in force; at most one of each kind. */
@@ -117,6 +119,11 @@ export class SimulatedLink {
   sendingMs(bytes: number): number {
     const { limit } = this.#faults;
     return limit === undefined ? 0 : bytes / limit.kilobytesPerSec;
+  }
+
+  /** Decides whether a reply that arrives at `nowMs` is lost. */
+  replyFraction(nowMs: number): number {
+    return this.#replies.fractionAt(Math.round(nowMs * usPerMs));
   }
 
   #latencyMs(nowUs: number): number {

@@ -16,6 +16,7 @@ import type {
   DialEvents,
   Frame,
 } from '../../../../nodes/sdk/network.ts';
+import type { ReplyDropper } from '../../../links/replies/dropper.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NetworkConditions } from '../conditions.ts';
 import { ConnectionLosses } from './connection-losses.ts';
@@ -63,6 +64,8 @@ export class SimulatedNetwork {
   onDelivery: ((delivery: Delivery) => void) | undefined;
   /** Whether a frame of a node is delivered as the object that was sent, instead of a copy. */
   sharesFrames = false;
+  /** Present in runs that lose replies. */
+  dropper: ReplyDropper | undefined;
   readonly #random: Random;
   readonly #conditions: NetworkConditions;
   readonly #losses: ConnectionLosses;

@@ -1,0 +1,88 @@
+/**
+ * lost-reply: requests arrive and take effect, and some of their replies do not. The sender sees
+ * its connection reset, or waits until the fault is healed.
+ *
+ * It cannot tell such a request from one that never arrived, so it must either give up without
+ * calling it a failure, or repeat it in a way that the receiver recognises.
+ */
+import { linkName } from '../src/core/ids.ts';
+import type { Random } from '../src/core/random.ts';
+import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
+import type { Replies, ReplyFault } from '../src/core/seams/runtime.ts';
+import { cycle } from './cycle.ts';
+import {
+  drawLinkTargets,
+  linkTargetOption,
+  resolveLinks,
+  type TargetedLinks,
+} from './link-targets.ts';
+import { choice } from './options.ts';
+import { asksForLeader } from './targets.ts';
+
+const family = 'lost-reply';
+const modes = ['reset', 'hang'] as const;
+
+/** At the most, about half of the transactions of three statements get to their commit. */
+const [percentMin, percentMax] = [10, 20];
+
+/**
+ * Unless options say otherwise, most faults reset connections on all links. A narrower target
+ * often misses the link that matters, and hangs stop the clients after a few replies.
+ */
+const usualShare = 0.75;
+
+export const lostReply: Nemesis = {
+  family,
+  description: `delivers requests, and drops ${percentMin} to ${percentMax} % of their replies`,
+  needs: ['links.lose-replies'],
+  isForServers: true,
+  options: {
+    ...linkTargetOption(family),
+    [`${family}.mode`]:
+      'what becomes of a connection that lost a reply: reset, hang (silent until the fault is healed)',
+  },
+  asksForLeader: (options) => asksForLeader(family, options),
+  generator(context) {
+    const { random, stability, options, nodes } = context;
+    const drawTarget = drawLinkTargets(family, options, context);
+    const allowed = choice(options, `${family}.mode`, modes);
+    const draw = (drawn: Random, isFirst: boolean): ReplyFault & TargetedLinks => {
+      const isUsual = (what: string): boolean =>
+        !(`${family}.${what}` in options) &&
+        (isFirst || drawn.fork(`usual ${what}`).chance(usualShare));
+      const others = `${family}.mode` in options ? allowed : (['hang'] as const);
+      return {
+        mode: isUsual('mode') ? 'reset' : drawn.fork('mode').pick(others),
+        share: drawn.fork('share').integer(percentMin, percentMax) / 100,
+        ...(isUsual('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
+      };
+    };
+    return cycle({ random, stability, draw });
+  },
+  async apply({ value }, cluster) {
+    const drawn = value as ReplyFault & TargetedLinks;
+    const { mode, share, target, order } = drawn;
+    const { links, evidence } = await resolveLinks(drawn, cluster, 'reset');
+    if (links.length === 0)
+      return {
+        outcome: 'skipped',
+        evidence: { why: `${target} selects no link of ${order.length} nodes` },
+      };
+    const replies = cluster.links.replies!;
+    await replies.lose(links, { mode, share });
+    return {
+      outcome: 'installed',
+      evidence: { ...evidence, links: links.map(linkName) },
+      measure: () => effectOn(replies),
+    };
+  },
+  async heal(cluster) {
+    const { count, listed } = await cluster.links.replies!.heal();
+    return { outcome: 'installed', evidence: { lost: count, lostReplies: listed } };
+  },
+};
+
+const effectOn = async (replies: Replies): Promise<FaultEffect> =>
+  (await replies.lostCount()) > 0
+    ? { hit: true }
+    : { hit: false, why: 'no reply was lost, because its links carried few requests or none' };

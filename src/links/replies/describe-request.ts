@@ -1,0 +1,118 @@
+/**
+ * Describes requests in a few words, from the bytes that a client sends: HTTP, PostgreSQL, MySQL
+ * and Redis. The words go into histories and reports, which people share, so they leave out what
+ * may be a secret: logins, query strings, string literals and the values of Redis commands.
+ */
+
+/** Enough for the statements of one round trip. */
+export const bytesDescribedMax = 4096;
+const wordsCharsMax = 80;
+
+/** Takes what a client sent before a reply. Undefined if it cannot be read, as under TLS. */
+export type RequestDescriber = (bytes: Uint8Array) => string | undefined;
+
+/**
+ * A describer for one connection. It should get every request, because PostgreSQL's clients prepare
+ * a statement once and then run it by name.
+ */
+export function requestDescriber(): RequestDescriber {
+  const prepared = new Map<string, string>();
+  return (sent) => {
+    const length = Math.min(sent.length, bytesDescribedMax);
+    const bytes = Buffer.from(sent.buffer, sent.byteOffset, length);
+    const words = http(bytes) ?? redis(bytes) ?? postgres(bytes, prepared) ?? mysql(bytes);
+    return words ? short(words) : undefined;
+  };
+}
+
+function short(words: string): string {
+  const line = words.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  return line.length > wordsCharsMax ? `${line.slice(0, wordsCharsMax).toWellFormed()}…` : line;
+}
+
+/** A request to a proxy names the whole URL, which may have a password. */
+function http(bytes: Buffer): string | undefined {
+  const line = /^([A-Z]+) (?:\w+:\/\/[^/\s]*)?([^\s?]*)\S* HTTP\/1\.\d\r\n/;
+  const [, method, path] = line.exec(bytes.toString('latin1')) ?? [];
+  return method && `${method} ${path}`;
+}
+
+/** The first argument of these is not a key. */
+const withoutKey = /^(?:AUTH|HELLO|MIGRATE|EVAL.*|ECHO|PING)$/;
+
+/** Each command with its first argument: `MULTI, INCR visits, EXEC`. */
+function redis(bytes: Buffer): string | undefined {
+  const text = bytes.toString('latin1');
+  const commands: string[] = [];
+  let at = 0;
+  const lengthAfter = (sign: string): number | undefined => {
+    const [whole, given, digits] = /^([*$])(\d+)\r\n/.exec(text.slice(at, at + 16)) ?? [];
+    if (whole === undefined || given !== sign) return undefined;
+    at += whole.length;
+    return Number(digits);
+  };
+  for (let count = lengthAfter('*'); count !== undefined; count = lengthAfter('*')) {
+    const words: string[] = [];
+    for (let i = 0; i < count; i++) {
+      const length = lengthAfter('$');
+      if (length === undefined) break;
+      if (i < 2) words.push(bytes.toString('utf8', at, at + length));
+      at += length + 2;
+    }
+    const [name = '', key = ''] = words;
+    const command = name.toUpperCase();
+    commands.push(withoutKey.test(command) ? command : `${command} ${key}`.trim());
+  }
+  return commands.length === 0 ? undefined : commands.join(', ');
+}
+
+const preparedMax = 1000;
+
+/** A message has a type, and a length that counts itself; the first of a connection has no type. */
+function postgres(bytes: Buffer, prepared: Map<string, string>): string | undefined {
+  if (bytes.length >= 8 && bytes.readUInt32BE(0) === bytes.length && bytes.readUInt16BE(4) === 3)
+    return 'login';
+  const run: string[] = [];
+  let parsed: string | undefined;
+  for (let at = 0; at + 5 <= bytes.length;) {
+    const type = String.fromCodePoint(bytes[at]!);
+    const length = bytes.readUInt32BE(at + 1);
+    if (!'QPBDECHSp'.includes(type) || length < 4 || length >= 2 ** 24) break;
+    if (type === 'p') return 'login';
+    const [first = '', second = ''] = bytes.toString('utf8', at + 5, at + 1 + length).split('\0');
+    if (type === 'Q') run.push(withoutLiterals(first, postgresLiteral));
+    if (type === 'B') run.push(prepared.get(second) ?? 'a prepared statement');
+    if (type === 'P') {
+      parsed = withoutLiterals(second, postgresLiteral);
+      if (prepared.size >= preparedMax) prepared.clear();
+      prepared.set(first, short(parsed));
+    }
+    at += 1 + length;
+  }
+  return run.length > 0 ? run.join('; ') : parsed && `PREPARE ${parsed}`;
+}
+
+const [comQuery, comPrepare, comExecute] = [0x03, 0x16, 0x17];
+
+/** A packet has a length of three bytes and a sequence number, which is 0 for a command. */
+function mysql(bytes: Buffer): string | undefined {
+  if (bytes.length < 5 || bytes[3] !== 0) return undefined;
+  const end = 4 + bytes.readUIntLE(0, 3);
+  if (Math.min(end, bytesDescribedMax) !== bytes.length) return undefined;
+  if (bytes[4] === comExecute) return 'a prepared statement';
+  if (bytes[4] !== comQuery && bytes[4] !== comPrepare) return undefined;
+  // With CLIENT_QUERY_ATTRIBUTES, the text follows the number of attributes and that of their sets.
+  const text = bytes.toString('utf8', bytes[5] === 0 && bytes[6] === 1 ? 7 : 5);
+  if (!/^\s*[a-z(/]/i.test(text)) return undefined;
+  return `${bytes[4] === comPrepare ? 'PREPARE ' : ''}${withoutLiterals(text, mysqlLiteral)}`;
+}
+
+/** A literal whose end was cut off reaches to the end of the text. */
+const postgresLiteral = /\be'(?:[^'\\]|\\.|'')*'?|'(?:[^']|'')*'?|(\$(?!\d)\w*\$).*?(?:\1|$)/gis;
+const mysqlLiteral = /'(?:[^'\\]|\\.|'')*'?|"(?:[^"\\]|\\.|"")*"?/gs;
+
+/** Comments go too: a quote in one would turn the literals after it inside out. */
+function withoutLiterals(sql: string, literal: RegExp): string {
+  const commentOrLiteral = new RegExp(`--[^\\n]*|/\\*.*?(?:\\*/|$)|${literal.source}`, 'gis');
+  return sql.replace(commentOrLiteral, (found) => (/^[-/]/.test(found) ? ' ' : '?')).trim();
+}
