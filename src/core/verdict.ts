@@ -6,6 +6,7 @@
  */
 
 import type { IsolationSummary } from './isolation.ts';
+import type { SequenceStep } from './sequence.ts';
 
 export type InvalidKind = 'safety' | 'liveness';
 
@@ -94,6 +95,8 @@ export interface Finding {
   readonly story?: readonly string[];
   /** The sentences of the story that come from traces, with their moments for the picture. */
   readonly clues?: readonly Clue[];
+  /** The picture of a finding about actions. */
+  readonly sequence?: readonly SequenceStep[];
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An
    * operation is identified by the index of its invocation, which is its number in all output.

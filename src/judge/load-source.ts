@@ -1,6 +1,5 @@
 /** Reads the history to judge from disk, with the run's traces and logs if there are any. */
 import { join } from 'node:path';
-import type { CheckInput } from '../core/seams/checker.ts';
 import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { traceOf } from '../core/trace.ts';
 import type { ReadHistory } from '../formats/history-builder.ts';
@@ -8,8 +7,9 @@ import { readHistoryFile } from '../formats/read-history.ts';
 import { readNodeLogs } from '../store/node-logs.ts';
 import { runFiles } from '../store/run-folder.ts';
 import type { CheckSource } from './request.ts';
+import type { StoryInput } from './story-input.ts';
 
-export interface LoadedSource extends CheckInput {
+export interface LoadedSource extends StoryInput {
   readonly history: ReadHistory;
 }
 
@@ -30,7 +30,7 @@ export async function loadSource(
         nodes: [],
       };
     case 'run': {
-      const [{ readPlan }, { readTraces }] = await importRunReaders();
+      const [{ readPlan }, { readTraces }, { readSimulatedRecord }] = await importRunReaders();
       const { folder } = source;
       const plan = readPlan(folder);
       return {
@@ -40,12 +40,18 @@ export async function loadSource(
         }),
         trace: readTraces(folder, plan),
         nodes: serviceNodes(topologyOf(plan)),
+        topology: topologyOf(plan),
+        ...readSimulatedRecord(folder),
         logs: () => readNodeLogs(folder),
       };
     }
   }
 }
 
-/** A history file needs neither of these, nor the schemas that they load. */
+/** A history file needs none of these, nor the schemas that they load. */
 export const importRunReaders = () =>
-  Promise.all([import('../store/read-run.ts'), import('../store/traces.ts')]);
+  Promise.all([
+    import('../store/read-run.ts'),
+    import('../store/traces.ts'),
+    import('../store/simulated-record.ts'),
+  ]);

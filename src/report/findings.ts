@@ -9,6 +9,7 @@ import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { counterexampleOf, drawnCounterexample } from './drawn-counterexample.ts';
 import { drawnPeriods } from './drawn-periods.ts';
+import { drawnSequence } from './drawn-sequence.ts';
 import { drawnTransactions } from './drawn-transactions.ts';
 import type { FindingEvidence } from './evidence-model.ts';
 import type { LogsAround } from './logs.ts';
@@ -100,6 +101,7 @@ function toReportFinding(
     operationsLeftOut: Math.max(0, places.size - operationsMax),
     faults,
     evidence,
+    sequence: drawnSequence(finding, context.logs),
     spaceTime: context.spaceTime && spaceTimeOf(moments, context.spaceTime),
   };
 }

@@ -10,6 +10,7 @@
 import type { RunCounts } from '../store/verdict-file.ts';
 import type { FindingEvidence } from './evidence-model.ts';
 import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model.ts';
+import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 
 export interface Report {
@@ -208,6 +209,8 @@ export interface ReportFinding {
   /** How many more operations it refers to than are listed here. */
   readonly operationsLeftOut: number;
   readonly evidence: FindingEvidence;
+  /** Only for a finding about actions. */
+  readonly sequence?: DrawnSequence | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;
 }

@@ -18,6 +18,7 @@ import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
 import { openRunLog, type RunLog } from '../store/run-log.ts';
 import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts';
+import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { differences } from './determinism.ts';
@@ -27,6 +28,7 @@ import { historyHeader, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './load-watch.ts';
 import { castOf } from './plan.ts';
+import { withCalls } from './record-calls.ts';
 import { keepDeliveries, recordMessages } from './record-messages.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
 import { watchRun, type RunSnapshot } from './watch.ts';
@@ -83,14 +85,16 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
     prepared: judge,
     ...(hasFailed ? { error: messageOf(failure) } : {}),
   });
-  const verdict = hasFailed
+  let verdict = hasFailed
     ? withFailure(judged, failure, { interrupted: options.signal.aborted })
     : judged;
   if (failure !== undefined)
     log.say(`failed: ${failure instanceof Error ? (failure.stack ?? '') : messageOf(failure)}`);
   log.say(`verdict ${verdict.verdict}: ${verdict.summary}`);
-  if (plan.runtime === 'sim' && !verdict.interrupted && failure === undefined)
+  if (plan.runtime === 'sim' && !verdict.interrupted && failure === undefined) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
+    verdict = await withCalls(verdict, folder, plan, options);
+  }
   writeVerdict(folder, verdict);
   return { folder, verdict };
 }
@@ -154,6 +158,7 @@ async function liveOnce(
   });
   watch.stopping();
   writer.flush();
+  writeInjected(folder, runtime.injected?.());
   if (options.checkDeterminism === true) await refuseDifferences(plan, folder, options);
 }
 

@@ -10,11 +10,11 @@ import { jsonCopy } from '../runtimes/sim/network/json-copy.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { firstFailure, messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
-import type { CheckInput } from '../core/seams/checker.ts';
 import { traceOf, type Traced } from '../core/trace.ts';
 import type { CheckResult } from '../core/verdict.ts';
 import { checkerOf } from '../definitions/own-check.ts';
 import { runChecks } from '../judge/run-checks.ts';
+import type { StoryInput } from '../judge/story-input.ts';
 import { outputInMemory } from '../runtimes/sim/output.ts';
 import { simRuntime, type SimRuntimeOptions } from '../runtimes/sim/runtime.ts';
 import { budgetOf, specsOf } from './judgements.ts';
@@ -26,7 +26,7 @@ import { verdictFrom, type RunVerdict } from './verdict-from.ts';
 import { withFailure } from './with-failure.ts';
 
 /** The data that a run would have written to disk. */
-export interface SimulatedRun extends CheckInput {
+export interface SimulatedRun extends StoryInput {
   /** In the order in which they happened. */
   readonly events: readonly Traced[];
   /**
@@ -38,18 +38,21 @@ export interface SimulatedRun extends CheckInput {
 export interface SimulateOptions extends Pick<SimRuntimeOptions, 'onDelivery' | 'system'> {
   /** Aborts to end the run early. */
   readonly signal?: AbortSignal;
+  /** Gets the clock of the run before anything starts. */
+  readonly useClock?: (nowNs: () => number) => void;
 }
 
 /** Runs the plan under the simulator, whatever runtime it names. */
 export async function simulate(
   plan: Plan,
   definitions: Definitions,
-  { signal = new AbortController().signal, ...options }: SimulateOptions = {},
+  { signal = new AbortController().signal, useClock, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
   const output = outputInMemory();
   const runtime = simRuntime({ ...options, output });
   const header = historyHeader(runtime);
+  useClock?.(() => runtime.clock.now() - header.originNs);
   const entries: Entry[] = [];
   const cast = castOf(plan, await definitionsIn(runtime, plan, definitions));
   const failure = await liveRun(plan, cast, runtime, {
@@ -66,6 +69,8 @@ export async function simulate(
     history: { header, entries, torn: false },
     trace: traceOf(output.events),
     nodes: serviceNodes(topologyOf(plan)),
+    topology: topologyOf(plan),
+    injected: runtime.injected?.(),
     logs: output.logs,
     events: output.events,
     failure,

@@ -33,6 +33,8 @@ export const runFiles = {
   nodes: 'nodes',
   toxiproxyLog: 'toxiproxy.log',
   messages: 'messages.jsonl',
+  injected: 'injected.json',
+  calls: 'calls.json',
   traces: 'traces.json',
 } as const;
 

@@ -9,6 +9,16 @@ export const findingName = text.transform(currentFindingName);
 
 const moment = object({ timeNs: z.number('a number'), node: text, text });
 const clue = object({ name: text, sentence: text, moments: z.array(moment, 'a list of moments') });
+const step = object({
+  timeNs: z.number('a number'),
+  kind: oneOf('request', 'reply', 'lost', 'fault', 'note'),
+  from: text.exactOptional(),
+  to: text.exactOptional(),
+  text,
+  place: text.exactOptional(),
+  action: text.exactOptional(),
+  stressed: z.literal(true, 'true').exactOptional(),
+});
 const finding = object({
   type: findingName,
   title: text.exactOptional(),
@@ -16,6 +26,7 @@ const finding = object({
   summary: text,
   story: texts.exactOptional(),
   clues: z.array(clue, 'a list of clues').exactOptional(),
+  sequence: z.array(step, 'a list of steps').exactOptional(),
   entries: z.array(count, 'a list of indexes'),
   details: z.unknown().exactOptional(),
 });

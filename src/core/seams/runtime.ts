@@ -3,6 +3,7 @@
  * It gives access to the nodes and links of a cluster, to clocks and disks where it can, and
  * declares which faults it supports.
  */
+import type { Injected } from '../simulated-record.ts';
 import type { Clock, MonotonicTimeMs, WallTimeMs } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
 import type { LostReply } from '../lost-replies.ts';
@@ -74,6 +75,8 @@ export interface Runtime<Started extends Cluster = Cluster> {
     load(path: string): Promise<object>;
     readonly surroundings: Surroundings;
   }>;
+  /** The faults that it has injected by itself until now. Absent in runtimes that inject none. */
+  injected?(): Injected | undefined;
   /** The date to record as the start of a run; never used for measuring. */
   date(): Date;
   /** Starts links, then nodes; resolves when all are ready. On failure it stops everything. */

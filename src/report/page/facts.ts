@@ -24,7 +24,7 @@ export function functionTable({ functions, clock }: Report): HTMLElement | undef
 /** Every fault, including skipped ones, with a button that shows it in the timeline. */
 export function faultTable(context: Context): HTMLElement {
   const { faults } = context.report;
-  if (faults.length === 0) return el('p', { class: 'empty' }, 'No faults were injected.');
+  if (faults.length === 0) return el('p', { class: 'empty' }, 'No nemesis injected a fault.');
   const table = tableOf(
     ['at', 'for', 'fault', 'outcome', 'evidence'],
     faults.map((fault) => faultRow(context, fault)),

@@ -5,6 +5,7 @@ import { el } from './dom.ts';
 import { counted, moment } from './format.ts';
 import { anomalyMeaning } from './glossary.ts';
 import { scene } from './scene.ts';
+import { sequenceFigure } from './sequence.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
@@ -21,7 +22,7 @@ export function story(
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     aside,
-    scene(context, finding),
+    finding.sequence === undefined ? scene(context, finding) : sequenceFigure(finding.sequence),
   ];
 }
 

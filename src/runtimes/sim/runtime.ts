@@ -23,8 +23,8 @@ import { virtualClock, virtualEpochMs, VirtualTime } from './clock/virtual-time.
 import { describeConditions } from './conditions.ts';
 import { simulatedDisks } from './disk/disks.ts';
 import { simulatedLinks } from './network/links.ts';
-import type { Delivery } from './network/network.ts';
 import { simulatedReplies } from './network/replies.ts';
+import type { Delivery, SimulatedNetwork } from './network/network.ts';
 import { conditionsOf } from './options.ts';
 import { isNodeJs, programOf } from './node-command.ts';
 import { outputInFolder, type SimulationOutput } from './output.ts';
@@ -67,6 +67,7 @@ export interface SimRuntimeOptions {
 export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   const time = new VirtualTime();
   let clients: Promise<ClientsHost> | undefined;
+  let network: SimulatedNetwork | undefined;
   // Loaded when they are needed: most simulations have no such programs, and the bundler is large.
   const simulated = (): Promise<ClientsHost> =>
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
@@ -77,12 +78,17 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     isVirtual: true,
     date: () => new Date(virtualEpochMs + time.nowMs),
     simulated,
+    injected: () => network?.injected,
     async start(spec, signal) {
       const programs = usesEnv(spec.system)
         ? ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!)
         : await (await import('./servers.ts')).servers(spec, await simulated());
+      const join = (simulation: Simulation): void => {
+        network = simulation.network;
+        programs.join(simulation);
+      };
       const open = async (resources: AsyncDisposableStack) =>
-        openBackend(time, spec, programs, options, resources);
+        openBackend(time, spec, { ...programs, join }, options, resources);
       return startCluster(spec, open, signal);
     },
   };

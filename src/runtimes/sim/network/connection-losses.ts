@@ -5,14 +5,20 @@
  * would change the losses of all others. So each link has numbered slots, each slot has loss times
  * drawn in advance, and a connection takes the first free slot of its link.
  */
+import { present } from '../../../core/present.ts';
 import type { Random } from '../../../core/random.ts';
+import type { InjectedReset } from '../../../core/simulated-record.ts';
+import { nsPerMs } from '../../../core/time.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
 import type { SimulatedConnection } from './connection.ts';
+import { requestWords } from './call-words.ts';
 import type { SimulatedLink } from './link.ts';
 
 const msPerHour = 3_600_000;
 
 export class ConnectionLosses {
+  /** The losses until now, without those of probes and of the controller's connections. */
+  readonly resets: InjectedReset[] = [];
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #perHour: number;
@@ -37,8 +43,19 @@ export class ConnectionLosses {
     }
     slot.connection = connection;
     const { nowMs } = this.#time;
-    this.#time.schedule(slot.nextLossMs(nowMs) - nowMs, slot.loss());
+    this.#time.schedule(slot.nextLossMs(nowMs) - nowMs, slot.loss(this.#break));
   }
+
+  readonly #break = (connection: SimulatedConnection): void => {
+    const { from, to } = connection.forward;
+    const { process, state } = connection.dialler;
+    if (from !== 'controller' && process.isProbe !== true && state !== 'closed') {
+      const atNs = Math.round(this.#time.nowMs * nsPerMs);
+      const unanswered = connection.unanswered && requestWords(connection.unanswered.bytes);
+      this.resets.push({ atNs, from, to, ...present({ unanswered }) });
+    }
+    connection.break('reset');
+  };
 
   /** Frees the slot of a connection that is closed. */
   release(connection: SimulatedConnection): void {
@@ -72,10 +89,10 @@ class Slot {
    * Returns a function that breaks the current connection, if it is still open by then. It does not
    * refer to the connection, because most are closed long before and should not stay in memory.
    */
-  loss(): () => void {
+  loss(breakIt: (connection: SimulatedConnection) => void): () => void {
     const use = ++this.#uses;
     return () => {
-      if (use === this.#uses) this.connection?.break('reset');
+      if (use === this.#uses && this.connection !== undefined) breakIt(this.connection);
     };
   }
 

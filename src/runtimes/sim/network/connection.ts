@@ -23,6 +23,8 @@ export class SimulatedConnection {
   readonly sharesFrames: boolean;
   /** Present if its replies may be lost. */
   readonly #conversation: Conversation | undefined;
+  /** The first bytes that the dialler has delivered since it last received any. */
+  unanswered: StreamPart | undefined;
   #acceptor: Endpoint | undefined;
   /** Links on which a blackhole has dropped a frame of this connection. */
   #droppedOn: Set<SimulatedLink> | undefined;
@@ -204,8 +206,15 @@ class Endpoint implements NetworkConnection {
 
   #receive(frame: Frame | undefined): void {
     if (this.state !== 'open') return;
+    if (frame !== undefined && isStreamPart(frame) && frame.bytes.length > 0) this.#note(frame);
     if (frame === undefined) this.closed('closed by the other end');
     else this.events?.frame(frame);
+  }
+
+  #note(received: StreamPart): void {
+    const connection = this.#connection;
+    connection.unanswered =
+      this === connection.dialler ? undefined : (connection.unanswered ?? received);
   }
 
   /**

@@ -10,6 +10,7 @@
  */
 import type { Random } from '../../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../../core/seams/runtime.ts';
+import type { Injected } from '../../../core/simulated-record.ts';
 import type {
   Connection,
   ConnectionEvents,
@@ -80,6 +81,11 @@ export class SimulatedNetwork {
     this.#random = random;
     this.#conditions = conditions;
     this.#losses = new ConnectionLosses(time, random.fork('losses'), conditions.lossesPerHour);
+  }
+
+  /** The faults that its conditions have caused until now. */
+  get injected(): Injected {
+    return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
   }
 
   link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink {

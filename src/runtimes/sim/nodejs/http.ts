@@ -3,6 +3,8 @@
  * `Date` header unless the program sets one, because Node.js writes the host's date there.
  */
 import http, { type ClientRequest, type RequestOptions } from 'node:http';
+import { notePlace } from './calls/cause.ts';
+import { enterRequest } from './calls/tracing.ts';
 import type { NodeJsHost } from './host.ts';
 import { listenOn } from './servers.ts';
 import { SimulatedSocket } from './socket.ts';
@@ -21,7 +23,7 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   class Server extends http.Server {
     constructor(...given: readonly unknown[]) {
       super(...(given as [object]));
-      this.prependListener('request', leaveDateOut);
+      this.prependListener('request', beforeHandlers);
       this.on('listening', () => stopRealTimer(this));
     }
 
@@ -38,6 +40,7 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   });
   const request = (...given: readonly unknown[]): ClientRequest => {
     const { place, options, callback } = requestArguments(given);
+    notePlace();
     const own = { _defaultAgent: globalAgent, ...options } as RequestOptions;
     return place === undefined ? http.request(own, callback) : http.request(place, own, callback);
   };
@@ -74,8 +77,10 @@ function requestArguments(given: readonly unknown[]): {
   };
 }
 
-const leaveDateOut = (_: unknown, response: http.ServerResponse): void =>
-  void (response.sendDate = false);
+function beforeHandlers(request: http.IncomingMessage, response: http.ServerResponse): void {
+  response.sendDate = false;
+  enterRequest(request);
+}
 
 /**
  * Node.js looks for slow requests every 30 seconds of real time. Its timer would also keep the

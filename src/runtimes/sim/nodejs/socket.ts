@@ -7,11 +7,12 @@ import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 // Not the global one, whose calls by a node are reported as a bypass of Env.
 import { setImmediate } from 'node:timers';
-import type { ConnectionEvents, Frame } from '../../../../nodes/sdk/network.ts';
+import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
 import type { Cancel } from '../../../core/time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkConnection } from '../network/network.ts';
 import { isStreamPart, type StreamEvents, type StreamPart } from '../network/stream-part.ts';
+import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
 import { type NodeJsHost, outside } from './host.ts';
 import { systemError } from './system-error.ts';
 
@@ -57,6 +58,8 @@ export class SimulatedSocket extends Duplex {
   #connection: NetworkConnection | undefined;
   /** What the connection's first write waits for. */
   #whenOpen: (() => void) | undefined;
+  /** Only while calls are traced. */
+  #watch: SocketWatch | undefined;
   #isPeerGone = false;
   #activeMs = 0;
   #cancelTimeout: Cancel | undefined;
@@ -80,7 +83,8 @@ export class SimulatedSocket extends Duplex {
   ): ConnectionEvents {
     this.#connection = connection;
     this.#setAddresses(from, connection.diallerPort, localPort);
-    return this.#events;
+    this.#watch = watchAccepted(this, connection.diallerPort);
+    return this.#watch?.around(this.#events) ?? this.#events;
   }
 
   connect(...given: readonly unknown[]): this {
@@ -94,7 +98,7 @@ export class SimulatedSocket extends Duplex {
     const to = this.host.network.resolve(name);
     if (to === undefined) this.host.refuse(outside(name));
     const address = isIP(name) === 0 ? this.host.network.addressOf(to) : name;
-    this.#connection = this.host.network.dial(to, port, {
+    const events: DialEvents & StreamEvents = {
       ...this.#events,
       opened: () => {
         if (this.destroyed) return;
@@ -110,7 +114,10 @@ export class SimulatedSocket extends Duplex {
         this.connecting = false;
         this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
       },
-    });
+    };
+    const watch = watchDialled(this.host.id, to, () => this.#connection!.diallerPort);
+    this.#watch = watch;
+    this.#connection = this.host.network.dial(to, port, watch?.around(events) ?? events);
     return this;
   }
 
@@ -188,6 +195,7 @@ export class SimulatedSocket extends Duplex {
   override _destroy(error: Error | null, done: Done): void {
     this.connecting = false;
     this.#cancelTimeout?.();
+    this.#watch?.destroyed();
     this.#connection?.close();
     if (this._server !== undefined) {
       this._server._connections -= 1;
@@ -226,6 +234,7 @@ export class SimulatedSocket extends Duplex {
     this.#active();
     const bytes = bytesOf(parts);
     this.bytesWritten += bytes.length;
+    this.#watch?.wrote(bytes);
     this.#connection?.send({ kind: 'bytes', bytes, isLast: false } as StreamPart);
     done();
   }

@@ -1,0 +1,122 @@
+/** The actions that a finding is about, as the history records them. */
+import { durationText } from '../../core/duration.ts';
+import { eachEntry } from '../../core/history/entry-columns.ts';
+import { type Entry, type History, isClient } from '../../core/history/entry.ts';
+import type { Finding } from '../../core/verdict.ts';
+import { answerTo } from '../circumstances.ts';
+
+export interface Action {
+  readonly invoke: Entry;
+  readonly id: number;
+  /** `deposit 17`. */
+  readonly name: string;
+  /** `client 3`. */
+  readonly client: string;
+  readonly node: string | undefined;
+  readonly outcome: 'ok' | 'fail' | 'info';
+  readonly requests: readonly Request[];
+  readonly fromNs: number;
+  /** Its start, if it never completed. */
+  readonly toNs: number;
+}
+
+export interface Request {
+  /** `POST /wallets/3/deposits`. */
+  readonly text: string;
+  /** `201`, `reset` or `no reply`. */
+  readonly result: string;
+  /** The nemesis `duplicate-request` sent it. */
+  readonly isCopy: boolean;
+}
+
+const types = new Set([
+  'took-effect-twice',
+  'acknowledged-but-lost',
+  'refused-but-took-effect',
+  'assertion-failed',
+  'invariant-broken',
+]);
+
+const candidatesMax = 50;
+
+/** One action, or two that overlapped, or none for other findings. */
+export function actionsOf({ type, entries }: Finding, history: History): Action[] {
+  if (!types.has(type)) return [];
+  const named = entries
+    .slice(0, candidatesMax)
+    .flatMap((index) => actionAt(eachEntry(history, index).next().value, history) ?? []);
+  if (type !== 'invariant-broken') return named.slice(0, 1);
+  const pairs = named.flatMap((one, i) =>
+    named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
+  );
+  const pair = pairs.find((both) => both.every(({ outcome }) => outcome === 'ok')) ?? pairs[0];
+  return (pair ?? named.slice(0, 2)).toSorted((a, b) => a.invoke.index - b.invoke.index);
+}
+
+/** Negative if one ended before the other began. */
+export const overlapNs = (a: Action, b: Action): number =>
+  Math.min(a.toNs, b.toNs) - Math.max(a.fromNs, b.fromNs);
+
+function actionAt(invoke: Entry | void, history: History): Action | undefined {
+  if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
+  if (typeof invoke.value !== 'number') return undefined;
+  const answer = answerTo(invoke, history);
+  const { requests = [] } = (answer ?? {}) as { readonly requests?: readonly string[] };
+  return {
+    invoke,
+    id: invoke.value,
+    name: `${invoke.f} ${invoke.value}`,
+    client: `client ${invoke.process}`,
+    node: answer?.node ?? invoke.node,
+    outcome: answer?.type === 'ok' || answer?.type === 'fail' ? answer.type : 'info',
+    requests: requests.map(requestOf),
+    fromNs: invoke.timeNs,
+    toNs: (answer ?? invoke).timeNs,
+  };
+}
+
+function requestOf(line: string): Request {
+  const [, again, text = line, result = ''] = /^(again\b:? *)?(.*) → (.*)$/s.exec(line) ?? [];
+  return { text, result, isCopy: again !== undefined };
+}
+
+export const outcomeWords = {
+  ok: 'acknowledged',
+  fail: 'refused',
+  info: 'outcome unknown',
+} as const;
+
+const requestsMax = 3;
+
+/** `Client 3 at api-1: POST /wallets/3/deposits → 201, acknowledged after 12 ms.` */
+export function requestSentence(action: Action): string {
+  const { invoke, node, outcome, fromNs, toNs } = action;
+  const at = node === undefined ? '' : ` at ${node}`;
+  const end = `${outcomeWords[outcome]} after ${durationText(toNs - fromNs)}`;
+  return `Client ${invoke.process}${at}: ${requestsText(action)}, ${end}.`;
+}
+
+/** `GET /seats/3 → 200, POST /seats/3 → 201`, or the action's name if it used no HTTP. */
+export function requestsText({ name, requests }: Action, isCopy = false): string {
+  const own = requests.filter((request) => request.isCopy === isCopy);
+  const texts = own.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
+  return [...(own.length > requestsMax ? ['…'] : []), ...texts].join(', ') || name;
+}
+
+export const wasSentTwice = ({ requests }: Action): boolean =>
+  requests.some(({ isCopy }) => isCopy);
+
+/** How many other operations were open at the action's node at that time. */
+export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {
+  const open = new Map<Entry['process'], Entry>();
+  let count = 0;
+  for (const entry of eachEntry(history)) {
+    if (entry.timeNs > atNs && open.size === 0) break;
+    if (!isClient(entry.process)) continue;
+    if (entry.type === 'invoke') {
+      if (entry.timeNs <= atNs && entry.index !== invoke.index) open.set(entry.process, entry);
+    } else if (open.delete(entry.process) && entry.timeNs >= atNs && entry.node === node)
+      count += 1;
+  }
+  return count;
+}

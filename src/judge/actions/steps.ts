@@ -1,0 +1,96 @@
+/** The steps of the picture of actions: from their calls if known, or else from the history. */
+import { clientsHost } from '../../core/ids.ts';
+import { present } from '../../core/present.ts';
+import type { SequenceStep } from '../../core/sequence.ts';
+import type { ActionCall } from '../../core/simulated-record.ts';
+import { type Action, outcomeWords, wasSentTwice } from './action.ts';
+import { fateOf } from './call-story.ts';
+import type { Strike } from './strikes.ts';
+
+/** What fits on the first screen. */
+const stepsMax = 14;
+
+export function stepsOfHistory(action: Action): SequenceStep[] {
+  const { name, client, node = 'the service', outcome, fromNs, toNs } = action;
+  return (wasSentTwice(action) ? [false, true] : [false]).flatMap((isCopy): SequenceStep[] => {
+    const requests = action.requests.filter((request) => request.isCopy === isCopy);
+    const last = requests.at(-1);
+    const before = requests.length > 1 ? `${requests.at(-2)!.text}, then ` : '';
+    const text = `${before}${last?.text ?? name}`;
+    // The history has neither the times of a copy nor its node.
+    if (isCopy)
+      return [
+        { timeNs: toNs, kind: 'fault', text: `duplicate-request: again ${text} → ${last!.result}` },
+      ];
+    const isLost = last === undefined ? outcome === 'info' : !/^\d/.test(last.result);
+    const reply = last?.result ?? outcomeWords[outcome];
+    return [
+      { timeNs: fromNs, kind: 'request', from: client, to: node, text, action: name },
+      {
+        timeNs: toNs,
+        kind: isLost ? 'lost' : 'reply',
+        from: node,
+        to: client,
+        text: reply,
+        action: name,
+      },
+    ];
+  });
+}
+
+export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {
+  if (connection?.request === undefined || connection.from === clientsHost)
+    return { timeNs, kind: 'fault', text };
+  const lost = `reply to ${connection.request} lost (${name})`;
+  return {
+    timeNs,
+    kind: 'lost',
+    from: connection.to,
+    to: connection.from,
+    text: lost,
+    stressed: true,
+  };
+}
+
+/** A good reply shares the row of its request, unless other calls of the action lie between. */
+export function stepsOfCalls(
+  { name: action, client }: Action,
+  calls: readonly ActionCall[],
+  stressed: readonly ActionCall[],
+  strikes: readonly Strike[],
+): SequenceStep[] {
+  return calls.flatMap((call, i): SequenceStep[] => {
+    const { to, request, place, sentNs, arrivedNs, answeredNs, reply, end, endedNs } = call;
+    const from = call.from === clientsHost ? client : call.from;
+    const own = { action, ...(stressed.includes(call) && { stressed: true as const }) };
+    const sent = { ...own, ...present({ place }), timeNs: sentNs, from, to };
+    if (arrivedNs === undefined)
+      return [{ ...sent, kind: 'lost', text: `${request}: ${fateOf(call, strikes)}` }];
+    const back = { ...own, timeNs: endedNs ?? answeredNs ?? arrivedNs, from: to, to: from };
+    const step = { ...sent, kind: 'request', text: request } as const;
+    if (end !== 'replied') return [step, { ...back, kind: 'lost', text: fateOf(call, strikes) }];
+    if (from === client || (calls[i + 1]?.sentNs ?? Infinity) < back.timeNs)
+      return [step, { ...back, kind: 'reply', text: reply ?? 'reply' }];
+    return [{ ...step, text: reply === undefined ? request : `${request} → ${reply}` }];
+  });
+}
+
+/** In the order of time. Of too many, those near stressed ones stay, and notes count the rest. */
+export function arranged(steps: readonly SequenceStep[]): SequenceStep[] {
+  const sorted = steps.toSorted((a, b) => a.timeNs - b.timeNs);
+  const anchors = sorted.flatMap((step, i) => (isAnchor(step) ? [i] : []));
+  const distance = (i: number): number => Math.min(...anchors.map((each) => Math.abs(each - i)));
+  const places = [...sorted.keys()].toSorted((a, b) => distance(a) - distance(b));
+  const kept = new Set(sorted.length <= stepsMax + 2 ? places : places.slice(0, stepsMax));
+  return sorted.flatMap((step, i): SequenceStep[] => {
+    if (kept.has(i)) return [step];
+    if (i > 0 && !kept.has(i - 1)) return [];
+    const count = Math.min(sorted.length, ...[...kept].filter((each) => each > i)) - i;
+    return count === 1
+      ? [step]
+      : [{ timeNs: step.timeNs, kind: 'note', text: `${count} more steps` }];
+  });
+}
+
+const isAnchor = ({ stressed, kind, from = '', to = '' }: SequenceStep): boolean =>
+  stressed === true || kind === 'fault' || from.startsWith('client ') || to.startsWith('client ');

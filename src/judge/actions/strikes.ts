@@ -1,0 +1,86 @@
+/** The faults of a run that may concern an action, whoever injected them, in one list. */
+import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { marksIn } from '../../core/history/entry-columns.ts';
+import { clientsHost } from '../../core/ids.ts';
+import { lostRepliesIn, type LostReply } from '../../core/lost-replies.ts';
+import { present } from '../../core/present.ts';
+import type { InjectedReset } from '../../core/simulated-record.ts';
+import { faultInWords } from '../circumstances.ts';
+import { resetText } from '../injected-story.ts';
+import type { StoryInput } from '../story-input.ts';
+import type { Action } from './action.ts';
+
+export interface Strike {
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** `kill of db`, or `the reply to COMMIT was lost (lost-reply api-1 → db)`. */
+  readonly text: string;
+  /** `kill of db`, or `lost-reply api-1 → db`. */
+  readonly name: string;
+  /** Nodes and links, as in `Disturbance`. */
+  readonly touched: ReadonlySet<string> | undefined;
+  /** For a fault of one connection. `request` is known to have lost its reply. */
+  readonly connection?: { readonly from: string; readonly to: string; readonly request?: string };
+}
+
+/** In the order of their starts. */
+export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
+  const marks = marksIn(history);
+  const lost = lostRepliesIn(marks).map((reply) => ofLostReply(reply, history.header.originNs));
+  const resets = (injected?.resets ?? []).map(ofReset);
+  const faults = disturbancesIn(marks, nodes)
+    .filter((fault) => fault.missed !== true && !isToldOtherwise(fault))
+    .map((fault) => {
+      const name = nameOf(fault, nodes);
+      return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };
+    });
+  return [...lost, ...resets, ...faults].toSorted((a, b) => a.fromNs - b.fromNs);
+}
+
+function ofLostReply(
+  { atNs, from, to, request = 'a request' }: LostReply,
+  originNs: number,
+): Strike {
+  const name = `lost-reply ${from} → ${to}`;
+  const text = `the reply to ${request} was lost (${name})`;
+  return { ...moment(atNs - originNs), name, text, connection: { from, to, request } };
+}
+
+function ofReset(reset: InjectedReset): Strike {
+  const { atNs, from, to, unanswered: request } = reset;
+  return {
+    ...moment(atNs),
+    name: `the simulator reset the connection ${from} → ${to}`,
+    text: `the simulator reset ${resetText(reset)}`,
+    connection: { from, to, ...present({ request }) },
+  };
+}
+
+const moment = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
+
+/** Their single hits are recorded: copies with their actions, lost replies when the fault ends. */
+const isToldOtherwise = ({ what, toNs }: Disturbance): boolean =>
+  what.startsWith('duplicate-request') || (what.startsWith('lost-reply') && toNs < Infinity);
+
+function nameOf(fault: Disturbance, nodes: readonly string[]): string {
+  const targets = nodes.filter((node) => fault.touched?.has(node));
+  if (targets.length === 0 || fault.what.startsWith('partition')) return faultInWords(fault, nodes);
+  return `${fault.what.split(' ', 1)[0]} of ${targets.join(' ')}`;
+}
+
+/** The action's node and the roles behind it. Without roles, any node may work for any other. */
+export function pathOf({ node }: Action, { topology, nodes }: StoryInput): Set<string> {
+  const own = topology?.roles.find((role) => role.nodes.some((each) => each === node));
+  if (own === undefined || own.replicated === true) return new Set(nodes);
+  return new Set(nodes.filter((each) => each === node || !own.nodes.includes(each)));
+}
+
+/** Whether it struck one of these hosts, or a link between two of them. */
+export function isOn({ connection, touched }: Strike, path: ReadonlySet<string>): boolean {
+  const isOnPath = (host: string): boolean => host === clientsHost || path.has(host);
+  if (connection !== undefined) return isOnPath(connection.from) && isOnPath(connection.to);
+  return touched === undefined || [...touched].some((each) => each.split('→').every(isOnPath));
+}
+
+export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean =>
+  strike.fromNs <= toNs && strike.toNs >= fromNs;

@@ -1,0 +1,84 @@
+/** The picture of a finding about actions, with the nodes' log lines of that moment. */
+import type { SequenceStep } from '../core/sequence.ts';
+import type { Finding } from '../core/verdict.ts';
+import type { LogsAround } from './logs.ts';
+import { toUs } from './micros.ts';
+import type { LogLine } from './node-model.ts';
+import type { DrawnSequence, DrawnStep } from './sequence-model.ts';
+import { textOfLine } from './text-table.ts';
+
+const stepsMax = 40;
+const linesMax = 4;
+/** Lines of real processes are stamped when they are seen, a little after they were written. */
+const lateUs = 100_000;
+
+export function drawnSequence(
+  { sequence = [] }: Finding,
+  logs: LogsAround | undefined,
+): DrawnSequence | undefined {
+  if (sequence.length === 0) return undefined;
+  const shown = sequence.slice(0, stepsMax);
+  const hosts = [...new Set(shown.flatMap(({ from, to }) => [from, to]))].filter(
+    (host) => host !== undefined,
+  );
+  // A reply names its sender first, but its lane belongs behind the one that asked.
+  const asking = shown
+    .filter(({ kind }) => kind === 'request')
+    .flatMap(({ from, to }) => [from, to]);
+  const order = [
+    ...new Set([
+      ...hosts.filter(isClient),
+      ...asking,
+      ...shown.flatMap(({ from, to }) => [to, from]),
+    ]),
+  ].filter((host) => host !== undefined);
+  const steps = shown.map((step) => drawnStep(step, order));
+  return {
+    lanes: order.map((lane) => textOfLine(lane, 40)),
+    steps,
+    logs: logs === undefined ? [] : linesOf(steps, order, logs),
+  };
+}
+
+const isClient = (host: string): boolean => host.startsWith('client ');
+
+const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => ({
+  timeUs: toUs(step.timeNs),
+  kind: step.kind,
+  from: step.from === undefined ? -1 : lanes.indexOf(step.from),
+  to: step.to === undefined ? -1 : lanes.indexOf(step.to),
+  text: textOfLine(step.text, 200),
+  place: textOfLine(step.place ?? '', 120),
+  action: textOfLine(step.action ?? '', 80),
+  stressed: step.stressed === true,
+});
+
+const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
+
+/** Lines about trouble or with an action's id come first, then the nearest. */
+function linesOf(
+  steps: readonly DrawnStep[],
+  lanes: readonly string[],
+  logs: LogsAround,
+): LogLine[] {
+  const own = steps.filter(({ action }) => action !== '');
+  const [startUs, endUs] = [own[0]?.timeUs ?? 0, own.at(-1)?.timeUs ?? 0];
+  const faultsUs = steps
+    .filter(({ kind, timeUs }) => (kind === 'lost' || kind === 'fault') && timeUs >= startUs)
+    .map(({ timeUs }) => timeUs);
+  const momentsUs = [...faultsUs.slice(0, 3), endUs];
+  const isThen = ({ timeUs }: LogLine): boolean =>
+    (timeUs >= startUs && timeUs <= endUs) ||
+    momentsUs.some((us) => timeUs >= us && timeUs <= us + lateUs);
+  const ids = new Set(own.map(({ action }) => action.split(' ').at(-1)));
+  const hasId = ({ text }: LogLine): boolean =>
+    text.split(/[^\w.:-]+|:(?<!\d:)/).some((word) => ids.has(word));
+  const rank = (line: LogLine): number => 2 * Number(hasId(line)) + Number(trouble.test(line.text));
+  const distance = ({ timeUs }: LogLine): number => Math.abs(timeUs - momentsUs[0]!);
+  const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2]));
+  return [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()]
+    .filter((line) => isThen(line) && (lanes.includes(line.node) || rank(line) > 0))
+    .toSorted((a, b) => rank(b) - rank(a) || distance(a) - distance(b))
+    .slice(0, linesMax)
+    .toSorted((a, b) => a.timeUs - b.timeUs);
+}

@@ -1,0 +1,87 @@
+/**
+ * The sequence diagram of actions: a lane for each host and a row for each step. Positions are
+ * percentages and labels are ordinary text, so it fits any width and can be read aloud.
+ */
+import type { DrawnSequence, DrawnStep } from '../sequence-model.ts';
+import { el } from './dom.ts';
+import { duration, moment } from './format.ts';
+import './styles/sequence.css';
+
+export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLElement {
+  const actions = [...new Set(steps.map(({ action }) => action))].filter(Boolean);
+  const originUs = (steps.find(({ action }) => action !== '') ?? steps[0]!).timeUs;
+  const since = (us: number): string =>
+    `${us < originUs ? '−' : '+'}${duration(Math.abs(us - originUs))}`;
+  // The margins leave room for the names of the outer lanes.
+  const x = (lane: number): number => 5 + (88 * lane) / Math.max(1, lanes.length - 1);
+  const atLanes = (make: (name: string) => HTMLElement): HTMLElement[] =>
+    lanes.map((name, lane) => placed(make(name), x(lane)));
+  const rows = steps.flatMap((step) => [
+    el(
+      'span',
+      { class: 'sequence-time hint' },
+      step.timeUs === originUs ? moment(originUs) : since(step.timeUs),
+    ),
+    el(
+      'div',
+      { class: `sequence-track action-${actions.indexOf(step.action)}` },
+      ...atLanes(() => el('i')),
+      ...(step.from === -1 || step.to === -1
+        ? [across(step)]
+        : arrow(step, lanes, x, actions.length > 1)),
+    ),
+    el('code', { class: step.stressed && 'sequence-stressed' }, step.place),
+  ]);
+  const lines = logs.map(({ timeUs, node, text }) =>
+    el('li', { title: text }, `${since(timeUs)}  ${node}  ${text}`),
+  );
+  return el(
+    'figure',
+    { class: 'sequence', 'aria-label': `The steps of ${actions.join(' and ')}` },
+    el('span'),
+    el('div', { class: 'sequence-lanes' }, ...atLanes((name) => el('b', {}, name))),
+    el('span', { class: 'hint' }, steps.some(({ place }) => place !== '') ? 'sent by' : ''),
+    ...rows,
+    lines.length === 0
+      ? undefined
+      : el(
+          'figcaption',
+          {},
+          el('span', { class: 'hint' }, 'Logs of that moment'),
+          el('ul', {}, ...lines),
+        ),
+  );
+}
+
+function placed(element: HTMLElement, percent: number): HTMLElement {
+  element.style.left = `${percent}%`;
+  return element;
+}
+
+const across = ({ kind, text }: DrawnStep): HTMLElement =>
+  el('p', { class: `sequence-${kind}` }, text);
+
+function arrow(
+  { kind, from, to, text, action, stressed }: DrawnStep,
+  lanes: readonly string[],
+  x: (lane: number) => number,
+  namesAction: boolean,
+): HTMLElement[] {
+  const [left, right] = [x(Math.min(from, to)), x(Math.max(from, to))];
+  const line = el('div', {
+    class: `sequence-arrow sequence-${kind} ${to < from ? 'leftward' : 'rightward'}`,
+    role: 'img',
+    'aria-label': `${kind} from ${lanes[from]} to ${lanes[to]}`,
+  });
+  line.style.marginLeft = `${left}%`;
+  line.style.width = `${from === to ? 3 : right - left}%`;
+  const indent = el('span');
+  indent.style.flex = `0 10000 ${left + 1.5}%`;
+  const words = namesAction && action !== '' ? `${action}: ${text}` : text;
+  const label = el(
+    'span',
+    { class: `sequence-${kind}${stressed ? ' sequence-stressed' : ''}` },
+    words,
+  );
+  return [el('p', { class: 'sequence-label' }, indent, label), line];
+}

@@ -1,0 +1,52 @@
+/**
+ * Records the calls of the actions that the findings of a simulated run are about. Following async
+ * contexts and reading stacks is slow, so the run is repeated for it, and only after it has failed.
+ */
+import type { Plan } from '../core/plan.ts';
+import type { Finding } from '../core/verdict.ts';
+import { actionTeller } from '../judge/actions/action-story.ts';
+import { actionsOf } from '../judge/actions/action.ts';
+import { loadSource } from '../judge/load-source.ts';
+import { traceCalls } from '../runtimes/sim/nodejs/calls/trace-calls.ts';
+import { writeCalls } from '../store/simulated-record.ts';
+import type { VerdictFile } from '../store/verdict-file.ts';
+import type { Definitions } from './definitions.ts';
+import { budgetOf } from './judgements.ts';
+import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
+import { simulate } from './simulate.ts';
+
+/** The judge has given these a picture. */
+const isAboutActions = ({ sequence }: Finding): boolean => sequence !== undefined;
+
+const findingsMax = 20;
+const callsMax = 5000;
+
+/**
+ * Writes `calls.json`, and returns the verdict with the stories that the calls tell. If the run
+ * does not repeat, the calls are those of another run, and nothing changes.
+ */
+export async function withCalls(
+  verdict: VerdictFile,
+  folder: string,
+  plan: Plan,
+  { definitions, signal }: { readonly definitions: Definitions; readonly signal: AbortSignal },
+): Promise<VerdictFile> {
+  const findings = verdict.findings.filter(isAboutActions).slice(0, findingsMax);
+  if (findings.length === 0) return verdict;
+  const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
+  const ids = findings.flatMap((finding) => actionsOf(finding, input.history).map(({ id }) => id));
+  const traced = await traceCalls(ids, (useClock) =>
+    simulate(plan, definitions, { signal, useClock }),
+  );
+  if (!compareRuns(linesInFolder(folder), linesOf(traced.result)).same) return verdict;
+  const calls = traced.calls.slice(0, callsMax);
+  writeCalls(folder, calls);
+  const tell = actionTeller({ ...input, calls });
+  const retold = (finding: Finding): Finding =>
+    (isAboutActions(finding) ? tell(finding) : undefined) ?? finding;
+  return {
+    ...verdict,
+    findings: verdict.findings.map(retold),
+    checks: verdict.checks.map((check) => ({ ...check, findings: check.findings.map(retold) })),
+  };
+}
