@@ -15,6 +15,7 @@ import { narrowLink } from './narrow-link.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { powerLoss } from './power-loss.ts';
+import { restart } from './restart.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
 import { succession } from './succession.ts';
@@ -27,6 +28,7 @@ export const nemeses = {
   succession,
   membership,
   upgrade,
+  restart,
   'slow-link': slowLink,
   'narrow-link': narrowLink,
   'flaky-link': flakyLink,

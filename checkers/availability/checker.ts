@@ -13,6 +13,7 @@ import { grouped } from '../../src/core/numbers.ts';
 import { type CheckResult, combine, unknown, valid } from '../../src/core/verdict.ts';
 import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
+import { brokenRequestNotes } from './broken-requests.ts';
 import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
 import { faultsInForce, type FaultsInForce } from './faults-in-force.ts';
@@ -51,6 +52,7 @@ export const availability: NamedChecker = {
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(faults.idle)];
+    const broken = brokenRequestNotes(marks, history, nodes);
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,
@@ -73,7 +75,7 @@ export const availability: NamedChecker = {
         settlement?.verdict ?? valid,
       ]),
       summary: parts.filter((part) => part !== undefined).join('; '),
-      findings: [...liveness.findings, ...(settlement?.findings ?? []), ...notes],
+      findings: [...liveness.findings, ...(settlement?.findings ?? []), ...broken, ...notes],
       figures: figuresOf(counts, faults),
     };
   },

@@ -4,6 +4,8 @@
  */
 import { posix } from 'node:path';
 import { DspError, usageError } from '../core/errors.ts';
+import { present } from '../core/present.ts';
+import { stopSignalNamed } from '../core/stop-signal.ts';
 import { interpolate } from './interpolate.ts';
 import { shellWords } from './shell-words.ts';
 import { own, unique } from './values.ts';
@@ -18,6 +20,7 @@ export interface Stage {
   readonly ports: readonly number[];
   readonly volumes: readonly string[];
   readonly workingFolder: string;
+  readonly stopSignal?: string;
 }
 
 /** The stage called `target`, or else the last. `args` are the values of build arguments. */
@@ -98,6 +101,8 @@ function apply(stage: Stage, instruction: string, words: readonly string[]): Sta
         ...stage,
         volumes: [...stage.volumes, ...words.filter((word) => word.startsWith('/'))],
       };
+    case 'STOPSIGNAL':
+      return { ...stage, ...present({ stopSignal: stopSignalNamed(first) }) };
     case 'WORKDIR':
       return { ...stage, workingFolder: posix.resolve(stage.workingFolder, words.join(' ')) };
     default:

@@ -69,6 +69,8 @@ const readers = {
   hostname: asString,
   container_name: asString,
   profiles: asStrings,
+  stop_grace_period: asString,
+  stop_signal: asString,
   user: asString,
   working_dir: asString,
 };

@@ -9,6 +9,7 @@ import { isKnownKey, type Assignments, type ServiceFields } from './fields.ts';
 import type { Variables } from './interpolate.ts';
 import type { Model, Scope } from './model.ts';
 import type { Mount } from './mounts.ts';
+import { shutdownOf } from './shutdown.ts';
 import { at, own, unique } from './values.ts';
 
 export interface Service {
@@ -31,6 +32,8 @@ export interface Service {
   readonly aliases: readonly string[];
   readonly user: string | undefined;
   readonly workingFolder: string | undefined;
+  readonly stopSignal: string | undefined;
+  readonly stopGraceSeconds: number | undefined;
   /** The keys that dsp does not read, such as `restart` or `deploy.resources`. */
   readonly ignored: readonly string[];
 }
@@ -50,6 +53,7 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
   if (build === undefined && (image ?? '') === '') throw usageError('needs an image or a build');
   const ports = [...(service.ports ?? []), ...(service.expose ?? [])];
   const grants = grantsOf(service, model);
+  const { ignored: unusable, ...shutdown } = shutdownOf(service);
   return {
     name,
     image,
@@ -73,8 +77,10 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
     aliases: aliasesOf(name, model),
     user: service.user,
     workingFolder: service.working_dir,
+    ...shutdown,
     ignored: unique([
       ...ignoredKeys(service),
+      ...unusable,
       ...ports.filter(({ protocol }) => protocol !== 'tcp').map((p) => `${p.protocol} ports`),
       ...grants.ignored,
     ]),

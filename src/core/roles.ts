@@ -20,6 +20,9 @@ export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
 export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
   system.roles[roleOf(topology, node)!.name]!;
 
+export const readyMadeRoles = ({ roles }: Pick<System, 'roles'>): readonly string[] =>
+  Object.keys(roles).filter((name) => roles[name]!.readyMade);
+
 /** The name of a role in messages and in `--image`: the system's, if it declares no roles. */
 export const nameOfRole = ({ name, plannedRoles }: System, role: string): string =>
   plannedRoles === undefined ? name : role;

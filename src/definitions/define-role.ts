@@ -33,6 +33,10 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly next?: NextVersion<Option>;
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
+  /** What `--nemesis restart` sends it [SIGTERM, or the STOPSIGNAL of its image]. */
+  readonly stopSignal?: string;
+  /** How long it then has until it is killed [5]. More than 30 counts as 30. */
+  readonly stopGraceSeconds?: number;
   /**
    * The node is ready unless this returns false or throws. By default a node is ready when it
    * answers `clientProbe`.
@@ -71,6 +75,8 @@ export interface RoleDefinition<
   readonly job?: boolean;
   /** False keeps nemeses away from its nodes and their links [true]. */
   readonly faults?: boolean;
+  /** A database or the like: `--nemesis restart` strikes it only if it is named [false]. */
+  readonly readyMade?: boolean;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   /** The working folder of its command outside containers [that of dsp]. */

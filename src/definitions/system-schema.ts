@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { callNames } from '../../workloads/registry.ts';
 import { usageError } from '../core/errors.ts';
+import { isStopSignal, stopSignals } from '../core/stop-signal.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
 import {
   checkDefinition,
@@ -88,6 +89,11 @@ const server = {
     'the absolute path of a folder',
     (value) => isText(value) && value.startsWith('/'),
   ).optional(),
+  stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
+  stopGraceSeconds: is(
+    'a number of seconds',
+    (value) => typeof value === 'number' && value >= 0,
+  ).optional(),
   ready: func('a function').optional(),
   status: func('a function that says who leads').optional(),
   settled: func('a function that returns true or false').optional(),
@@ -167,6 +173,7 @@ const roleSchema = z.strictObject(
     dependsOn: is('a list of roles', isNames).optional(),
     job: flag,
     faults: flag,
+    readyMade: flag,
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),
     container: is(

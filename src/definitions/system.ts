@@ -102,6 +102,9 @@ function roleFrom(
     workingFolder,
     dependsOn,
     aliases,
+    stopSignal: definition.stopSignal,
+    stopGraceSeconds: definition.stopGraceSeconds,
+    readyMade: definition.readyMade,
     url: definition.url?.bind(definition),
   });
   const firstProbe = ports && (clientProbe ?? probe);

@@ -50,10 +50,13 @@ export function closingText(
       : { 're-check': verdict.recheck };
   return [
     ...opening,
+    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAboutRestarts) }, paint),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines({ ...first, ...more, repeat: verdict.replay, report }, paint),
   ];
 }
+
+const isAboutRestarts = ({ type }: Pick<Finding, 'type'>): boolean => type === 'broken-requests';
 
 /** The sentences nearest to the cause, and the last one, which names the faults. */
 const briefly = (sentences: readonly string[]): string[] =>

@@ -5,6 +5,7 @@
 import type { Key } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
+import { readyMadeRoles } from '../core/roles.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { Nemesis, NemesisContext } from '../core/seams/nemesis.ts';
 import type { WorkloadContext } from '../core/seams/workload.ts';
@@ -50,6 +51,7 @@ function drawnLoad(plan: Plan, cast: Cast): Generator {
       nemesis.family,
       nemesis.generator({
         ...faultTargets(plan),
+        readyMade: readyMadeRoles(cast.system),
         random: random.fork(`nemesis/${nemesis.family}`),
         stability: plan.stability,
         options: plan.options,

@@ -10,6 +10,7 @@ import type { System } from '../core/seams/system.ts';
 const commonCapabilities: readonly Capability[] = [
   'nodes.kill',
   'nodes.pause',
+  'nodes.terminate',
   'links.blackhole',
   'links.disconnect',
   'links.delay',

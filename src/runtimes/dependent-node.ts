@@ -52,6 +52,8 @@ export async function relaunching(
       return state === 'dead' && (isWaiting || isStartingUp(node)) ? wanted : state;
     },
     kill: () => change('dead', () => current.kill()),
+    signal: (name) => current.signal(name),
+    orphans: () => current.orphans?.() ?? 0,
     pause: () => change('paused', () => current.pause()),
     resume: () => change('running', () => current.resume()),
     checkHealth: async () => current.checkHealth?.(),

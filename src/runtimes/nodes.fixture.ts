@@ -10,6 +10,8 @@ export interface StagedNode extends RunningNode {
   readonly now: () => NodeState;
   /** Whether it answers the controller. */
   answers: boolean;
+  /** The signals that it has got, and ignored. */
+  readonly signals: readonly string[];
   /** Makes it exit by itself. */
   end(how: string): void;
 }
@@ -67,6 +69,7 @@ export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => 
 /** The port is the number of the launch. */
 function stagedNode(node: NodeId, port: number, answers: boolean): StagedNode {
   let state: NodeState = 'running';
+  const signals: string[] = [];
   const { promise: ended, resolve } = Promise.withResolvers<string>();
   const end = (how: string) => {
     state = 'dead';
@@ -81,6 +84,11 @@ function stagedNode(node: NodeId, port: number, answers: boolean): StagedNode {
     ended,
     state: async () => state,
     kill: async () => end('SIGKILL'),
+    async signal(name = 'SIGTERM') {
+      signals.push(name);
+      return name;
+    },
+    signals,
     pause: async () => void (state = 'paused'),
     resume: async () => void (state = 'running'),
   };

@@ -28,6 +28,7 @@ import {
 } from './readiness.ts';
 import { type HealthChecks, nodeHealth } from './health.ts';
 import { startInOrder } from './start-order.ts';
+import { terminate } from './terminate.ts';
 
 /** A node that has been started and may not be ready yet. */
 export interface RunningNode {
@@ -39,6 +40,13 @@ export interface RunningNode {
   state(): Promise<NodeState>;
   /** Resolves when all its processes have ended. */
   kill(): Promise<void>;
+  /**
+   * Sends a signal to its main process only, as a container runtime does, and resolves with its
+   * name. The default is SIGTERM, or the STOPSIGNAL of its image.
+   */
+  signal(name: string | undefined): Promise<string>;
+  /** After its end: the number of processes that its main process left running, where known. */
+  orphans?(): number;
   pause(): Promise<void>;
   resume(): Promise<void>;
   /** Rejects while a starting node fails its health check. */
@@ -94,8 +102,8 @@ export function launchedNodes(
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
-  const unexpectedEnds: Parameters<ExitListener>[] = [];
-  const listeners: ExitListener[] = [];
+  const killed = new WeakSet<RunningNode>();
+  const exits = exitLog();
   const inTurn = mutexPerNode(spec.topology.nodes);
 
   const health = nodeHealth(spec, checks, running, (node, asked) => {
@@ -103,13 +111,14 @@ export function launchedNodes(
     readyAt.set(node, hostDate());
     onRestarted?.(node);
   });
-  const { status } = health;
+  const { status, lastKnownLeader } = health;
   const launchOnce = withWorkers(spec, launch, checks.clock);
 
   const killNow = async (node: NodeId): Promise<void> => {
     const victim = running.get(node);
     if (victim === undefined) return;
     expectedEnds.add(victim);
+    killed.add(victim);
     restarting.delete(victim);
     await victim.kill();
   };
@@ -131,8 +140,7 @@ export function launchedNodes(
     void started.ended.then((how) => {
       if (expectedEnds.has(started) || hasFaultyDisk(node)) return;
       const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), how);
-      unexpectedEnds.push([node, how, error]);
-      for (const listener of listeners) listener(node, how, error);
+      exits.report(node, how, error);
     });
     return started;
   };
@@ -182,9 +190,25 @@ export function launchedNodes(
   return {
     ids,
     kill,
+    async terminate(node, graceSeconds) {
+      const victim = running.get(node);
+      if (victim === undefined) return undefined;
+      if (startingUp.has(victim) && (await status(node)) === undefined) return undefined;
+      // Only the signal takes a turn: other faults may strike during the grace period.
+      return inTurn(node, async () => {
+        if (killed.has(victim) || (await victim.state()) !== 'running') return undefined;
+        expectedEnds.add(victim);
+        return terminate(victim, roleAt(spec, node), {
+          graceSeconds,
+          clock: checks.clock,
+          kill: () => inTurn(node, async () => (killed.has(victim) ? undefined : victim.kill())),
+          wasKilled: () => killed.has(victim),
+        });
+      });
+    },
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status,
-    lastKnownLeader: health.lastKnownLeader,
+    lastKnownLeader,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
@@ -199,10 +223,7 @@ export function launchedNodes(
         answers.filter((each) => each !== undefined),
       );
     },
-    onUnexpectedExit(listener) {
-      for (const exit of unexpectedEnds) listener(...exit);
-      listeners.push(listener);
-    },
+    onUnexpectedExit: exits.listen,
     startAll(signal) {
       return startInOrder(spec, async (node, isJob) => {
         signal.throwIfAborted();
@@ -213,6 +234,22 @@ export function launchedNodes(
     [Symbol.asyncDispose]() {
       closed = true;
       return allSettled(spec.topology.nodes.map(kill));
+    },
+  };
+}
+
+/** A listener also learns of the exits before it. */
+function exitLog(): Readonly<{ report: ExitListener; listen: Nodes['onUnexpectedExit'] }> {
+  const exits: Parameters<ExitListener>[] = [];
+  const listeners: ExitListener[] = [];
+  return {
+    report(...exit) {
+      exits.push(exit);
+      for (const listener of listeners) listener(...exit);
+    },
+    listen(listener) {
+      for (const exit of exits) listener(...exit);
+      listeners.push(listener);
     },
   };
 }

@@ -50,6 +50,8 @@ export interface NemesisContext {
   readonly nodes: readonly NodeId[];
   /** Absent where all nodes are alike. */
   readonly topology?: Topology;
+  /** The roles that are databases or the like, and not the user's own programs. */
+  readonly readyMade?: readonly string[];
   readonly random: Random;
   readonly stability: Stability;
   readonly options: Readonly<Record<string, string>>;

@@ -33,6 +33,12 @@ export interface Role extends Program {
   readonly ports?: ServerPorts;
   /** Roles that must be ready, or finished, before its first start. */
   readonly dependsOn?: readonly string[];
+  /** What asks it to shut down [SIGTERM, or the STOPSIGNAL of its image]. */
+  readonly stopSignal?: string;
+  /** How long it may then take. */
+  readonly stopGraceSeconds?: number;
+  /** A database or the like, which deployments of the user's code do not restart. */
+  readonly readyMade?: boolean;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   url?(address: Address): string;

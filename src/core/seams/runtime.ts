@@ -22,6 +22,7 @@ import type {
 export type Capability =
   | 'nodes.kill'
   | 'nodes.pause'
+  | 'nodes.terminate'
   | 'nodes.upgrade'
   | 'links.blackhole'
   | 'links.disconnect'
@@ -152,6 +153,12 @@ export interface Nodes {
   readonly ids: readonly NodeId[];
   /** Sends SIGKILL to all processes of the node; resolves when they have ended. */
   kill(node: NodeId): Promise<void>;
+  /**
+   * Sends the stop signal of its role to the node's main process, and kills the node if that has
+   * not ended after the grace period, by default its role's. Resolves with undefined, and does
+   * nothing, if the node is dead, paused or still starting.
+   */
+  terminate(node: NodeId, graceSeconds?: number): Promise<Termination | undefined>;
   /** Kills the node and removes everything from its disk. False if it had written nothing there. */
   empty(node: NodeId): Promise<boolean>;
   pause(node: NodeId): Promise<void>;
@@ -174,6 +181,27 @@ export interface Nodes {
    * exits before this call.
    */
   onUnexpectedExit(listener: ExitListener): void;
+}
+
+/** A node that has been sent its stop signal. */
+export interface Termination {
+  readonly signal: string;
+  /** When it was sent, by the cluster's clock. */
+  readonly atNs: number;
+  readonly graceSeconds: number;
+  /** Resolves when all its processes have ended. */
+  readonly ended: Promise<Terminated>;
+}
+
+export interface Terminated {
+  /** What ended it. `other-fault`: another nemesis killed it, and will start it again. */
+  readonly by: 'itself' | 'grace-period' | 'other-fault';
+  /** `exit code 0`, `SIGTERM`, `SIGKILL`. */
+  readonly how: string;
+  /** When it was seen to have ended, or when it was killed after the grace period. */
+  readonly atNs: number;
+  /** The processes that its main process left running, which were killed; absent for none. */
+  readonly orphans?: number;
 }
 
 /** `how` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */

@@ -4,7 +4,7 @@
  */
 import { buildOf } from '../../compose/build.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
-import { readyMadeFor } from '../../compose/images.ts';
+import { knownImage, readyMadeFor } from '../../compose/images.ts';
 import type { Project } from '../../compose/project.ts';
 import type { Service } from '../../compose/service.ts';
 import { present } from '../../core/present.ts';
@@ -42,6 +42,11 @@ export function serviceRole(
     role: {
       ...onHost,
       ...asWritten(service, storage),
+      ...present({
+        stopSignal: service.stopSignal ?? stage?.stopSignal,
+        stopGraceSeconds: service.stopGraceSeconds,
+      }),
+      ...(!service.build && knownImage(service.image) && { readyMade: true }),
       environment: (node) =>
         node.runtime === 'docker'
           ? environment

@@ -37,6 +37,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     ports: { client: port },
     // The server sends its greeting only after crash recovery, so the probe also shows readiness.
     probe: 'mysql',
+    readyMade: true,
     dataFolder: '/var/lib/mysql',
     ...fromTemplate(given, async (settings, signal) => {
       const server = findMysql(given.image);

@@ -35,6 +35,9 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     image: given.image ?? 'postgres:17',
     ports: { client: port },
     probe: 'postgresql',
+    readyMade: true,
+    // As in the official image. After SIGTERM it would wait until all its clients have left.
+    stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
     ...fromTemplate(given, async (settings, signal) => {
       const server = findPostgres(given.image);

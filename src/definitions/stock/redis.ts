@@ -30,6 +30,7 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
     image: given.image ?? 'redis:8',
     ports: { client: port },
     probe: 'redis',
+    readyMade: true,
     dataFolder: '/data',
     prepare({ runtime }) {
       if (runtime === 'process') findRedis(given.image);

@@ -117,6 +117,16 @@ export async function killContainer({ container, ended }: RunningContainer): Pro
   await ended;
 }
 
+/** Signals its first process, by default as `docker stop` does. Resolves with the signal. */
+export async function signalContainer(container: DockerContainer, name?: string): Promise<string> {
+  const { Config } = await container.inspect();
+  const signal = name ?? (Config as { StopSignal?: string }).StopSignal ?? 'SIGTERM';
+  await container.kill({ signal }).catch((error: unknown) => {
+    if (!isGone(error)) throw error;
+  });
+  return signal;
+}
+
 export async function stateOf(container: DockerContainer): Promise<NodeState> {
   const { State } = await container.inspect();
   if (State.Paused) return 'paused';

@@ -18,6 +18,7 @@ import {
   type ContainerSpec,
   killContainer,
   type RunningContainer,
+  signalContainer,
   startAgain,
   startContainer,
   stateOf,
@@ -146,6 +147,7 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
     address,
     state: () => stateOf(container),
     kill: () => killContainer(running),
+    signal: (name) => signalContainer(container, name),
     async pause() {
       await container.pause();
     },

@@ -11,7 +11,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import type { RunningNode } from '../nodes.ts';
-import { groupState, type GroupState, signalNode } from '../supervisor/group.ts';
+import { groupState, type GroupState, signalLeader, signalNode } from '../supervisor/group.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 
 export interface NodeCommand {
@@ -61,8 +61,9 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
   if (pid === undefined) throw environmentError(`node ${node} could not be started`);
   supervisor.started(pid, node);
   subprocess.stdin.on('error', () => {});
+  let orphans: readonly number[] = [];
   const ended = subprocess.then((result) => {
-    signalNode(pid, 'SIGKILL');
+    orphans = signalNode(pid, 'SIGKILL');
     supervisor.ended(pid);
     return result.signal ?? `exit code ${result.exitCode ?? 'unknown'}`;
   });
@@ -74,8 +75,13 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
     async kill() {
       const members = signalNode(pid, 'SIGKILL');
       await ended;
-      await Promise.all(members.map((member) => untilState(member, 'gone')));
+      await Promise.all([...members, ...orphans].map((member) => untilState(member, 'gone')));
     },
+    async signal(name = 'SIGTERM') {
+      signalLeader(pid, name as NodeJS.Signals);
+      return name;
+    },
+    orphans: () => orphans.length,
     async pause() {
       signalNode(pid, 'SIGSTOP');
       await untilState(pid, 'stopped');

@@ -211,6 +211,10 @@ const launchIn =
         simulation.kill(node);
         resolve('SIGKILL');
       },
+      async signal(name = 'SIGTERM') {
+        simulation.signal(node, name);
+        return name;
+      },
       pause: async () => simulation.pause(node),
       resume: async () => simulation.resume(node),
       output: () => log.join('\n'),

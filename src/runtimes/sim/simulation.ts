@@ -97,8 +97,9 @@ export class Simulation {
     const host = this.#host(node);
     const process = new NodeProcess(node, this.time, (error) => {
       this.#output.log(node, exitMessage(error));
-      this.#exit(process, exitStatusFor(error));
+      this.#exit(process, `exit code ${exitStatusFor(error)}`);
     });
+    process.endBySignal = (signal) => this.#exit(process, signal);
     host.process = process;
     host.starts += 1;
     let events = 0;
@@ -117,7 +118,7 @@ export class Simulation {
           ...fields,
         } as Traced),
       log: (line) => this.#output.log(node, line),
-      exit: (status) => this.#exit(process, status),
+      exit: (status) => this.#exit(process, `exit code ${status}`),
     });
     process.run(() => {
       this.#options
@@ -156,6 +157,10 @@ export class Simulation {
     host.disk = new SimulatedDisk(usualSyncMs);
     host.disk.syncMs = syncMs;
     return writes > 0;
+  }
+
+  signal(node: NodeId, name: string): void {
+    this.#host(node).process?.signal(name);
   }
 
   pause(node: NodeId): void {
@@ -229,10 +234,10 @@ export class Simulation {
   }
 
   /** Ends a process that exits by itself, unless it has already ended. */
-  #exit(process: NodeProcess, status: number): void {
+  #exit(process: NodeProcess, how: string): void {
     if (process.state === 'dead') return;
     this.#end(process);
-    this.#options.onExit?.(process.host, `exit code ${status}`);
+    this.#options.onExit?.(process.host, how);
   }
 
   #end(process: NodeProcess): void {

@@ -20,6 +20,9 @@ export function signalNode(leader: number, signal: NodeJS.Signals): readonly num
   return members;
 }
 
+/** Sends a signal to the leader alone. */
+export const signalLeader = (leader: number, signal: NodeJS.Signals): void => send(leader, signal);
+
 function stopAll(leader: number): readonly number[] {
   send(-leader, 'SIGSTOP');
   const stopped = new Set<number>();

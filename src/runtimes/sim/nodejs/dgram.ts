@@ -123,6 +123,7 @@ class SimulatedDatagramSocket extends EventEmitter {
     if (callback !== undefined) this.once('close', callback);
     this.#isClosed = true;
     this.#unbind?.();
+    this.#host.handles?.close(this);
     process.nextTick(() => this.emit('close'));
     return this;
   }
@@ -164,9 +165,11 @@ class SimulatedDatagramSocket extends EventEmitter {
     return 0;
   }
   ref(): this {
+    this.#host.handles?.ref(this);
     return this;
   }
   unref(): this {
+    this.#host.handles?.unref(this);
     return this;
   }
 
@@ -178,6 +181,7 @@ class SimulatedDatagramSocket extends EventEmitter {
       return process.nextTick(() => this.emit('error', error));
     }
     this.#port = port;
+    this.#host.handles?.open(this);
     this.#unbind = datagrams.bind(port, (datagram) => this.#received(datagram));
     process.nextTick(() => this.#isClosed || this.emit('listening'));
   }

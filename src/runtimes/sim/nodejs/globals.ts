@@ -50,7 +50,7 @@ export function abortSignalOf({ setTimeout }: Timers): typeof AbortSignal {
       const controller = new AbortController();
       const late = 'The operation was aborted due to timeout';
       const reason = (): Error => withoutTrace(() => new DOMException(late, 'TimeoutError'));
-      setTimeout(() => controller.abort(reason()), ms);
+      setTimeout(() => controller.abort(reason()), ms).unref();
       return controller.signal;
     },
   }) as unknown as typeof AbortSignal;

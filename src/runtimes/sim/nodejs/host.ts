@@ -10,6 +10,7 @@ import type { Cancel } from '../../../core/time.ts';
 import type { SimulatedDisk } from '../../disks/model/disk.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { Datagram } from '../network/datagrams.ts';
+import type { Handles } from './handles.ts';
 import type { Listener, NetworkConnection } from '../network/network.ts';
 
 export interface NodeJsHost {
@@ -22,8 +23,10 @@ export interface NodeJsHost {
   wallNow(): number;
   /** Milliseconds since an arbitrary moment; never goes back. */
   monotonicNow(): number;
-  /** Calls back once, never before it returns. */
-  after(delayMs: number, callback: () => void): Cancel;
+  /** Calls back once, never before it returns. `owner` is the timer or socket that waits. */
+  after(delayMs: number, callback: () => void, owner?: object): Cancel;
+  /** Absent for code that does not end by itself, such as that of clients. */
+  readonly handles?: Handles;
   /** Delays everything else in the program by this time: for synchronous calls that take long. */
   occupy?(durationMs: number): void;
   /**

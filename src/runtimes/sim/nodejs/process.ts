@@ -2,6 +2,7 @@
 import { Console } from 'node:console';
 import { EventEmitter } from 'node:events';
 import { Writable } from 'node:stream';
+import { isStopSignal } from '../../../core/stop-signal.ts';
 import type { NodeJsHost } from './host.ts';
 import { endingOf, Exited } from './ending.ts';
 
@@ -13,13 +14,19 @@ export interface ProcessSpec {
   readonly log: (line: string) => void;
   /** Ends the node. */
   readonly exit: (status: number) => void;
+  /** Sends a signal to the node itself. */
+  readonly raise: (signal: string) => void;
 }
 
 export interface SimulatedProcess extends EventEmitter {
   exitCode: number | undefined;
 }
 
-export function processOf(host: NodeJsHost, { argv, env, cwd, log, exit }: ProcessSpec) {
+const pid = 100;
+const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
+
+export function processOf(host: NodeJsHost, spec: ProcessSpec) {
+  const { argv, env, cwd, log, exit, raise } = spec;
   const beganMs = host.monotonicNow();
   const nanoseconds = (): bigint => BigInt(Math.round(host.monotonicNow() * 1e6));
   const hrtime = ([seconds, rest]: readonly [number, number] = [0, 0]): [number, number] => {
@@ -27,7 +34,6 @@ export function processOf(host: NodeJsHost, { argv, env, cwd, log, exit }: Proce
     return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
   };
   const { version, versions, arch, platform, release, features, config, execPath } = process;
-  const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
   const [stdout, stderr] = [lineWriter(log), lineWriter(log)];
   const own = Object.assign(new EventEmitter(), {
     [Symbol.toStringTag]: 'process',
@@ -41,7 +47,7 @@ export function processOf(host: NodeJsHost, { argv, env, cwd, log, exit }: Proce
     execPath,
     exitCode: undefined as number | undefined,
     title: 'node',
-    pid: 100,
+    pid,
     ppid: 1,
     argv0: 'node',
     execArgv: [],
@@ -66,7 +72,7 @@ export function processOf(host: NodeJsHost, { argv, env, cwd, log, exit }: Proce
     getegid: () => 0,
     emitWarning: (warning: unknown) =>
       log(`Warning: ${warning instanceof Error ? warning.message : String(warning)}`),
-    kill: () => host.refuse('process.kill'),
+    kill: killOf(host, raise),
     dlopen: () => host.refuse('process.dlopen'),
     availableMemory: () => 2 ** 31,
     constrainedMemory: () => 2 ** 32,
@@ -85,6 +91,15 @@ export function processOf(host: NodeJsHost, { argv, env, cwd, log, exit }: Proce
     uncaught: ending.uncaught,
   };
 }
+
+/** Shutdown hooks, such as those of NestJS, end by sending themselves the signal again. */
+const killOf =
+  (host: NodeJsHost, raise: ProcessSpec['raise']) =>
+  (target: unknown, signal: unknown = 'SIGTERM'): true => {
+    if (target !== pid || !isStopSignal(signal)) host.refuse('process.kill');
+    raise(signal);
+    return true;
+  };
 
 /** A stream that writes whole lines to the log. */
 function lineWriter(log: (line: string) => void): Writable {

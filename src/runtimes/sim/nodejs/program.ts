@@ -10,9 +10,11 @@ import type { NodeId } from '../../../core/ids.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import { keepAdditionsApart } from './additions.ts';
 import type { Bundle } from './bundle.ts';
+import { withHandles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { processOf, type ProcessSpec } from './process.ts';
+import { signalHandler } from './signals.ts';
 
 /** How to start the program of one node. */
 export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'env' | 'cwd'> {
@@ -29,16 +31,18 @@ export const nodeJsProgram =
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
     const { bundle, dataFolder, temporaryFolder, ...command } = commandOf(env.node);
-    const host = hostOf(env, process);
+    const host = withHandles(hostOf(env, process));
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
     tree.provideFolder(temporaryFolder, host.wallNow(), true);
     const own = {
       log: (line: string) => env.log(line),
       exit: (status: number) => env.exit(status),
+      raise: (signal: string) => process.signal(signal),
     };
     const { uncaught, ...program } = processOf(host, { ...command, ...own });
     process.onUncaught = uncaught;
+    process.onSignal = signalHandler(program.process, host.handles, env);
     const nodeJs = nodeJsOn(host, program);
     const getBuiltinModule = (name: string): unknown =>
       isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined;

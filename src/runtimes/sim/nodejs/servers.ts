@@ -10,6 +10,8 @@ import { systemError } from './system-error.ts';
 interface ServerInside extends Omit<Server, 'listen'> {
   _handle: object | null;
   _connections: number;
+  /** `unref` was called before it listened. */
+  readonly _unref: boolean;
   _emitCloseIfDrained(): void;
   readonly allowHalfOpen?: boolean;
 }
@@ -42,16 +44,20 @@ export function listenOn(host: NodeJsHost, target: Server, given: readonly unkno
     },
     isLoopback(address),
   );
-  server._handle = {
+  const handle = {
     close(closed?: () => void) {
       stop();
+      host.handles?.close(handle);
       if (closed !== undefined) process.nextTick(closed);
     },
     getsockname: (name: object) =>
       void Object.assign(name, { address, family: isIPv6(address) ? 'IPv6' : 'IPv4', port }),
-    ref() {},
-    unref() {},
+    ref: (): void => host.handles?.ref(handle),
+    unref: (): void => host.handles?.unref(handle),
   };
+  server._handle = handle;
+  host.handles?.open(handle);
+  if (server._unref) handle.unref();
   process.nextTick(() => {
     if (server._handle !== null) target.emit('listening');
   });

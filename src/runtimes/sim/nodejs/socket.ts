@@ -82,6 +82,7 @@ export class SimulatedSocket extends Duplex {
     localPort: number,
   ): ConnectionEvents {
     this.#connection = connection;
+    this.host.handles?.open(this);
     this.#setAddresses(from, connection.diallerPort, localPort);
     this.#watch = watchAccepted(this, connection.diallerPort);
     return this.#watch?.around(this.#events) ?? this.#events;
@@ -98,6 +99,7 @@ export class SimulatedSocket extends Duplex {
     const to = this.host.network.resolve(name);
     if (to === undefined) this.host.refuse(outside(name));
     const address = isIP(name) === 0 ? this.host.network.addressOf(to) : name;
+    this.host.handles?.open(this);
     const events: DialEvents & StreamEvents = {
       ...this.#events,
       opened: () => {
@@ -154,10 +156,12 @@ export class SimulatedSocket extends Duplex {
   }
 
   ref(): this {
+    this.host.handles?.ref(this);
     return this;
   }
 
   unref(): this {
+    this.host.handles?.unref(this);
     return this;
   }
 
@@ -197,6 +201,7 @@ export class SimulatedSocket extends Duplex {
     this.#cancelTimeout?.();
     this.#watch?.destroyed();
     this.#connection?.close();
+    this.host.handles?.close(this);
     if (this._server !== undefined) {
       this._server._connections -= 1;
       this._server._emitCloseIfDrained();
@@ -255,14 +260,18 @@ export class SimulatedSocket extends Duplex {
   /** One timer serves all changes: when it fires too early, it is set again. */
   #watchTimeout(afterMs: number): void {
     this.#cancelTimeout?.();
-    this.#cancelTimeout = this.host.after(afterMs, () => {
-      this.#cancelTimeout = undefined;
-      if (this.timeout === 0 || this.destroyed) return;
-      const leftMs = this.#activeMs + this.timeout - this.host.monotonicNow();
-      // Less than a microsecond is a rounding error.
-      if (leftMs > 0.001) return this.#watchTimeout(leftMs);
-      this.emit('timeout');
-    });
+    this.#cancelTimeout = this.host.after(
+      afterMs,
+      () => {
+        this.#cancelTimeout = undefined;
+        if (this.timeout === 0 || this.destroyed) return;
+        const leftMs = this.#activeMs + this.timeout - this.host.monotonicNow();
+        // Less than a microsecond is a rounding error.
+        if (leftMs > 0.001) return this.#watchTimeout(leftMs);
+        this.emit('timeout');
+      },
+      this,
+    );
   }
 }
 

@@ -32,11 +32,15 @@ class Timer {
   refresh(): this {
     const { host, delayMs, repeats, callback } = this.#spec;
     this.#cancel?.();
-    this.#cancel = host.after(delayMs, () => {
-      this.#cancel = undefined;
-      if (repeats) this.refresh();
-      callback();
-    });
+    this.#cancel = host.after(
+      delayMs,
+      () => {
+        this.#cancel = undefined;
+        if (repeats) this.refresh();
+        callback();
+      },
+      this,
+    );
     return this;
   }
 
@@ -48,10 +52,12 @@ class Timer {
   }
 
   ref(): this {
+    this.#spec.host.handles?.ref(this);
     return this;
   }
 
   unref(): this {
+    this.#spec.host.handles?.unref(this);
     return this;
   }
 
@@ -132,6 +138,7 @@ const delayOf = (given: unknown): number => {
 
 interface WaitOptions {
   readonly signal?: AbortSignal;
+  readonly ref?: boolean;
 }
 
 /** `node:timers/promises`. */
@@ -143,7 +150,7 @@ function waitsOf(
   const wait = <T>(
     begin: (done: () => void) => Timer,
     value: T,
-    signal?: AbortSignal,
+    { signal, ref }: WaitOptions = {},
   ): Promise<T> =>
     new Promise((resolve, reject) => {
       const abort = (): void => {
@@ -157,21 +164,23 @@ function waitsOf(
         signal?.removeEventListener('abort', abort);
         resolve(value);
       });
+      if (ref === false) timer.unref();
     });
-  const waitFor = <T>(delayMs?: unknown, value?: T, { signal }: WaitOptions = {}) =>
-    wait((done) => setTimeout(done, delayMs), value, signal);
-  const yieldTurn = <T>(value?: T, { signal }: WaitOptions = {}) =>
-    wait((done) => setImmediate(done), value, signal);
+  const waitFor = <T>(delayMs?: unknown, value?: T, options?: WaitOptions) =>
+    wait((done) => setTimeout(done, delayMs), value, options);
+  const yieldTurn = <T>(value?: T, options?: WaitOptions) =>
+    wait((done) => setImmediate(done), value, options);
   return {
     setTimeout: waitFor,
     setImmediate: yieldTurn,
-    async *setInterval<T>(delayMs?: unknown, value?: T, { signal }: WaitOptions = {}) {
+    async *setInterval<T>(delayMs?: unknown, value?: T, { signal, ref }: WaitOptions = {}) {
       let due = 0;
       let wake: (() => void) | undefined;
       const timer = setInterval(() => {
         due += 1;
         wake?.();
       }, delayMs);
+      if (ref === false) timer.unref();
       signal?.addEventListener('abort', () => wake?.(), { once: true });
       try {
         for (;;) {

@@ -24,6 +24,10 @@ export type OnUncaught = (error: unknown, rejected?: Promise<unknown>) => void;
 export class NodeProcess implements NetworkProcess {
   /** Set by programs that handle these errors themselves. */
   onUncaught: OnUncaught;
+  /** Set by programs that may handle signals. False if this one has no handler. */
+  onSignal: (name: string) => boolean = () => false;
+  /** Set by the simulation. */
+  endBySignal: (name: string) => void = () => this.end();
   readonly host: NodeId;
   readonly #time: VirtualTime;
   /**
@@ -65,6 +69,11 @@ export class NodeProcess implements NetworkProcess {
   /** Reports an uncaught exception or an unhandled rejection of this process. */
   crash(error: unknown, rejected?: Promise<unknown>): void {
     if (this.#state !== 'dead') this.onUncaught(error, rejected);
+  }
+
+  /** Runs the signal's handler in an event of its own. A process without one ends. */
+  signal(name: string): void {
+    this.#time.after(0, () => this.run(() => this.onSignal(name) || this.endBySignal(name)));
   }
 
   pause(): void {

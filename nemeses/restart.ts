@@ -1,0 +1,160 @@
+/**
+ * restart: what every deployment does. One node after the other gets SIGTERM, is killed if it has
+ * not ended after a grace period, and is started again. The next one follows when it is ready.
+ */
+import { messageOf, usageError } from '../src/core/errors.ts';
+import { clientsHost, type NodeId } from '../src/core/ids.ts';
+import { present } from '../src/core/present.ts';
+import { graceSecondsMax, type Shutdown, usualGraceSeconds } from '../src/core/restarts.ts';
+import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { Cluster, Nodes, Termination } from '../src/core/seams/runtime.ts';
+import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
+import { attemptAll } from './attempt.ts';
+import { cycle } from './cycle.ts';
+import { scopesOf } from './scopes.ts';
+import { unlessUnused } from './unused-role.ts';
+
+/** The value of a `start`. */
+interface Roll {
+  readonly order: readonly NodeId[];
+  /** Absent for that of each node's role. */
+  readonly graceSeconds?: number;
+}
+
+/** No further node is begun after this time, so that a roll ends within a nemesis's minute. */
+const rollSecondsMax = 15;
+const readySecondsMax = 10;
+const readyPollMs = 100;
+const portPollMs = 20;
+const portTimeoutMs = 200;
+
+/** The nodes of each cluster that could not be started again. */
+const leftDown = new WeakMap<Nodes, Set<NodeId>>();
+
+export const restart = {
+  family: 'restart',
+  description:
+    'restarts one node after the other as a deployment does: SIGTERM, a grace period, then SIGKILL',
+  needs: ['nodes.terminate'],
+  isForServers: true,
+  options: {
+    'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${usualGraceSeconds}]`,
+    'restart.target': 'the roles or nodes to restart [all but ready-made databases]',
+  },
+  generator(context) {
+    const { random, stability, options } = context;
+    const nodes = nodesToRestart(context);
+    const grace = present({ graceSeconds: graceSecondsIn(options) });
+    const draw = (drawn: typeof random): Roll => ({
+      order: drawn.fork('order').shuffle(nodes),
+      ...grace,
+    });
+    return cycle({ random, stability, draw });
+  },
+  apply: ({ value }, cluster) => roll(cluster, value as Roll),
+  async heal({ nodes }) {
+    const down = downIn(nodes);
+    const failures = await attemptAll([...down], async (node) => {
+      if ((await nodes.state(node)) === 'dead') await nodes.restart(node);
+      down.delete(node);
+    });
+    const outcome = failures.length === 0 ? 'installed' : 'indeterminate';
+    return { outcome, evidence: { failures } };
+  },
+} satisfies Nemesis;
+
+function nodesToRestart(context: NemesisContext): readonly NodeId[] {
+  const scopes = scopesOf('restart.target', context.options, context);
+  const own = scopes.filter(({ role }) => !role || !context.readyMade?.includes(role.name));
+  const chosen = 'restart.target' in context.options || own.length === 0 ? scopes : own;
+  return [...new Set(chosen.flatMap(({ nodes }) => nodes))];
+}
+
+function graceSecondsIn(options: Readonly<Record<string, string>>): number | undefined {
+  const given = options['restart.grace'];
+  if (given === undefined) return undefined;
+  if (/^\d+(\.\d+)?$/.test(given) && Number(given) <= graceSecondsMax) return Number(given);
+  throw usageError(
+    `option restart.grace is "${given}", not a number of seconds from 0 to ${graceSecondsMax}`,
+    '--option restart.grace=10',
+  );
+}
+
+/** A node that is dead, paused or starting at its turn is left to the nemesis that struck it. */
+async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<FaultReport<object>> {
+  const { clock, nodes } = cluster;
+  const deadline = clock.now() + rollSecondsMax * nsPerSecond;
+  const shutdowns: Record<string, Shutdown> = {};
+  const failures: string[] = [];
+  for (const node of order) {
+    if (clock.now() > deadline) break;
+    try {
+      const termination = await nodes.terminate(node, graceSeconds);
+      if (termination === undefined) continue;
+      const shutdown = await watch(cluster, node, termination);
+      shutdowns[node] = shutdown;
+      if (shutdown.endedBy === 'other-fault' || !(await startAgain(cluster, node))) break;
+    } catch (error) {
+      downIn(nodes).add(node);
+      failures.push(messageOf(error));
+      break;
+    }
+  }
+  const struck = Object.keys(shutdowns) as NodeId[];
+  const evidence = { shutdowns, duringStart: true, failures };
+  if (failures.length > 0) return { outcome: 'indeterminate', evidence };
+  if (struck.length === 0)
+    return { outcome: 'skipped', evidence: { why: 'none of its nodes was running' } };
+  const measure = unlessUnused(cluster, struck, undefined);
+  return { outcome: 'installed', evidence, ...present({ measure }) };
+}
+
+/**
+ * Waits for the node's end, and notes how long it listened. Behind a proxy, a refused connection
+ * looks like a broken one, so only that time tells which requests the node had accepted.
+ */
+async function watch(
+  { clock, links }: Cluster,
+  node: NodeId,
+  { ended, ...sent }: Termination,
+): Promise<Shutdown> {
+  const link = links.all.find(({ from, to }) => from === clientsHost && to === node);
+  const end = ended.then(
+    () => 'ended' as const,
+    () => 'ended' as const,
+  );
+  let openNs = sent.atNs;
+  let closedNs = link === undefined ? sent.atNs : Number.POSITIVE_INFINITY;
+  while (!Number.isFinite(closedNs)) {
+    if ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) === 'ended') break;
+    const askedNs = clock.now();
+    if ((await links.closedPorts(link!, portTimeoutMs)).length === 0) openNs = askedNs;
+    else closedNs = clock.now();
+  }
+  const { by, atNs, ...how } = await ended;
+  const sinceSignal = (ns: number): number => Math.ceil((ns - sent.atNs) / nsPerMs);
+  const wasOpenToTheEnd = by === 'grace-period' && closedNs >= atNs;
+  return {
+    ...sent,
+    endedBy: by,
+    ...how,
+    tookMs: sinceSignal(atNs),
+    listenedMs: sinceSignal(wasOpenToTheEnd ? atNs : openNs),
+  };
+}
+
+/** False if it does not become ready, as when its database is down. A deployment stops there. */
+async function startAgain({ clock, nodes }: Cluster, node: NodeId): Promise<boolean> {
+  const deadline = clock.now() + readySecondsMax * nsPerSecond;
+  await nodes.restart(node);
+  while ((await nodes.status(node)) === undefined) {
+    if (clock.now() > deadline || (await nodes.state(node)) === 'dead') return false;
+    await sleep(clock, readyPollMs * nsPerMs);
+  }
+  return true;
+}
+
+function downIn(nodes: Nodes): Set<NodeId> {
+  if (!leftDown.has(nodes)) leftDown.set(nodes, new Set());
+  return leftDown.get(nodes)!;
+}

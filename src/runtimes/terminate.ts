@@ -1,0 +1,46 @@
+/** Shuts a node down as Docker and Kubernetes do: a signal, a grace period, then SIGKILL. */
+import { graceSecondsMax, usualGraceSeconds } from '../core/restarts.ts';
+import type { Role } from '../core/seams/role.ts';
+import type { Terminated, Termination } from '../core/seams/runtime.ts';
+import { type Clock, nsPerSecond } from '../core/time.ts';
+import type { RunningNode } from './nodes.ts';
+
+interface Context {
+  /** Replaces the role's. */
+  readonly graceSeconds: number | undefined;
+  readonly clock: Clock;
+  /** Resolves when all processes of the node have ended. */
+  readonly kill: () => Promise<void>;
+  /** Whether another fault has killed it. */
+  readonly wasKilled: () => boolean;
+}
+
+/** Resolves when the signal has been sent. */
+export async function terminate(
+  node: RunningNode,
+  { stopSignal, stopGraceSeconds = usualGraceSeconds }: Role,
+  context: Context,
+): Promise<Termination> {
+  const graceSeconds = Math.min(context.graceSeconds ?? stopGraceSeconds, graceSecondsMax);
+  const atNs = context.clock.now();
+  const signal = await node.signal(stopSignal);
+  return { signal, atNs, graceSeconds, ended: untilEnded(node, graceSeconds, context) };
+}
+
+async function untilEnded(
+  node: RunningNode,
+  graceSeconds: number,
+  { clock, kill, wasKilled }: Context,
+): Promise<Terminated> {
+  const graceOver = Promise.withResolvers<void>();
+  const cancel = clock.after(Math.round(graceSeconds * nsPerSecond), graceOver.resolve);
+  const inTime = await Promise.race([node.ended, graceOver.promise]).finally(cancel);
+  const atNs = clock.now();
+  const orphans = node.orphans?.() ?? 0;
+  // Also after an exit: the processes that it left may still hold its port.
+  await kill();
+  const how = await node.ended;
+  if (wasKilled()) return { by: 'other-fault', how, atNs };
+  if (inTime === undefined && how === 'SIGKILL') return { by: 'grace-period', how, atNs };
+  return { by: 'itself', how, atNs, ...(orphans > 0 && { orphans }) };
+}
