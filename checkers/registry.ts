@@ -4,6 +4,9 @@
  */
 import { usageError } from '../src/core/errors.ts';
 import { nearestHint } from '../src/core/nearest.ts';
+import { actionsFrom } from './actions/actions.ts';
+import { once } from './actions/once.ts';
+import { serviceInvariants } from './actions/service-invariants.ts';
 import { availability } from './availability/checker.ts';
 import { bankFrom } from './bank/bank.ts';
 import { causalFrom } from './causal/causal.ts';
@@ -109,6 +112,9 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   converged: { description: convergedFrom({}).description, make: convergedFrom },
   'external-times': { description: externalTimesFrom({}).description, make: externalTimesFrom },
   detection: { description: detectionFrom({}).description, make: detectionFrom },
+  once: fixed(once),
+  'service-invariants': fixed(serviceInvariants),
+  actions: { description: actionsFrom({}).description, make: actionsFrom },
   members: fixed(members),
   stats: fixed(stats),
   availability: fixed(availability),

@@ -10,21 +10,21 @@ export function measured(nemesis: Nemesis): Nemesis {
   let pending: FaultReport['measure'];
   return {
     ...nemesis,
-    async apply(operation, cluster) {
+    async apply(operation, cluster, clients) {
       pending = undefined;
-      const report = await nemesis.apply(operation, cluster);
+      const report = await nemesis.apply(operation, cluster, clients);
       if (report.measure === undefined) return report;
       const effect = await attempt(report.measure);
       if (effect.hit) return { ...report, effect };
       pending = report.measure;
       return { ...report, effect: 'pending' };
     },
-    async heal(cluster) {
+    async heal(cluster, clients) {
       const measure = pending;
       pending = undefined;
-      if (measure === undefined) return nemesis.heal(cluster);
+      if (measure === undefined) return nemesis.heal(cluster, clients);
       const effect = await attempt(measure);
-      return { ...(await nemesis.heal(cluster)), effect };
+      return { ...(await nemesis.heal(cluster, clients)), effect };
     },
   };
 }

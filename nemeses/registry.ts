@@ -7,6 +7,7 @@ import { clock } from './clock.ts';
 import { diskDamage } from './disk-damage.ts';
 import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
+import { duplicateRequest } from './duplicate-request.ts';
 import { flakyLink } from './flaky-link.ts';
 import { kill } from './kill.ts';
 import { lostReply } from './lost-reply.ts';
@@ -39,6 +40,7 @@ export const nemeses = {
   'disk-damage': diskDamage,
   'disk-error': diskError,
   'disk-full': diskFull,
+  'duplicate-request': duplicateRequest,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

@@ -31,6 +31,15 @@ export type { RedisOptions } from './definitions/stock/redis.ts';
 export { memberLookup } from './links/member-lookup.ts';
 export { defineWorkload } from './definitions/define-workload.ts';
 export type { OwnOperation, Performed, WorkloadDefinition } from './definitions/define-workload.ts';
+export type {
+  ActionContext,
+  ActionsDefinition,
+  CheckContext,
+  ServiceInvariant,
+} from './definitions/actions/define-actions.ts';
+export { HttpError } from './definitions/actions/http.ts';
+export type { Http, HttpOptions } from './definitions/actions/http.ts';
+export type { PerformedAction } from './core/history/performed-actions.ts';
 export type { OwnSession, SessionCall, SessionCalls } from './deprecated.ts';
 export { SessionError } from './core/error-registry.ts';
 export type { SessionErrorCode } from './core/error-registry.ts';
@@ -40,7 +49,12 @@ export type { Random } from './core/random.ts';
 export type { Plan } from './core/plan.ts';
 export type { Generator, OperationSpec } from './core/seams/generator.ts';
 export type { WorkloadContext } from './core/seams/workload.ts';
-export type { Budget, CheckerSpec, OwnChecker as Checker } from './core/seams/checker.ts';
+export type {
+  Budget,
+  CheckerSpec,
+  CheckInput,
+  OwnChecker as Checker,
+} from './core/seams/checker.ts';
 export type {
   Address,
   ConnectContext,

@@ -7,6 +7,7 @@
  * or when there was a nemesis but none of its faults was in force while an operation was open: a
  * fault without effect passes every test.
  */
+import { actionMarks } from '../../src/core/action-marks.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
@@ -39,6 +40,7 @@ export const availability: NamedChecker = {
     const settlement = settlementOf(marks);
     const stalls = stallsIn(marks, history, nodes);
     const nothingWorked = counts.all.ok === 0;
+    const isWorkloadBroken = actionMarks(marks, 'workload-error').length > 0;
     const emptiness = nothingWorked
       ? `no operation ever succeeded${mostOften(counts.errors)}`
       : (vacuityOf(counts, faults) ??
@@ -47,7 +49,7 @@ export const availability: NamedChecker = {
         (recovery.kind === 'unproven' ? recovery.summary : undefined));
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
-      ...(nothingWorked ? {} : { recovery, stalls }),
+      ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls }),
       isVacuous: emptiness !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });

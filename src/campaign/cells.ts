@@ -44,15 +44,17 @@ export function cellsOf(
   const plans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
-    const families = familiesOf(settings.runtime, known ? kindOf(known) : 'server', known);
-    const mixes = entries.nemeses.flatMap((mix) => mixesOf(mix, families));
-    return workloads.flatMap((workload) =>
-      mixes.map((mix) => {
-        const own = { ...settings, system, workload, nemeses: mix };
-        const options = withUsualOptions(own, entries.usualOptions ?? {}, definitions);
-        return makePlan({ ...own, options }, definitions);
-      }),
-    );
+    const kind = known ? kindOf(known) : 'server';
+    return workloads.flatMap((workload) => {
+      const families = familiesOf(settings.runtime, kind, known, definitions.workloads[workload]);
+      return entries.nemeses
+        .flatMap((mix) => mixesOf(mix, families))
+        .map((mix) => {
+          const own = { ...settings, system, workload, nemeses: mix };
+          const options = withUsualOptions(own, entries.usualOptions ?? {}, definitions);
+          return makePlan({ ...own, options }, definitions);
+        });
+    });
   });
   const given = new Set(entries.nemeses.map((mix) => mix.join()));
   const cells = plans.map((plan): Cell => {

@@ -30,7 +30,7 @@ export const func = (expected: string) => is(expected, isFunction);
 export function checkDefinition(
   schema: z.ZodObject,
   place: string,
-  kind: 'system' | 'role' | 'workload',
+  kind: 'system' | 'role' | 'workload' | 'workload with actions',
   value: unknown,
 ): void {
   const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0];

@@ -3,6 +3,7 @@
  * test that only checks histories does without it.
  */
 import type { SettingsInput } from '../config/schema.ts';
+import type { ActionsDefinition } from './actions/define-actions.ts';
 import type { RolesDefinition } from './define-role.ts';
 import type { SystemDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
@@ -12,7 +13,7 @@ export interface Config extends SettingsInput {
   /** Their names are valid values of `system`. */
   readonly systems?: Readonly<Record<string, SystemDefinition | RolesDefinition>>;
   /** Their names are valid values of `workload`. */
-  readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
+  readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
 }
 
 /** Adds types to the configuration in a `dsp.config.ts`. It is checked when it is loaded. */

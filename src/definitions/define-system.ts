@@ -116,6 +116,12 @@ export function defineSystem<
   definition: Omit<RolesDefinition<Session, Option>, 'offers'> & Offering<Offered> & HasRoles,
 ): RolesDefinition<Session>;
 export function defineSystem<
+  const Option extends string = never,
+  const Port extends string = never,
+>(
+  definition: Omit<SystemDefinition<never, Option, Port>, 'offers' | 'connect'> & ForActions,
+): SystemDefinition<NodeAddress<Port>>;
+export function defineSystem<
   Session extends Pick<KnownCalls, Offered> & SessionFields,
   const Offered extends keyof KnownCalls = never,
   const Option extends string = never,
@@ -129,6 +135,12 @@ export function defineSystem(definition: object): object {
 
 /** Selects the first overload, before the types of any function's parameters are inferred. */
 type HasRoles = { readonly roles: unknown } | { readonly compose: unknown };
+
+/** Actions use `http`, so their system needs no session. */
+interface ForActions {
+  readonly connect?: undefined;
+  readonly offers?: undefined;
+}
 
 interface Offering<Offered> {
   readonly offers?: readonly Offered[];

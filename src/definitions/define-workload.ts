@@ -3,10 +3,12 @@
  * the guarantees to check. `workload.ts` converts it into a workload of the harness.
  */
 import type { Described } from '../core/described.ts';
+import type { Key } from '../core/history/entry.ts';
 import type { CheckerSpec, OwnChecker } from '../core/seams/checker.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { WorkloadContext } from '../core/seams/workload.ts';
 import type { Random } from '../core/random.ts';
+import type { ActionsDefinition } from './actions/define-actions.ts';
 import type { RolesDefinition } from './define-role.ts';
 import type { Awaitable, SystemDefinition } from './define-system.ts';
 
@@ -68,6 +70,12 @@ export interface WorkloadDefinition<
 }
 
 /** Adds types to a workload. It is checked when the file is loaded. */
-export const defineWorkload = <Session extends object, const Operation extends OwnOperation>(
+export function defineWorkload<Session extends object, Name extends string, K extends Key = number>(
+  definition: ActionsDefinition<Session, Name, K>,
+): ActionsDefinition;
+export function defineWorkload<Session extends object, const Operation extends OwnOperation>(
   definition: WorkloadDefinition<Session, Operation>,
-): WorkloadDefinition => definition;
+): WorkloadDefinition;
+export function defineWorkload(definition: object): object {
+  return definition;
+}

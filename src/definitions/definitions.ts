@@ -5,6 +5,9 @@ import { usageError } from '../core/errors.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { System } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
+import { hasActions } from './actions/define-actions.ts';
+import { checkActions } from './actions/schema.ts';
+import { actionsWorkloadFrom } from './actions/workload.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
 import { checkedWorkload } from './workload-schema.ts';
@@ -24,11 +27,17 @@ export const systemsIn = (
 export const workloadsIn = (
   file: LoadedConfig | undefined,
   taken: readonly string[],
+  surroundings?: Surroundings,
 ): Readonly<Record<string, Workload>> =>
   defined(file, 'workloads', taken, (place, name, value) => {
+    const systemOf = ({ system }: { readonly system?: object }) =>
+      system && nameOfSystem(place, file, system);
+    if (hasActions(value)) {
+      checkActions(place, value);
+      return actionsWorkloadFrom(place, name, systemOf(value), value, surroundings);
+    }
     const definition = checkedWorkload(place, value);
-    const system = definition.system && nameOfSystem(place, file, definition.system);
-    return workloadFrom(place, name, system, definition);
+    return workloadFrom(place, name, systemOf(definition), definition);
   });
 
 function nameOfSystem(place: string, file: LoadedConfig | undefined, system: object): string {

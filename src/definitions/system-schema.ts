@@ -131,6 +131,8 @@ const system = {
 const connect = func('a function that returns a session');
 const notASystem = { error: 'a definition of a system: defineSystem({ … })' };
 const schema = z.strictObject({ ...system, ...server, ports, connect }, notASystem);
+/** Actions use `http`, so a system that offers no calls needs no session. */
+const schemaForActions = schema.partial({ connect: true });
 
 const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 const isSomeNames = (value: unknown): boolean => isNames(value) && (value as unknown[]).length > 0;
@@ -206,7 +208,8 @@ export const hasRoles = (value: unknown): value is RolesDefinition =>
  */
 export function checkedSystem(place: string, value: unknown): SystemDefinition | RolesDefinition {
   if (!hasRoles(value)) {
-    checkDefinition(schema, place, 'system', value);
+    const offersCalls = !isObject(value) || 'offers' in value;
+    checkDefinition(offersCalls ? schema : schemaForActions, place, 'system', value);
     checkServer(place, value as SystemDefinition);
     return value as SystemDefinition;
   }

@@ -10,12 +10,17 @@ import { isOwnChecker } from './own-spec.ts';
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
+/** The fields that a workload of actions has too. */
+export const commonFields = {
+  description: text('a sentence'),
+  says: text('a sentence'),
+  system: is('the definition of a system', isObject).optional(),
+  options: is('an object of texts: what each option means', isTexts).optional(),
+};
+
 const schema = z.strictObject(
   {
-    description: text('a sentence'),
-    says: text('a sentence'),
-    system: is('the definition of a system', isObject).optional(),
-    options: is('an object of texts: what each option means', isTexts).optional(),
+    ...commonFields,
     operation: func('a function that returns { f, value }'),
     keyed: is('true or false', (value) => typeof value === 'boolean').optional(),
     generator: func('a function that returns a generator').optional(),
@@ -24,11 +29,14 @@ const schema = z.strictObject(
     perform: func('a function that performs an operation'),
     checks: is(
       "a list of checks, such as [{ checker: 'set-full' }]",
-      (value) => Array.isArray(value) && value.length > 0 && value.every(isCheck),
+      (value) => isChecks(value) && value.length > 0,
     ),
   },
   { error: 'a definition of a workload: defineWorkload({ … })' },
 );
+
+export const isChecks = (value: unknown): value is readonly unknown[] =>
+  Array.isArray(value) && value.every(isCheck);
 
 /** A user-defined checker, or the name of one of dsp's. */
 const isCheck = (value: unknown): boolean =>
@@ -41,9 +49,13 @@ const isCheck = (value: unknown): boolean =>
 export function checkedWorkload(place: string, value: unknown): WorkloadDefinition {
   checkDefinition(schema, place, 'workload', value);
   const definition = value as WorkloadDefinition;
-  for (const [at, check] of definition.checks.entries())
-    if (!isOwnChecker(check)) refuseUnknownChecker(`${place}.checks.${at}`, check);
+  refuseUnknownCheckers(place, definition.checks);
   return definition;
+}
+
+export function refuseUnknownCheckers(place: string, checks: WorkloadDefinition['checks']): void {
+  for (const [at, check] of checks.entries())
+    if (!isOwnChecker(check)) refuseUnknownChecker(`${place}.checks.${at}`, check);
 }
 
 function refuseUnknownChecker(place: string, check: CheckerSpec): void {

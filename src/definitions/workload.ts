@@ -1,7 +1,8 @@
 /** Converts a checked definition of a user's workload into a workload of the harness. */
 import { operationsOnKeys, readEveryKey, recoveryKey } from '../../workloads/objects.ts';
-import { descriptionOf } from '../core/described.ts';
+import { type Described, descriptionOf } from '../core/described.ts';
 import { harnessError } from '../core/errors.ts';
+import type { CheckerSpec, OwnChecker } from '../core/seams/checker.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { fromFunction } from '../generator/operations.ts';
@@ -20,7 +21,7 @@ export function workloadFrom(
   system: string | undefined,
   definition: WorkloadDefinition,
 ): Workload {
-  const { options = {}, keyed = true, finalRead, checks } = definition;
+  const { keyed = true, finalRead, checks } = definition;
   const operation: WorkloadDefinition['operation'] = (random, n) => {
     const made: unknown = definition.operation(random, n);
     if (isOperation(made)) return made;
@@ -29,11 +30,7 @@ export function workloadFrom(
     );
   };
   return {
-    name,
-    description: descriptionOf(definition) ?? `a workload of ${place.split(':')[0]}`,
-    options,
-    calls: {},
-    ...(system === undefined ? {} : { system }),
+    ...namedAs(place, name, system, definition),
 
     generator(context) {
       if (definition.generator !== undefined) return definition.generator(context);
@@ -66,15 +63,37 @@ export function workloadFrom(
       async ({ f, key, value }, signal) =>
         definition.perform(session, { f, value, key: String(key ?? '') }, signal),
 
-    checks: () =>
-      checks.map((check, at) =>
-        isOwnChecker(check) ? specOfOwn({ workload: name, check: at, name: check.name }) : check,
-      ),
-    ownCheckers: new Map(
-      checks.flatMap((check, at) => (isOwnChecker(check) ? [[at, check] as const] : [])),
-    ),
+    ...checksOf(name, checks),
   };
 }
+
+/** What every workload of a configuration file has. */
+export const namedAs = (
+  place: string,
+  name: string,
+  system: string | undefined,
+  definition: Described & Pick<WorkloadDefinition, 'options'>,
+): Pick<Workload, 'name' | 'description' | 'options' | 'calls' | 'system'> => ({
+  name,
+  description: descriptionOf(definition) ?? `a workload of ${place.split(':')[0]}`,
+  options: definition.options ?? {},
+  calls: {},
+  ...(system === undefined ? {} : { system }),
+});
+
+/** The checks as data for the plan, and the user-defined ones by their position. */
+export const checksOf = (
+  workload: string,
+  checks: WorkloadDefinition['checks'],
+): { checks: () => readonly CheckerSpec[]; ownCheckers: ReadonlyMap<number, OwnChecker> } => ({
+  checks: () =>
+    checks.map((check, at) =>
+      isOwnChecker(check) ? specOfOwn({ workload, check: at, name: check.name }) : check,
+    ),
+  ownCheckers: new Map(
+    checks.flatMap((check, at) => (isOwnChecker(check) ? [[at, check] as const] : [])),
+  ),
+});
 
 function checkedTrial(
   place: string,

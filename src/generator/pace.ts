@@ -86,7 +86,7 @@ function paced(pace: Pace, state: Paced): Generator {
             step.untilNs === undefined ? undefined : Math.max(step.untilNs, dueNs),
           );
         case 'operation':
-          if (timeNs < dueNs) return pending(self, dueNs);
+          if (timeNs < dueNs && step.operation.atOnce !== true) return pending(self, dueNs);
           return operationStep(
             step.operation,
             paced(pace, {

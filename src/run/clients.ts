@@ -1,21 +1,23 @@
 /**
  * The clients of a run: each thread has a session with one node, through the clients' link to it.
  */
+import type { NoteMark } from '../core/action-marks.ts';
 import { classify } from '../core/error-registry.ts';
-import { harnessError } from '../core/errors.ts';
 import type { ProcessId } from '../core/history/entry.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
-import { isOperationError, ok, type Client } from '../core/seams/client.ts';
-import { clientNodes } from '../core/topology.ts';
-import { asUserCode, type ErrorSink } from '../core/user-code.ts';
+import type { Client } from '../core/seams/client.ts';
+import type { ClientFaults } from '../core/seams/nemesis.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
-import type { Session } from '../core/seams/system.ts';
+import { clientNodes } from '../core/topology.ts';
+import type { ErrorSink } from '../core/user-code.ts';
+import { duplicatesOf } from './duplicates.ts';
 import type { Cast } from './plan.ts';
 import { sessionAges } from './session-ages.ts';
-import { checkedCalls, fitOf } from './session-calls.ts';
+import { sessionClients } from './session-client.ts';
 
 export interface Clients {
+  readonly faults: ClientFaults;
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
@@ -45,8 +47,8 @@ export function clientsOf(
   { system, workload }: Pick<Cast, 'system' | 'workload'>,
   { seed, options }: Pick<Plan, 'seed' | 'options'>,
   sink?: ErrorSink,
+  note: NoteMark = () => {},
 ): Clients {
-  const fit = fitOf(workload, system)!;
   const ids = clientNodes(cluster.topology);
   const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
@@ -59,7 +61,9 @@ export function clientsOf(
     ids[(thread + (fixedOffset ?? refusalsOf.get(thread) ?? 0)) % ids.length]!;
   const failures = new Map<NodeId, unknown>();
   const lastNodes = new Map<number, NodeId>();
-  const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
+  const openAt = sessionClients({ cluster, system, workload, seed, options, sink, note, failures });
+  const { idempotent = [] } = workload;
+  const duplicates = duplicatesOf(seed, idempotent, ids);
   /**
    * Whether the server refused because it is not the leader. If so, the thread's next client uses
    * another node.
@@ -70,6 +74,7 @@ export function clientsOf(
     return true;
   };
   return {
+    faults: duplicates,
     failures,
     lastNodes,
     keepTo: (offset) => void (fixedOffset = offset),
@@ -80,65 +85,18 @@ export function clientsOf(
       const node = nodeOf(thread);
       lastNodes.set(thread, node);
       if (goesRound) fixedOffset! += 1;
-      const client = { client: `${seed}/${process}`, node, options };
-      let session: Session;
-      try {
-        session = await run(() => cluster.connect(client));
-      } catch (thrown) {
-        failures.set(node, thrown);
-        isRefused(thread, thrown);
-        throw thrown;
-      }
-      const calls = checkedCalls(system.name, session, fit.calls);
-      const performs = workload.client(fit.build(calls), session);
-      const openedIn = generation;
-      let isSpoiled = false;
-      return Object.assign(new SessionNode(session, node), {
-        ...(areReplaced ? { isOver: ages.begin(thread) } : {}),
-        async invoke(operation, signal) {
-          const perform = typeof performs === 'function' ? performs : performs[operation.f];
-          if (perform === undefined)
-            throw harnessError(
-              `the workload ${workload.name} generates ${operation.f} and its client cannot perform it`,
-            );
-          try {
-            const value = await run(() => perform(operation, signal));
-            if (!isOperationError(value)) return ok(value);
-            failures.set(node, value);
-            return value;
-          } catch (thrown) {
-            failures.set(node, thrown);
-            isSpoiled = isRefused(thread, thrown) || session.isOpen === undefined;
-            throw thrown;
-          }
-        },
-        isOpen: () =>
-          !isSpoiled && openedIn === generation && isOpen(session) && nodeOf(thread) === node,
-        async close() {
-          await run(() => session.close?.());
-        },
-      } satisfies Client);
+      let openedIn = generation;
+      const client = await openAt(node, String(process), {
+        isRefused: (thrown) => isRefused(thread, thrown),
+        isWanted: () => openedIn === generation && nodeOf(thread) === node,
+      });
+      openedIn = generation;
+      if (areReplaced) client.isOver = ages.begin(thread);
+      if (idempotent.length === 0) return client;
+      return duplicates.wrap(client, (other) => openAt(other, `${process}/again`));
     },
   };
 }
-
-/** A class, because a getter in an object literal is costly (see ADR 10). */
-class SessionNode {
-  readonly #session: Session;
-  readonly #connectedTo: NodeId;
-
-  constructor(session: Session, connectedTo: NodeId) {
-    this.#session = session;
-    this.#connectedTo = connectedTo;
-  }
-
-  get node(): NodeId {
-    return (this.#session.answeredBy as NodeId | undefined) ?? this.#connectedTo;
-  }
-}
-
-const isOpen = ({ isOpen: open }: Session): boolean =>
-  typeof open === 'function' ? open() : open !== false;
 
 function isNotLeader(thrown: unknown): boolean {
   const completion = classify(thrown);

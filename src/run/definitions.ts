@@ -34,7 +34,7 @@ export const definitionsWith = (
     ? builtIn
     : {
         systems: { ...systems, ...systemsIn(file, systemNamesTaken, surroundings) },
-        workloads: { ...workloads, ...workloadsIn(file, Object.keys(workloads)) },
+        workloads: { ...workloads, ...workloadsIn(file, Object.keys(workloads), surroundings) },
         file: file.path,
       };
 

@@ -2,6 +2,7 @@
 import { nemeses } from '../../nemeses/registry.ts';
 import type { Nemesis } from '../core/seams/nemesis.ts';
 import type { System } from '../core/seams/system.ts';
+import type { Workload } from '../core/seams/workload.ts';
 import type { PlannedRole } from '../core/topology.ts';
 import {
   hasHostFaults,
@@ -15,7 +16,12 @@ import {
  * that can affect it. Empty for an unknown runtime. Faults of the clocks and disks of real servers
  * are left out, because some hosts and some servers do not allow them.
  */
-export function familiesOf(runtime: string, kind: NodeKind, system?: System): string[] {
+export function familiesOf(
+  runtime: string,
+  kind: NodeKind,
+  system?: System,
+  workload?: Workload,
+): string[] {
   const entry = Object.hasOwn(runtimeTraits, runtime)
     ? runtimeTraits[runtime as keyof typeof runtimeTraits]
     : undefined;
@@ -26,10 +32,14 @@ export function familiesOf(runtime: string, kind: NodeKind, system?: System): st
         missingCapabilities(entry, kind, nemesis.needs).length === 0 &&
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
         (kind === 'server' || nemesis.isForServers !== true) &&
+        suitsWorkload(nemesis, workload) &&
         (system === undefined || whyUseless(nemesis, system) === undefined),
     )
     .map(({ family }) => family);
 }
+
+export const suitsWorkload = (nemesis: Nemesis, workload: Workload | undefined): boolean =>
+  nemesis.needsIdempotentActions !== true || (workload?.idempotent ?? []).length > 0;
 
 /** Why the nemesis cannot affect the system; undefined if it can. */
 export function whyUseless(

@@ -229,7 +229,7 @@ class EventDrivenInterpreter implements Interpreter {
     process: ProcessId,
     operation: OperationSpec,
     type: EntryType,
-    rest: Pick<Outcome, 'value' | 'error' | 'node'>,
+    rest: Pick<Outcome, 'value' | 'error' | 'node' | 'requests'>,
   ): void {
     const entry = this.#recorder.record(process, operation, type, rest);
     const run = this.#run!;

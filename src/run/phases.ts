@@ -22,6 +22,7 @@ import type { Generator } from '../core/seams/generator.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { endingFaults } from '../generator/ending-faults.ts';
 import type { LineCounts } from '../store/node-logs.ts';
+import { type ActionsRun, actionsRun } from './actions-run.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { readLastTime } from './last-reads.ts';
 import { isServed, noClientWorks } from './first-operation.ts';
@@ -71,15 +72,19 @@ interface Running extends Stage {
   readonly clients: Clients;
   readonly seen: Observations;
   readonly trials: Trials;
+  /** Only for a workload of actions. */
+  readonly actions: ActionsRun | undefined;
 }
 
 /** Resolves when the last phase is over, or when an interrupted run has healed. */
 export async function runPhases(stage: Stage): Promise<void> {
   const { plan, cast, cluster, neverSettled, signal } = stage;
   const seen = observations(cast.workload);
-  const clients = clientsOf(cluster, cast, plan, stage.ofUser?.errors.sink);
-  await using interpreter = openInterpreter(interpreterOptions(stage, clients, seen));
-  const run: Running = { ...stage, interpreter, clients, seen, trials: trialsOf(plan, cast) };
+  const actions = actionsRun(stage, (): Interpreter => interpreter);
+  const clients = clientsOf(cluster, cast, plan, stage.ofUser?.errors.sink, actions?.note);
+  await using interpreter = openInterpreter(interpreterOptions(stage, clients, seen, actions));
+  const trials = trialsOf(plan, cast);
+  const run: Running = { ...stage, interpreter, clients, seen, trials, actions };
   stage.onStart(interpreter);
   interpreter.markPhase('set-up', { ...versions(), toxiproxy: cluster.toxiproxy });
   cluster.nodes.onUnexpectedExit((node, how, error) =>
@@ -89,7 +94,7 @@ export async function runPhases(stage: Stage): Promise<void> {
   stage.host?.noteBy(interpreter);
   if (neverSettled === undefined) {
     await beforeLoad(run);
-    await loadAndAfter(run);
+    if (actions?.hasProblem() !== true) await loadAndAfter(run);
   } else {
     if (stage.ofUser !== undefined)
       await refuseMistakes(run, neverSettled, stage.ofUser.unanswered);
@@ -102,11 +107,15 @@ export async function runPhases(stage: Stage): Promise<void> {
 
 /** Throws the clients' errors if none of them succeeds: that is a mistake in the set-up. */
 async function beforeLoad(run: Running): Promise<void> {
-  const { plan, cast, cluster, signal } = run;
+  const { plan, cast, cluster, actions, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isOwnSimulation = run.isVirtual && usesEnv(cast.system);
   if (isOwnSimulation && rulesOf(plan) === 1) return;
-  const works = await (rulesOf(plan) === 1 ? isServed(run) : warmUp(run, cluster.clock));
+  await actions?.inspector.begin();
+  const works = await (rulesOf(plan) === 1
+    ? isServed(run)
+    : warmUp(run, cluster.clock, actions?.hasProblem));
+  if (actions !== undefined && (await actions.afterWarmUp(works, run.clients.failures))) return;
   if (works || isOwnSimulation || signal.aborted) return;
   const error = noClientWorks(run);
   throw (await cluster.explain?.(error)) ?? error;
@@ -129,6 +138,7 @@ async function loadAndAfter(run: Running): Promise<void> {
     // change.
     if (!signal.aborted && (await becomesQuiet(run, deadlineNs))) {
       await readLastTime({ ...run, finalReads: (keys) => finalGenerator(plan, cast, keys) });
+      await run.actions?.inspector.afterHealing();
       await noteHeld(run);
     }
   }
@@ -142,7 +152,8 @@ async function underLoad(run: Running): Promise<void> {
   const asked = { ...faultsAsked(run), logLines: run.logLines, ...warmedUp };
   const load = loadGenerator(plan, cast);
   const isOldSimulation = run.isVirtual && rulesOf(plan) === 1;
-  await phase(run, 'load', isOldSimulation ? load : endingFaults(load), until, asked);
+  const loading = phase(run, 'load', isOldSimulation ? load : endingFaults(load), until, asked);
+  await (run.actions?.during(loading) ?? loading);
   await loadWatch?.end();
 }
 
@@ -227,6 +238,7 @@ function interpreterOptions(
   { plan, cast, cluster, originNs, record }: Stage,
   clients: Clients,
   seen: Observations,
+  actions: ActionsRun | undefined,
 ) {
   const nemeses = rulesOf(plan) >= 2 ? cast.nemeses.map(measured) : cast.nemeses;
   const families = new Map(nemeses.map((nemesis) => [nemesis.family, nemesis]));
@@ -243,10 +255,13 @@ function interpreterOptions(
       operation: Parameters<Cast['nemeses'][number]['apply']>[0],
     ) => {
       const nemesis = families.get(family)!;
-      return operation.f === 'start' ? nemesis.apply(operation, cluster) : nemesis.heal(cluster);
+      return operation.f === 'start'
+        ? nemesis.apply(operation, cluster, clients.faults)
+        : nemesis.heal(cluster, clients.faults);
     },
     record: (entry: Entry) => {
       seen.note(entry);
+      actions?.log.note(entry);
       if (isNemesis(entry.process) && entry.type !== 'invoke') clients.faultChanged();
       record(entry);
     },

@@ -24,7 +24,7 @@ import { needsConfig } from '../definitions/own-check.ts';
 import { missingCapabilities, kindOf } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
-import { whyUseless } from './families.ts';
+import { suitsWorkload, whyUseless } from './families.ts';
 import { faultTargets } from './generators.ts';
 import { fitOf, missingIn } from './session-calls.ts';
 
@@ -216,8 +216,13 @@ function missingCalls({ calls, substitute }: Workload, { offers }: System): stri
     : `${missing(calls)} (or ${missing(substitute.calls)})`;
 }
 
-function refuseUselessNemeses({ system, nemeses }: Cast): void {
+function refuseUselessNemeses({ system, workload, nemeses }: Cast): void {
   for (const nemesis of nemeses) {
+    if (!suitsWorkload(nemesis, workload))
+      throw usageError(
+        `--nemesis: ${nemesis.family} repeats only idempotent actions, and ${workload.name} has none`,
+        "idempotent: ['deposit'] in a workload of actions says which may be sent twice",
+      );
     const why = whyUseless(nemesis, system);
     if (why !== undefined) throw usageError(`--nemesis: ${why}`, '--nemesis partition');
   }

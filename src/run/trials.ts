@@ -26,10 +26,11 @@ export function trialsOf(plan: Plan, cast: Cast): Trials {
   const { workload } = cast;
   let count = 0;
   return (phase) => {
-    const unique = firstNumber + 2 * count++;
+    const ordinal = count++;
+    const unique = firstNumber + 2 * ordinal;
     const context = workloadContext(plan, cast, `trial/${unique}`);
     return (
-      workload.trial?.(context, unique, phase) ??
+      workload.trial?.(context, unique, phase, ordinal) ??
       limit(2, workload.recovery({ ...context, concurrency: 1 }, unique))
     );
   };

@@ -26,6 +26,7 @@ const pauseSeconds = 0.2;
 export async function warmUp(
   run: FirstOperation & { readonly trials: Trials },
   clock: Clock,
+  isHopeless: () => boolean = () => false,
 ): Promise<boolean> {
   const { plan, trials, interpreter, seen, signal } = run;
   const entries: Entry[] = [];
@@ -43,7 +44,7 @@ export async function warmUp(
     const isServed = results.some(({ type }) => type === 'ok');
     const limitSeconds = isServed ? patienceSeconds : firstOperationSeconds(plan);
     const isLate = clock.now() - beganNs >= limitSeconds * nsPerSecond;
-    if (signal.aborted || isLate || isWarm(results)) {
+    if (signal.aborted || isLate || isHopeless() || isWarm(results)) {
       seen.keepIn(undefined);
       return isServed;
     }

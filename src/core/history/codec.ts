@@ -68,6 +68,8 @@ function problemOf(entry: { readonly [Field in keyof Entry]?: unknown }): string
     return `process is ${JSON.stringify(entry.process)}, not a whole number, nemesis:FAMILY or phase`;
   if (!isKey(entry.key)) return 'key is neither a number nor a text';
   if (entry.error !== undefined && typeof entry.error !== 'string') return 'error is not a text';
+  if (entry.requests !== undefined && !isStrings(entry.requests))
+    return 'requests is not a list of strings';
   return undefined;
 }
 
@@ -76,6 +78,9 @@ const isProcess = (process: unknown): boolean =>
   Number.isSafeInteger(process) ||
   process === phaseProcess ||
   (typeof process === 'string' && isNemesis(process as NemesisProcess));
+
+const isStrings = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((each) => typeof each === 'string');
 
 /** Operations are grouped by key, so a key must be comparable. */
 const isKey = (key: unknown): boolean =>

@@ -42,6 +42,8 @@ export interface EntryColumns {
   readonly value: Int32Array;
   /** By place; only entries with an error are in it. */
   readonly errors: ReadonlyMap<number, string>;
+  /** The same for requests. */
+  readonly requests: ReadonlyMap<number, readonly string[]>;
   /** Undefined where each entry's time equals its place. */
   readonly timeNs: Float64Array | undefined;
   /** Undefined where each entry's index equals its place, as in every file. */
@@ -83,6 +85,8 @@ export function entryAt(columns: EntryColumns, place: number): Entry {
       : { index, timeNs, process, type, f, key: columns.keys[key]!, value };
   if (error !== undefined) entry.error = error;
   if (node !== absent) entry.node = columns.nodes[node]!;
+  const requests = columns.requests.size === 0 ? undefined : columns.requests.get(place);
+  if (requests !== undefined) entry.requests = requests;
   return entry;
 }
 
@@ -138,6 +142,7 @@ export function operationCount(columns: EntryColumns): number {
 /** Columns that entries can be appended to. Plain data and functions, for speed. */
 export interface GrowingColumns extends Writable<EntryColumns> {
   readonly errors: Map<number, string>;
+  readonly requests: Map<number, readonly string[]>;
   readonly values: unknown[];
   readonly lists: Lists;
   readonly numberings: Numberings;
@@ -183,6 +188,7 @@ export function growingColumns(
     value: new Int32Array(room),
     lists: noLists(Math.min(listRoom, listBytesMax / 4), listBytesMax / 4),
     errors: new Map(),
+    requests: new Map(),
     timeNs: undefined,
     index: undefined,
   };
@@ -193,6 +199,7 @@ export interface Said extends Pick<Entry, 'process' | 'type' | 'f'> {
   readonly key?: Key | undefined;
   readonly error?: string | undefined;
   readonly node?: NodeId | undefined;
+  readonly requests?: readonly string[] | undefined;
 }
 
 /**
@@ -214,6 +221,7 @@ export function pushEntry(
   columns.node[place] = said.node === undefined ? absent : numberOf(numberings.nodes, said.node);
   columns.value[place] = value;
   if (said.error !== undefined) columns.errors.set(place, said.error);
+  if (said.requests !== undefined) columns.requests.set(place, said.requests);
   if (columns.timeNs !== undefined) columns.timeNs[place] = timeNs!;
   return place;
 }

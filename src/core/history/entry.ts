@@ -33,6 +33,8 @@ export interface Entry {
   readonly error?: string;
   /** The node that the client talked to. */
   readonly node?: NodeId;
+  /** At the completion of an action: its HTTP requests, as in `POST /orders → 201`. */
+  readonly requests?: readonly string[];
 }
 
 export type Key = number | string;

@@ -62,5 +62,7 @@ export interface Client {
   isOpen?(): boolean;
   /** True once it has been used long enough: the next operation gets a new process and client. */
   isOver?(): boolean;
+  /** The requests of its current or last operation, for the history. */
+  requests?(): readonly string[];
   close(): Promise<void>;
 }

@@ -22,6 +22,8 @@ export interface OperationSpec {
   readonly value: unknown;
   /** The thread that must run it; any free one if absent. */
   readonly thread?: ThreadId;
+  /** It follows the previous operation without a pause. The rate is kept on average. */
+  readonly atOnce?: boolean;
 }
 
 /** The state of the run. Valid only during the call that it is passed to. */

@@ -59,6 +59,17 @@ export interface NemesisContext {
   readonly leaderFirst: boolean;
 }
 
+/** When and where the second of two equal requests is sent. */
+export type DuplicateMode = 'together' | 'elsewhere' | 'later';
+
+/** Faults that the clients carry out. */
+export interface ClientFaults {
+  /** From now on, idempotent actions may be sent twice in one of these ways; none ends that. */
+  duplicateRequests(modes: readonly DuplicateMode[]): void;
+  /** How many second requests have been sent in the run. */
+  requestsDuplicated(): number;
+}
+
 export interface Nemesis {
   /** Names its thread in the history and its value of `--nemesis`: `partition`. */
   readonly family: string;
@@ -70,6 +81,8 @@ export interface Nemesis {
   readonly needsNextVersion?: true;
   /** `all` leaves it out for dsp's own systems, whose planted bugs do not need it. */
   readonly isForServers?: true;
+  /** It has no effect on a workload that declares no action idempotent. */
+  readonly needsIdempotentActions?: true;
   /** Calls of a session that it uses; it has no effect on a system that lacks one. */
   readonly needsCalls?: readonly string[];
   /** Names and descriptions for `--option NAME=VALUE`. */
@@ -81,7 +94,7 @@ export interface Nemesis {
   asksForLeader?(options: Readonly<Record<string, string>>): boolean;
   /** Alternates `start` and `stop` operations endlessly. */
   generator(context: NemesisContext): Generator;
-  apply(operation: OperationSpec, cluster: Cluster): Promise<FaultReport>;
+  apply(operation: OperationSpec, cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;
   /** Undoes every fault that this nemesis may have injected, and verifies it. Idempotent. */
-  heal(cluster: Cluster): Promise<FaultReport>;
+  heal(cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;
 }

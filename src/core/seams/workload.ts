@@ -1,10 +1,13 @@
 /** The workload seam: operations, the client that performs them, and the checks that judge them. */
+import type { NoteMark } from '../action-marks.ts';
 import type { Key } from '../history/entry.ts';
+import type { NodeId } from '../ids.ts';
 import type { Random } from '../random.ts';
 import type { CallTable } from './calls.ts';
 import type { CheckerSpec, OwnChecker } from './checker.ts';
 import type { Generator, OperationSpec } from './generator.ts';
-import type { Session } from './system.ts';
+import type { Inspection } from './inspection.ts';
+import type { NodeAddresses, Session } from './system.ts';
 
 export interface WorkloadContext {
   readonly random: Random;
@@ -26,6 +29,19 @@ export type Perform = (operation: OperationSpec, signal: AbortSignal) => Promise
 
 /** One function for each kind of operation, or one for all. */
 export type Performs = Perform | Readonly<Record<string, Perform>>;
+
+/** What the run offers the client of a workload, besides its session. */
+export interface ClientContext {
+  readonly seed: string;
+  readonly options: Readonly<Record<string, string>>;
+  /** The node of the session. */
+  readonly node: NodeId;
+  readonly nodes: NodeAddresses;
+  readonly note: NoteMark;
+  /** `describe` is called when an operation ends, or is abandoned. */
+  describeRequests(describe: () => readonly string[]): void;
+  onClose(close: () => void): void;
+}
 
 export type TrialPhase = 'warm-up' | 'recover';
 
@@ -55,9 +71,9 @@ export interface Workload<Calls extends object = object> {
   /**
    * One operation of each kind, for one client, to see whether the system works. It leaves nothing
    * held, and no other trial writes `unique` or `unique + 1`. By default the first two operations
-   * of `recovery`.
+   * of `recovery`. `ordinal` counts the trials of the run from 0.
    */
-  trial?(context: WorkloadContext, unique: number, phase: TrialPhase): Generator;
+  trial?(context: WorkloadContext, unique: number, phase: TrialPhase, ordinal?: number): Generator;
   /** A trial may end holding something that the trials of other clients wait for. */
   readonly trialsMayBlock?: true;
   /** A healthy system may come to refuse a kind of operation for good, as in `sold out`. */
@@ -69,7 +85,11 @@ export interface Workload<Calls extends object = object> {
    */
   finalReads(context: WorkloadContext, keys: readonly Key[]): Generator;
   /** `own` is the session as the system opened it, for workloads written for one system. */
-  client(session: Session<Calls>, own: Session): Performs;
+  client(session: Session<Calls>, own: Session, context?: ClientContext): Performs;
+  /** Only a workload of actions has it: `once` and `invariants`, made anew for each run. */
+  inspections?(): readonly Inspection[];
+  /** The functions whose operations may be sent twice. */
+  readonly idempotent?: readonly string[];
   /** The checks that judge it, as data: registered names of checkers, and options. */
   checks(options: Readonly<Record<string, string>>): readonly CheckerSpec[];
   /** User-defined checkers, by their position in `checks`. */

@@ -72,7 +72,8 @@ export class ClientThread implements Performer {
   abandon({ value }: OperationSpec, why: Abandonment): Outcome {
     const sent = this.#opening === undefined;
     this.#opening = undefined;
-    return { type: sent ? 'info' : 'fail', value, error: why, node: this.node };
+    const requests = this.#client?.requests?.();
+    return { type: sent ? 'info' : 'fail', value, error: why, node: this.node, requests };
   }
 
   ended({ type }: Outcome, tookNs: number): number {
@@ -127,7 +128,7 @@ export class ClientThread implements Performer {
       this.#hasThrown = thrown;
       this.#spoiled = client.isOpen?.() === false || (thrown && client.isOpen === undefined);
     }
-    return outcomeOf(operation, completion, client.node);
+    return outcomeOf(operation, completion, client);
   }
 
   /** Closes in the background; errors are ignored. */
@@ -161,11 +162,13 @@ const isHarnessError = (thrown: unknown): boolean =>
 function outcomeOf(
   { value }: OperationSpec,
   completion: Completion,
-  node: NodeId | undefined,
+  client: Client | undefined,
 ): Outcome {
+  const node = client?.node;
+  const requests = client?.requests?.();
   return completion.type === 'ok'
-    ? { type: 'ok', value: completion.value, error: undefined, node }
-    : { type: completion.type, value, error: completion.error, node };
+    ? { type: 'ok', value: completion.value, error: undefined, node, requests }
+    : { type: completion.type, value, error: completion.error, node, requests };
 }
 
 /** Nothing was sent, so the operation did not happen, whatever the error is. */

@@ -16,6 +16,7 @@ export interface Outcome {
   readonly value: unknown;
   readonly error: string | undefined;
   readonly node: NodeId | undefined;
+  readonly requests?: readonly string[] | undefined;
 }
 
 export type Abandonment = 'timeout' | 'interrupted';

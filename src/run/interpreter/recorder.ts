@@ -36,7 +36,7 @@ export class Recorder {
   record(process: ProcessId, { f, key }: OperationSpec, type: EntryType, rest: Rest): Entry {
     const index = this.#index;
     const timeNs = this.nowNs();
-    const { value, error, node } = rest;
+    const { value, error, node, requests } = rest;
     // Written out instead of spread: this runs twice for every operation, and shows in its profile.
     const entry: Writable<Entry> =
       key === undefined
@@ -44,6 +44,7 @@ export class Recorder {
         : { index, timeNs, process, type, f, key, value };
     if (error !== undefined) entry.error = error;
     if (node !== undefined) entry.node = node;
+    if (requests !== undefined && requests.length > 0) entry.requests = requests;
     this.#index += 1;
     this.#sink(entry);
     return entry;
@@ -62,4 +63,4 @@ export class Recorder {
   }
 }
 
-type Rest = Pick<Outcome, 'value' | 'error' | 'node'>;
+type Rest = Pick<Outcome, 'value' | 'error' | 'node' | 'requests'>;

@@ -1,0 +1,82 @@
+/**
+ * actions: no assertion in an action failed, and the workload itself is in order. An error in its
+ * code, or an action that never succeeded, makes the run `unknown` and says nothing of the system.
+ */
+import { actionMarks } from '../../src/core/action-marks.ts';
+import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { counted } from '../claims/shown.ts';
+import type { NamedChecker } from '../spec.ts';
+import { type Part, resultOf } from './parts.ts';
+
+export function actionsFrom(options: GivenOptions): NamedChecker {
+  const { checksNothing = false } = readOptions('actions', options, { checksNothing: yesOrNo });
+  return {
+    name: 'actions',
+    description: 'every action has succeeded, and no assertion in an action has failed',
+    spec: { checker: 'actions', options },
+    check({ history }) {
+      const marks = marksIn(history);
+      const operations = actionsIn(eachEntry(history));
+      const kinds = Map.groupBy(operations, ({ action }) => action);
+      return resultOf('actions', [
+        ...failedAssertions(marks, operations),
+        ...actionMarks(marks, 'workload-error').map(({ message }) => mistake(String(message))),
+        ...[...kinds.values()].flatMap(neverSucceeded),
+        ...(checksNothing ? [{ verdict: unknown('vacuous'), summary: nothingChecked }] : []),
+        kinds.size === 0
+          ? { verdict: unknown('vacuous'), summary: 'there were no actions' }
+          : {
+              verdict: valid,
+              summary: `no assertion failed in ${counted(operations.length, 'action')}`,
+            },
+      ]);
+    },
+  };
+}
+
+const nothingChecked =
+  'the workload checks nothing: add once or invariants, or assert in an action (docs/actions.md)';
+
+const mistake = (problem: string): Part => ({
+  verdict: unknown('check-failed'),
+  summary: `error in the workload: ${problem}`,
+});
+
+/** One that fails for a single client, before any load or fault, is more likely wrong itself. */
+function failedAssertions(marks: readonly Entry[], operations: readonly PerformedAction[]): Part[] {
+  const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
+  const failures = actionMarks(marks, 'assertion-failed');
+  const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
+  const places = new Set<string>();
+  return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
+    const said = `${message}${origin === undefined ? '' : ` (${origin})`}`;
+    if (load === undefined || index < load.index)
+      return [mistake(`an assertion in the action ${action} fails before any load: ${said}`)];
+    const summary = `${action} ${id} failed an assertion: ${said}`;
+    const finding: Finding = {
+      type: 'assertion-failed',
+      title: action,
+      kind: 'safety',
+      summary,
+      entries: [byId.get(id)?.index ?? index],
+      details: { action, id },
+    };
+    const isNew = !places.has(action);
+    places.add(action);
+    return [{ verdict: isNew ? invalid('safety') : valid, summary, findings: [finding] }];
+  });
+}
+
+function neverSucceeded(attempts: readonly PerformedAction[]): Part[] {
+  if (attempts.some(({ outcome }) => outcome === 'ok')) return [];
+  const [commonest] = [...Map.groupBy(attempts, ({ error }) => error).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
+  const { action, requests, error } = commonest![0]!;
+  const summary = `the action ${action} never succeeded in ${counted(attempts.length, 'attempt')} (${requests.at(-1) ?? error}): check its request, and the data that it needs`;
+  return [{ verdict: unknown('vacuous'), summary }];
+}

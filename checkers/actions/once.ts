@@ -1,0 +1,91 @@
+/**
+ * once: every action that succeeded took effect exactly once, one of unknown outcome at most once,
+ * and one that failed never. Judges what the workload's `once` returned after healing.
+ */
+import { type ActionMarks, actionMarks } from '../../src/core/action-marks.ts';
+import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
+import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { grouped } from '../../src/core/numbers.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { shownList } from '../claims/shown.ts';
+import type { NamedChecker } from '../spec.ts';
+import { compareEffects, type Effects } from './effects.ts';
+import { andOthers, type Part, resultOf } from './parts.ts';
+
+export const once: NamedChecker = {
+  name: 'once',
+  description: 'actions that succeeded took effect exactly once, and those that failed never',
+  spec: { checker: 'once' },
+  check({ history }) {
+    const operations = actionsIn(eachEntry(history));
+    const parts = actionMarks(marksIn(history), 'once').map((mark) => judge(mark, operations));
+    const nothing = { verdict: unknown('vacuous'), summary: 'once has returned no result' };
+    return resultOf('once', parts.length > 0 ? parts : [nothing]);
+  },
+};
+
+function judge(
+  { action = '', ids, unfinished }: Partial<ActionMarks['once']>,
+  operations: readonly PerformedAction[],
+): Part {
+  if (!Array.isArray(ids))
+    return { verdict: unknown('torn'), summary: `the result of once.${action} is damaged` };
+  const effects = compareEffects(action, ids as number[], operations);
+  const { foreign, missing, acknowledged } = effects;
+  // Then the list is not one of ids, and a repeat in it means nothing.
+  if (foreign.length > 0)
+    return {
+      verdict: unknown('check-failed'),
+      summary: `once.${action} returned ${shownList(foreign)}, and no action had such an id`,
+    };
+  const groups = violationsIn(effects, unfinished === undefined).filter((each) => each.length > 0);
+  const [first] = groups;
+  if (first !== undefined) {
+    const verb =
+      first[0]!.type === 'acknowledged-but-lost' ? (first.length > 2 ? 'are' : 'is') : 'did';
+    const summary = first[0]!.summary + andOthers(first.length - 1, verb);
+    return { verdict: invalid('safety'), summary, findings: groups.flat() };
+  }
+  if (missing.length > 0) {
+    const why =
+      unfinished === 'catching-up'
+        ? 'others were still arriving: raise --recovery-bound-seconds'
+        : 'the run did not wait for them';
+    const summary = `${grouped(missing.length)} of ${action} had not yet taken effect, and ${why}`;
+    return { verdict: unknown('undecided'), summary };
+  }
+  if (acknowledged === 0) return { verdict: unknown('vacuous'), summary: `no ${action} succeeded` };
+  return {
+    verdict: valid,
+    summary: `${action} took effect once for each of ${grouped(acknowledged)} successes, and for ${grouped(effects.unknownFound)} of ${grouped(effects.unknown)} unknown outcomes`,
+  };
+}
+
+function violationsIn({ repeated, refused, missing }: Effects, isFinal: boolean): Finding[][] {
+  const times = (count: number) => (count === 2 ? 'twice' : `${grouped(count)} times`);
+  return [
+    repeated.map((each) =>
+      finding('took-effect-twice', each, each.count, `took effect ${times(each.count)}`),
+    ),
+    (isFinal ? missing : []).map((each) =>
+      finding('acknowledged-but-lost', each, 0, 'was acknowledged and is lost'),
+    ),
+    refused.map((each) =>
+      finding('refused-but-took-effect', each, 1, `failed (${each.error}) and yet took effect`),
+    ),
+  ];
+}
+
+const finding = (
+  type: string,
+  { action, id, index }: PerformedAction,
+  count: number,
+  what: string,
+): Finding => ({
+  type,
+  title: action,
+  kind: 'safety',
+  summary: `${action} ${id} ${what}`,
+  entries: [index],
+  details: { action, id, count },
+});

@@ -1,0 +1,41 @@
+/** Joins the results for several actions or invariants into the result of one checker. */
+import { sampleFindings } from '../../src/core/finding-title.ts';
+import {
+  type CheckResult,
+  combine,
+  describeVerdict,
+  type Finding,
+  type Verdict,
+} from '../../src/core/verdict.ts';
+
+export interface Part {
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly findings?: readonly Finding[];
+}
+
+const findingsMax = 20;
+const summariesMax = 3;
+
+/** The summary is that of the parts with the worst verdict. */
+export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
+  const verdict = combine(parts.map((part) => part.verdict));
+  const worst = parts.filter((part) => describeVerdict(part.verdict) === describeVerdict(verdict));
+  const summaries = [...new Set(worst.map(({ summary }) => summary))];
+  const more = summaries.length - summariesMax;
+  return {
+    checker,
+    verdict,
+    summary: [...summaries.slice(0, summariesMax), ...(more > 0 ? [`${more} more`] : [])].join(
+      '; ',
+    ),
+    findings: sampleFindings(
+      parts.flatMap(({ findings = [] }) => findings),
+      findingsMax,
+    ),
+  };
+}
+
+/** `, and so did 3 others`. */
+export const andOthers = (count: number, verb: string): string =>
+  count === 0 ? '' : `, and so ${verb} ${count === 1 ? '1 other' : `${count} others`}`;

@@ -1,0 +1,46 @@
+/**
+ * The actions to show for a broken invariant. dsp cannot know which ones broke it, but the rows
+ * that an assertion rejects usually contain their key or their ids.
+ */
+import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+
+const suspectsMax = 4;
+
+/** `isRecent`: the invariant held a moment earlier, so the latest actions come first. */
+export function suspectsOf(
+  mentions: readonly unknown[],
+  operations: readonly PerformedAction[],
+  isRecent: boolean,
+): readonly PerformedAction[] {
+  const writes = operations.filter(mayHaveWritten);
+  const byKey = Map.groupBy(writes, ({ key }) => String(key));
+  const ids = new Set(mentions);
+  const named = writes.filter(({ id }) => ids.has(id));
+  const namedTogether = [...Map.groupBy(named, ({ key }) => key).values()]
+    .map((same) => overlapping(same, isRecent))
+    .find((group) => group.length > 0);
+  if (namedTogether !== undefined) return namedTogether;
+  const onKey = mentions.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
+  if (onKey === undefined) return named.slice(0, suspectsMax);
+  const succeeded = onKey.filter(({ outcome }) => outcome === 'ok');
+  const race = [succeeded, onKey].map((each) => overlapping(each, isRecent));
+  // The last writes of a key are those that its state should reflect.
+  return race.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
+}
+
+const mayHaveWritten = ({ outcome, requests }: PerformedAction): boolean =>
+  outcome !== 'fail' &&
+  (requests.length === 0 || requests.some((request) => !/^(again.*: )?GET /.test(request)));
+
+/** The first or last group of actions that began before an earlier one of them had ended. */
+function overlapping(actions: readonly PerformedAction[], last: boolean): PerformedAction[] {
+  const groups: PerformedAction[][] = [];
+  let endNs = -Infinity;
+  for (const action of actions) {
+    if (action.callNs < endNs) groups.at(-1)!.push(action);
+    else groups.push([action]);
+    endNs = Math.max(endNs, action.returnNs);
+  }
+  const races = groups.filter((group) => group.length > 1);
+  return (races.at(last ? -1 : 0) ?? []).slice(0, suspectsMax);
+}

@@ -1,0 +1,64 @@
+/** The actions of a history, for `once` and `invariants` and for the checkers of their results. */
+import type { Writable } from '../writable.ts';
+import { type Entry, isClient, type Key } from './entry.ts';
+
+export interface PerformedAction<Name extends string = string, K extends Key = Key> {
+  readonly action: Name;
+  readonly key: K;
+  readonly id: number;
+  /** `ok` happened, `fail` did not, `info` may have. An action that is still running is `info`. */
+  readonly outcome: 'ok' | 'fail' | 'info';
+  /** What an `ok` action returned, as JSON keeps it. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- the user knows its shape
+  readonly result: any;
+  /** Why it is not `ok`. */
+  readonly error: string | undefined;
+  readonly node: string | undefined;
+  /** `POST /wallets/3/deposits → 201`. */
+  readonly requests: readonly string[];
+  /** The index of its invocation in the history. */
+  readonly index: number;
+  /** When it began and ended, since the start of the run. Infinite while it is running. */
+  readonly callNs: number;
+  readonly returnNs: number;
+}
+
+export class ActionLog {
+  /** In the order of their invocations. Later entries extend and update it in place. */
+  readonly actions: PerformedAction[] = [];
+  readonly #open = new Map<number, Writable<PerformedAction>>();
+
+  note({ process, type, f, key, value, error, node, requests, index, timeNs }: Entry): void {
+    if (!isClient(process)) return;
+    if (type === 'invoke') {
+      const begun: PerformedAction = {
+        action: f,
+        key: key ?? '',
+        id: Number(value),
+        outcome: 'info',
+        result: undefined,
+        error: undefined,
+        node,
+        requests: [],
+        index,
+        callNs: timeNs,
+        returnNs: Number.POSITIVE_INFINITY,
+      };
+      this.actions.push(begun);
+      this.#open.set(process, begun);
+      return;
+    }
+    const ended = this.#open.get(process);
+    if (ended === undefined) return;
+    this.#open.delete(process);
+    Object.assign(ended, { outcome: type, error, node: node ?? ended.node, returnNs: timeNs });
+    if (type === 'ok') ended.result = value;
+    if (requests !== undefined) ended.requests = requests;
+  }
+}
+
+export function actionsIn(entries: Iterable<Entry>): readonly PerformedAction[] {
+  const log = new ActionLog();
+  for (const entry of entries) log.note(entry);
+  return log.actions;
+}
