@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { environment, options, settings } from '../shared/settings.ts';
+import { sql } from '../shared/sql.ts';
+
+const rooms = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
+
+const bookings = defineWorkload({
+  system: rooms,
+  keys: 'fresh', // Requests race only while a room is free.
+  actions: {
+    book: ({ http, key, id }) => {
+      const from = 9 + (id % 4);
+      return http.post(`/rooms/${key}/bookings`, { from, to: from + 3 });
+    },
+  },
+  invariants: {
+    'bookings of a room do not overlap': async ({ nodes }) => {
+      const overlapping = `SELECT DISTINCT a.room FROM bookings a JOIN bookings b
+        ON a.room = b.room AND a.id < b.id AND a.hours && b.hours`;
+      assert.deepEqual(await sql(nodes.db.url, overlapping), []);
+    },
+  },
+});
+
+export default defineConfig({
+  ...settings,
+  systems: { rooms },
+  workloads: { bookings },
+  system: 'rooms',
+  workload: 'bookings',
+});
