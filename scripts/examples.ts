@@ -1,41 +1,40 @@
 /**
  * Runs what the examples show: each finding of `examples/NAME/findings.json` with its unsafe and
- * its safe setting, and prints what was expected and what was seen.
+ * its safe setting, and prints what was expected and what was seen. Then the same for the services
+ * of the gallery, with their bugs and their fixes.
  *
  *     npm run examples                     all whose servers are installed
  *     npm run examples -- mongodb kafka    these
  *     npm run examples -- --fast           those that CI runs
  *     npm run examples -- --write          also records versions and times for docs/track-record.md
+ *     npm run examples -- services         the gallery, or one of its folders: lost-update
+ *     npm run examples -- services --runs 10 --fix-runs 5 --jobs 2    repeated, two at a time
  */
 import { writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { messageOf } from '../src/core/errors.ts';
 import { readExamples, type ExampleFinding } from '../src/init/examples.ts';
 import { missingPrograms, programPath } from '../src/init/programs.ts';
+import { readGallery } from './examples/gallery.ts';
+import { runGallery } from './examples/run-gallery.ts';
 import { install, runPair, type Run } from './examples/run-pair.ts';
+import { selection, type Selection } from './examples/selection.ts';
 
 const examples = new URL('../examples/', import.meta.url);
 const all = readExamples(examples);
 
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
-function selected(): { names: readonly string[]; fast: boolean; write: boolean } {
+function selected(): Selection {
   try {
-    const options = { fast: { type: 'boolean' }, write: { type: 'boolean' } } as const;
-    const { values, positionals } = parseArgs({ options, allowPositionals: true });
-    const unknown = positionals.find((name) => !all.has(name));
-    if (unknown !== undefined)
-      throw new Error(`unknown example "${unknown}": expected ${[...all.keys()].join(', ')}`);
-    const { fast = false, write = false } = values;
-    return { names: positionals.length === 0 ? [...all.keys()] : positionals, fast, write };
+    return selection(process.argv.slice(2), [...all.keys()], readGallery());
   } catch (error) {
     say(messageOf(error));
     process.exit(64);
   }
 }
 
-const { names, fast, write } = selected();
+const { names, services, fast, write, ...repeats } = selected();
 const rows: string[][] = [
   ['system', 'finding', 'setting', 'source', 'expected', 'seen', 'seconds'],
 ];
@@ -45,7 +44,8 @@ for (const name of names) {
   const folder = new URL(`${name}/`, examples);
   const findings = all.get(name)!;
   const chosen = findings.filter(
-    (finding) => (!fast || finding.fast) && isInstalled(name, finding),
+    (finding) =>
+      (!fast || finding.fast) && isInstalled(`${name}: ${finding.finding}`, finding.needs),
   );
   if (chosen.length === 0) continue;
   await install(folder);
@@ -69,11 +69,18 @@ for (const name of names) {
 
 if (write) await execa('npm', ['run', '--silent', 'docs']);
 if (rows.length > 1) process.stdout.write(aligned(rows));
+
+const runnable = services.filter(({ name, needs }) => isInstalled(name, needs));
+if (runnable.length > 0) {
+  const gallery = await runGallery(runnable, repeats, say);
+  process.stdout.write(`${rows.length > 1 ? '\n' : ''}${aligned(gallery.rows)}`);
+  if (!gallery.passes) isAsExpected = false;
+}
 process.exitCode = isAsExpected ? 0 : 1;
 
-function isInstalled(name: string, { needs, finding }: ExampleFinding): boolean {
+function isInstalled(what: string, needs: readonly string[]): boolean {
   const missing = missingPrograms(needs);
-  for (const program of missing) say(`${name}: ${finding}: left out, ${program} is not on PATH`);
+  for (const program of missing) say(`${what}: left out, ${program} is not on PATH`);
   // CI installs the servers of all fast examples.
   if (missing.length > 0 && fast && process.env['DSP_TEST_NEEDS'] === 'required')
     isAsExpected = false;

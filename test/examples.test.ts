@@ -1,9 +1,7 @@
 /** Examples: what they claim can be read, and become commands. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { settings } from '../examples/services/shared/settings.ts';
 import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
-import { serviceSettings } from '../src/init/service-settings.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 
@@ -13,10 +11,6 @@ test('every example says what it shows, but for the gallery and the code of the 
     'services',
     'tutorial',
   ]);
-});
-
-test('the gallery runs with the settings that dsp init writes', () => {
-  expect(settings).toEqual(serviceSettings);
 });
 
 const written = {

@@ -26,20 +26,23 @@ export async function* runPair(folder: URL, finding: ExampleFinding): AsyncGener
     ['invalid', finding.unsafe],
     ['valid', finding.safe],
   ] as const) {
-    const { exitCode, durationMs, all } = await execa(
-      'sh',
-      ['-c', `${commandOf(setting, finding.seconds)} --quiet`],
-      {
-        cwd: fileURLToPath(folder),
-        reject: false,
-        all: true,
-        stdin: 'ignore',
-        env: { CI: 'true', NO_COLOR: '1' },
-      },
-    );
-    const [seen = `exit status ${exitCode}`] =
-      Object.entries(exitStatus).find(([, status]) => status === exitCode) ?? [];
-    const seconds = Math.round(durationMs / 1000);
-    yield { setting: setting.setting, expected, seen, seconds, output: all };
+    const run = await runCommand(folder, commandOf(setting, finding.seconds));
+    yield { setting: setting.setting, expected, ...run };
   }
+}
+
+export async function runCommand(
+  folder: URL,
+  command: string,
+): Promise<Omit<Run, 'setting' | 'expected'>> {
+  const { exitCode, durationMs, all } = await execa('sh', ['-c', `${command} --quiet`], {
+    cwd: fileURLToPath(folder),
+    reject: false,
+    all: true,
+    stdin: 'ignore',
+    env: { CI: 'true', NO_COLOR: '1' },
+  });
+  const [seen = `exit status ${exitCode}`] =
+    Object.entries(exitStatus).find(([, status]) => status === exitCode) ?? [];
+  return { seen, seconds: Math.round(durationMs / 1000), output: all };
 }

@@ -1,0 +1,50 @@
+/** The gallery in `examples/services`: each service has a planted bug and its fix. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+
+export interface Service {
+  readonly name: string;
+  readonly folder: URL;
+  /** Programs that must be on PATH. */
+  readonly needs: readonly string[];
+  readonly fast: boolean;
+}
+
+export const galleryFolder = new URL('../../examples/services/', import.meta.url);
+
+export const commands = { bug: 'npx dsp test', fix: 'npx dsp test --option fixed=true' } as const;
+
+/** CI runs these: their bugs show many times in every run. */
+const fastServices: ReadonlySet<string> = new Set(['lost-update', 'retried-commit']);
+
+const programsOfImages = { postgres: 'initdb', redis: 'redis-server|valkey-server' };
+
+export const readGallery = (): readonly Service[] =>
+  readdirSync(galleryFolder)
+    .toSorted()
+    .filter((name) => existsSync(new URL(`${name}/dsp.config.ts`, galleryFolder)))
+    .map((name) => {
+      const folder = new URL(`${name}/`, galleryFolder);
+      const compose = readFileSync(new URL('compose.yaml', folder), 'utf8');
+      const needs = Object.entries(programsOfImages)
+        .filter(([image]) => compose.includes(`image: ${image}`))
+        .map(([, program]) => program);
+      return { name, folder, needs, fast: fastServices.has(name) };
+    });
+
+/** The verdicts of a service's runs with its bug, and with its fix. */
+export type Verdicts = Readonly<Record<keyof typeof commands, readonly string[]>>;
+
+/**
+ * Faults strike at random, so one run in ten may miss a bug. A fix must always be `valid`, and a
+ * run that ends without a verdict is never accepted.
+ */
+export function tally({ bug, fix }: Verdicts): { found: number; valid: number; passes: boolean } {
+  const found = bug.filter((seen) => seen === 'invalid').length;
+  const valid = fix.filter((seen) => seen === 'valid').length;
+  const allJudged = bug.every((seen) => ['invalid', 'valid', 'unknown'].includes(seen));
+  return {
+    found,
+    valid,
+    passes: allJudged && found * 10 >= bug.length * 9 && valid === fix.length,
+  };
+}
