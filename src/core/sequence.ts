@@ -13,6 +13,8 @@ export interface SequenceStep {
   readonly place?: string;
   /** The action that it is known to belong to: `deposit 17`. */
   readonly action?: string;
+  /** Only its place in the order is known. */
+  readonly untimed?: true;
   /** The story is about this step. */
   readonly stressed?: true;
 }

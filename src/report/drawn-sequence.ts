@@ -50,6 +50,7 @@ const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => (
   text: textOfLine(step.text, 200),
   place: textOfLine(step.place ?? '', 120),
   action: textOfLine(step.action ?? '', 80),
+  untimed: step.untimed === true,
   stressed: step.stressed === true,
 });
 

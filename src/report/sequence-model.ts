@@ -19,5 +19,6 @@ export interface DrawnStep {
   readonly text: string;
   readonly place: string;
   readonly action: string;
+  readonly untimed: boolean;
   readonly stressed: boolean;
 }

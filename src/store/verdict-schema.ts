@@ -17,6 +17,7 @@ const step = object({
   text,
   place: text.exactOptional(),
   action: text.exactOptional(),
+  untimed: z.literal(true, 'true').exactOptional(),
   stressed: z.literal(true, 'true').exactOptional(),
 });
 const finding = object({

@@ -13,7 +13,8 @@ import {
   overlapNs,
   requestSentence,
   requestsText,
-  wasSentTwice,
+  copySentence,
+  outcomeWords,
 } from './action.ts';
 import { callStory, strikeAt } from './call-story.ts';
 import { pathStory } from './path-story.ts';
@@ -39,68 +40,51 @@ function told(
   strikes: readonly Strike[],
   input: StoryInput,
 ): { story: string[]; steps: SequenceStep[] } {
-  const callsOf = ({ id }: Action): ActionCall[] =>
-    (input.calls ?? []).filter(({ action }) => action === id);
   const [action, other] = actions as [Action, Action?];
-  const isLoss = type === 'acknowledged-but-lost';
-  const own = other === undefined ? callStory(callsOf(action), strikes) : undefined;
-  const isCopied = other === undefined && wasSentTwice(action);
-  const isRepeated = own?.calls.length === 2 && !isLoss;
-  // Work that a node or a worker does after the reply may be done twice too.
-  const looksAhead = isLoss || (type === 'took-effect-twice' && !isCopied);
-  const onPath = pathStory(
-    actions,
-    isOwnKnown(actions, callsOf) ? withoutOthers(strikes, actions, callsOf) : strikes,
-    looksAhead,
-    input,
-  );
+  const calls = actions.map(({ id }) => (input.calls ?? []).filter((call) => call.action === id));
+  const own = other === undefined ? callStory(calls[0]!, strikes) : undefined;
+  const copy = other === undefined ? action.copy : undefined;
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
-  const copy = isCopied
-    ? [`The nemesis duplicate-request sent it again: ${requestsText(action, true)}.`]
-    : [];
-  const story = isRepeated
-    ? [...own.sentences, [request, ...copy].join(' ')]
-    : [request, [...copy, ...(own?.sentences ?? [])].join(' '), onPath.sentence].filter(Boolean);
-  const stressed = own?.calls ?? [];
-  const drawn = new Set(
-    actions
-      .flatMap(callsOf)
-      .map((call) => (call.end === 'replied' ? undefined : strikeAt(call, strikes))),
+  const copied = copy === undefined ? [] : [copySentence(copy)];
+  const steps = actions.flatMap((each, i) =>
+    calls[i]!.length === 0
+      ? stepsOfHistory(each)
+      : stepsOfCalls(each, calls[i]!, own?.calls ?? [], strikes),
   );
-  const steps = [
-    ...actions.flatMap((each) =>
-      callsOf(each).length === 0
-        ? stepsOfHistory(each)
-        : stepsOfCalls(each, callsOf(each), stressed, strikes),
-    ),
-    ...(isRepeated ? [] : onPath.strikes.filter((strike) => !drawn.has(strike)).map(stepOfStrike)),
-  ];
-  return { story, steps };
+  if (type === 'took-effect-twice' && own?.calls.length === 2)
+    return { story: [...own.sentences, [request, ...copied].join(' ')], steps };
+  const ofCalls = new Set(calls.flat().map((call) => strikeAt(call, strikes)));
+  // Where the calls are known, so are the connections that broke and were those of other actions.
+  const isOfOthers = (strike: Strike): boolean =>
+    strike.connection !== undefined && !ofCalls.has(strike);
+  const relevant = calls.every((each) => each.length > 0)
+    ? strikes.filter((strike) => !isOfOthers(strike) || isBehind(strike, calls.flat()))
+    : strikes;
+  // What a node or a worker does after the reply may be lost, or done twice.
+  const looksAhead =
+    type === 'acknowledged-but-lost' || (type === 'took-effect-twice' && copy === undefined);
+  const onPath = pathStory(actions, relevant, looksAhead, input);
+  const between = [...copied, ...(own?.sentences ?? [])].join(' ');
+  const undrawn = onPath.strikes.filter(
+    (strike) => strike.connection === undefined || !ofCalls.has(strike),
+  );
+  return {
+    story: [request, between, onPath.sentence].filter(Boolean),
+    steps: [...steps, ...undrawn.map(stepOfStrike)],
+  };
 }
 
-type CallsOf = (action: Action) => readonly ActionCall[];
-
-const isOwnKnown = (actions: readonly Action[], callsOf: CallsOf): boolean =>
-  actions.every((action) => callsOf(action).length > 0);
-
-/** Leaves out the connections that broke while the actions ran, and are known to be of others. */
-function withoutOthers(
-  strikes: readonly Strike[],
-  actions: readonly Action[],
-  callsOf: CallsOf,
-): Strike[] {
-  const own = new Set(actions.flatMap(callsOf).map((call) => strikeAt(call, strikes)));
-  const endNs = Math.max(...actions.map(({ toNs }) => toNs));
-  return strikes.filter(
-    (strike) => strike.connection === undefined || strike.fromNs > endNs || own.has(strike),
-  );
-}
+/** A worker has no action's context, so a connection of a node that made no call may matter. */
+const isBehind = ({ connection }: Strike, calls: readonly ActionCall[]): boolean =>
+  !calls.some(({ from, to }) => from === connection?.from || to === connection?.from);
 
 function pairSentence(one: Action, other: Action): string {
-  const named = (action: Action): string =>
-    `${action.name}${action.node === undefined ? '' : ` at ${action.node}`}${action.requests.length === 0 ? '' : ` (${requestsText(action)})`}`;
   const sharedNs = overlapNs(one, other);
   return sharedNs >= 0
     ? `${named(one)} and ${named(other)} ran at the same time, for ${durationText(sharedNs)}.`
     : `${named(one)} had ended ${durationText(-sharedNs)} before ${named(other)} began.`;
 }
+
+/** `award 7 at api-1 (POST /wallets/3/points → 201)`. */
+const named = ({ name, node, requests, outcome }: Action): string =>
+  `${name}${node === undefined ? '' : ` at ${node}`} (${requestsText(requests) || outcomeWords[outcome]})`;

@@ -15,6 +15,8 @@ export interface Action {
   readonly node: string | undefined;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly requests: readonly Request[];
+  /** What the nemesis `duplicate-request` sent besides. */
+  readonly copy: Copy | undefined;
   readonly fromNs: number;
   /** Its start, if it never completed. */
   readonly toNs: number;
@@ -25,8 +27,13 @@ export interface Request {
   readonly text: string;
   /** `201`, `reset` or `no reply`. */
   readonly result: string;
-  /** The nemesis `duplicate-request` sent it. */
-  readonly isCopy: boolean;
+}
+
+export interface Copy {
+  /** `at once` or `afterwards`. */
+  readonly when: string;
+  readonly node: string | undefined;
+  readonly requests: readonly Request[];
 }
 
 const types = new Set([
@@ -69,15 +76,28 @@ function actionAt(invoke: Entry | void, history: History): Action | undefined {
     client: `client ${invoke.process}`,
     node: answer?.node ?? invoke.node,
     outcome: answer?.type === 'ok' || answer?.type === 'fail' ? answer.type : 'info',
-    requests: requests.map(requestOf),
+    requests: requests.filter((line) => !copied.test(line)).map(requestOf),
+    copy: copyIn(requests),
     fromNs: invoke.timeNs,
     toNs: (answer ?? invoke).timeNs,
   };
 }
 
 function requestOf(line: string): Request {
-  const [, again, text = line, result = ''] = /^(again\b:? *)?(.*) → (.*)$/s.exec(line) ?? [];
-  return { text, result, isCopy: again !== undefined };
+  const [, text = line, result = ''] = /^(.*) → (.*)$/s.exec(line) ?? [];
+  return { text, result };
+}
+
+export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
+
+/** `again at once at api-2: POST /orders → 201`. */
+const copied = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
+
+function copyIn(lines: readonly string[]): Copy | undefined {
+  const found = lines.map((line) => copied.exec(line)).filter((each) => each !== null);
+  if (found.length === 0) return undefined;
+  const [, when = '', node] = found[0]!;
+  return { when, node, requests: found.flatMap((each) => each[3] ?? []).map(requestOf) };
 }
 
 export const outcomeWords = {
@@ -93,18 +113,17 @@ export function requestSentence(action: Action): string {
   const { invoke, node, outcome, fromNs, toNs } = action;
   const at = node === undefined ? '' : ` at ${node}`;
   const end = `${outcomeWords[outcome]} after ${durationText(toNs - fromNs)}`;
-  return `Client ${invoke.process}${at}: ${requestsText(action)}, ${end}.`;
+  return `Client ${invoke.process}${at}: ${requestsText(action.requests) || action.name}, ${end}.`;
 }
 
-/** `GET /seats/3 → 200, POST /seats/3 → 201`, or the action's name if it used no HTTP. */
-export function requestsText({ name, requests }: Action, isCopy = false): string {
-  const own = requests.filter((request) => request.isCopy === isCopy);
-  const texts = own.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
-  return [...(own.length > requestsMax ? ['…'] : []), ...texts].join(', ') || name;
+/** `GET /seats/3 → 200, POST /seats/3 → 201`; empty for an action that used no HTTP. */
+export function requestsText(requests: readonly Request[]): string {
+  const texts = requests.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
+  return [...(requests.length > requestsMax ? ['…'] : []), ...texts].join(', ');
 }
 
-export const wasSentTwice = ({ requests }: Action): boolean =>
-  requests.some(({ isCopy }) => isCopy);
+export const copySentence = ({ when, node, requests }: Copy): string =>
+  `duplicate-request sent it again ${when}, to ${node}${requests.length === 0 ? '' : `: ${requestsText(requests)}`}.`;
 
 /** How many other operations were open at the action's node at that time. */
 export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {

@@ -7,7 +7,7 @@ import { clientsHost } from '../../core/ids.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { delayStory, isRead } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
-import { type Action, othersInFlight } from './action.ts';
+import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
 import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
 
 export interface PathStory {
@@ -65,13 +65,12 @@ export function pathStory(
 /** A client's connection that broke was another client's, if these actions got their replies. */
 function mayBeOwn({ connection, fromNs }: Strike, actions: readonly Action[]): boolean {
   if (connection?.from !== clientsHost) return true;
+  const lacksReply = ({ node, requests }: Action | Copy, isOk: boolean): boolean =>
+    node === connection.to && (requests.length === 0 ? !isOk : !requests.every(hasStatus));
   return actions.some(
-    ({ node, outcome, requests, toNs }) =>
-      fromNs <= toNs &&
-      (requests.length === 0
-        ? outcome !== 'ok'
-        : requests.some(({ result }) => !/^\d/.test(result))) &&
-      (node === connection.to || requests.some(({ isCopy }) => isCopy)),
+    (action) =>
+      fromNs <= action.toNs &&
+      [action, action.copy ?? action].some((sent) => lacksReply(sent, action.outcome === 'ok')),
   );
 }
 

@@ -3,39 +3,42 @@ import { clientsHost } from '../../core/ids.ts';
 import { present } from '../../core/present.ts';
 import type { SequenceStep } from '../../core/sequence.ts';
 import type { ActionCall } from '../../core/simulated-record.ts';
-import { type Action, outcomeWords, wasSentTwice } from './action.ts';
+import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
 import { fateOf } from './call-story.ts';
 import type { Strike } from './strikes.ts';
 
 /** What fits on the first screen. */
 const stepsMax = 14;
 
+/** The history has the times of an action's start and end only. */
 export function stepsOfHistory(action: Action): SequenceStep[] {
-  const { name, client, node = 'the service', outcome, fromNs, toNs } = action;
-  return (wasSentTwice(action) ? [false, true] : [false]).flatMap((isCopy): SequenceStep[] => {
-    const requests = action.requests.filter((request) => request.isCopy === isCopy);
+  const { name, client, outcome, copy, fromNs, toNs } = action;
+  const exchange = ({ node = 'service', requests }: Action | Copy): SequenceStep[] => {
     const last = requests.at(-1);
-    const before = requests.length > 1 ? `${requests.at(-2)!.text}, then ` : '';
-    const text = `${before}${last?.text ?? name}`;
-    // The history has neither the times of a copy nor its node.
-    if (isCopy)
-      return [
-        { timeNs: toNs, kind: 'fault', text: `duplicate-request: again ${text} → ${last!.result}` },
-      ];
-    const isLost = last === undefined ? outcome === 'info' : !/^\d/.test(last.result);
-    const reply = last?.result ?? outcomeWords[outcome];
+    const text = [requestsText(requests.slice(0, -1)), last?.text ?? name]
+      .filter(Boolean)
+      .join(', ');
+    const isLost = last === undefined ? outcome === 'info' : !hasStatus(last);
+    const [kind, reply] = [
+      isLost ? 'lost' : 'reply',
+      last?.result ?? outcomeWords[outcome],
+    ] as const;
     return [
       { timeNs: fromNs, kind: 'request', from: client, to: node, text, action: name },
-      {
-        timeNs: toNs,
-        kind: isLost ? 'lost' : 'reply',
-        from: node,
-        to: client,
-        text: reply,
-        action: name,
-      },
+      { timeNs: toNs, kind, from: node, to: client, text: reply, action: name },
     ];
-  });
+  };
+  const [sent, replied] = exchange(action) as [SequenceStep, SequenceStep];
+  if (copy === undefined) return [sent, replied];
+  const [again, answered] = exchange(copy) as [SequenceStep, SequenceStep];
+  const marked = {
+    ...again,
+    text: `again (duplicate-request): ${again.text}`,
+    stressed: true as const,
+  };
+  return copy.when === 'at once'
+    ? [sent, marked, replied, answered]
+    : [sent, { ...replied, timeNs: fromNs, untimed: true }, { ...marked, untimed: true }, answered];
 }
 
 export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {

@@ -69,10 +69,12 @@ function nameOf(fault: Disturbance, nodes: readonly string[]): string {
 }
 
 /** The action's node and the roles behind it. Without roles, any node may work for any other. */
-export function pathOf({ node }: Action, { topology, nodes }: StoryInput): Set<string> {
+export function pathOf({ node, copy }: Action, { topology, nodes }: StoryInput): Set<string> {
   const own = topology?.roles.find((role) => role.nodes.some((each) => each === node));
   if (own === undefined || own.replicated === true) return new Set(nodes);
-  return new Set(nodes.filter((each) => each === node || !own.nodes.includes(each)));
+  return new Set(
+    nodes.filter((each) => each === node || each === copy?.node || !own.nodes.includes(each)),
+  );
 }
 
 /** Whether it struck one of these hosts, or a link between two of them. */

@@ -20,7 +20,7 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
     el(
       'span',
       { class: 'sequence-time hint' },
-      step.timeUs === originUs ? moment(originUs) : since(step.timeUs),
+      step.untimed ? '' : step.timeUs === originUs ? moment(originUs) : since(step.timeUs),
     ),
     el(
       'div',
