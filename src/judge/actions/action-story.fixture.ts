@@ -6,7 +6,7 @@ import { traceOf } from '../../core/trace.ts';
 import type { Finding } from '../../core/verdict.ts';
 import { actionTeller } from './action-story.ts';
 
-type Row = Omit<Entry, 'index' | 'node'> & { node?: string; requests?: readonly string[] };
+type Row = Omit<Entry, 'index' | 'node'> & { node?: string };
 
 const originNs = 50e9;
 const role = { listens: true, hasPeers: false, servesClients: false, faults: true, job: false };

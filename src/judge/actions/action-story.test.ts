@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ActionCall } from '../../core/simulated-record.ts';
-import { deposit, fault, kill, lostReplies, told } from './action-story.fixture.ts';
+import { clockNs, deposit, fault, kill, lostReplies, told } from './action-story.fixture.ts';
 
 const own = deposit(17, 'api-1', [100, 112]);
 const request = 'Client 17 at api-1: POST /deposits → 201, acknowledged after 12 ms.';
@@ -48,6 +48,14 @@ describe('without its calls', () => {
     const rows = [own, lost, kill('api-2', 113), kill('api-1', 200), kill('db', 300)];
     expect(told('acknowledged-but-lost', [17], rows)!.story![1]).toBe(
       `${quiet} First on its path afterwards: ${commit}, 8 ms later; kill of api-1, 88 ms later.`,
+    );
+  });
+
+  test('a roll of restarts counts from the signal to its own node', () => {
+    const at = (ms: number) => ({ signal: 'SIGTERM', atNs: clockNs(ms), tookMs: 5, listenedMs: 0 });
+    const roll = fault('restart', 50, 900, { shutdowns: { 'api-2': at(50), 'api-1': at(130) } });
+    expect(told('acknowledged-but-lost', [17], [own, roll])!.story![1]).toBe(
+      `${quiet} First on its path afterwards: restart of api-1 (SIGTERM), 18 ms later.`,
     );
   });
 

@@ -68,7 +68,7 @@ function actionAt(invoke: Entry | void, history: History): Action | undefined {
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
   const answer = answerTo(invoke, history);
-  const { requests = [] } = (answer ?? {}) as { readonly requests?: readonly string[] };
+  const requests = answer?.requests ?? [];
   return {
     invoke,
     id: invoke.value,

@@ -4,7 +4,9 @@ import { marksIn } from '../../core/history/entry-columns.ts';
 import { clientsHost } from '../../core/ids.ts';
 import { lostRepliesIn, type LostReply } from '../../core/lost-replies.ts';
 import { present } from '../../core/present.ts';
+import { type RecordedShutdown, shutdownsIn } from '../../core/restarts.ts';
 import type { InjectedReset } from '../../core/simulated-record.ts';
+import { nsPerMs } from '../../core/time.ts';
 import { faultInWords } from '../circumstances.ts';
 import { resetText } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
@@ -28,13 +30,14 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const marks = marksIn(history);
   const lost = lostRepliesIn(marks).map((reply) => ofLostReply(reply, history.header.originNs));
   const resets = (injected?.resets ?? []).map(ofReset);
+  const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
   const faults = disturbancesIn(marks, nodes)
     .filter((fault) => fault.missed !== true && !isToldOtherwise(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
       return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };
     });
-  return [...lost, ...resets, ...faults].toSorted((a, b) => a.fromNs - b.fromNs);
+  return [...lost, ...resets, ...restarts, ...faults].toSorted((a, b) => a.fromNs - b.fromNs);
 }
 
 function ofLostReply(
@@ -56,11 +59,23 @@ function ofReset(reset: InjectedReset): Strike {
   };
 }
 
+/** A roll restarts one node after the other, so each has a time of its own. */
+function ofShutdown(
+  { node, signal, atNs, tookMs, endedBy }: RecordedShutdown,
+  originNs: number,
+): Strike {
+  const name = `restart of ${node} (${signal}${endedBy === 'grace-period' ? ', then SIGKILL' : ''})`;
+  const fromNs = atNs - originNs;
+  return { fromNs, toNs: fromNs + tookMs * nsPerMs, name, text: name, touched: new Set([node]) };
+}
+
 const moment = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
 
-/** Their single hits are recorded: copies with their actions, lost replies when the fault ends. */
-const isToldOtherwise = ({ what, toNs }: Disturbance): boolean =>
-  what.startsWith('duplicate-request') || (what.startsWith('lost-reply') && toNs < Infinity);
+/** Their single hits are recorded, if the fault came to its end. */
+const isToldOtherwise = ({ what, toNs, touched }: Disturbance): boolean =>
+  what.startsWith('duplicate-request') ||
+  (what.startsWith('lost-reply') && toNs < Infinity) ||
+  (what.startsWith('restart') && touched !== undefined);
 
 function nameOf(fault: Disturbance, nodes: readonly string[]): string {
   const targets = nodes.filter((node) => fault.touched?.has(node));
