@@ -1,5 +1,14 @@
 /** The picture of a finding about actions: who sent what to whom, step by step. */
 
+/** The types of the findings that have one. */
+export const actionFindings: ReadonlySet<string> = new Set([
+  'took-effect-twice',
+  'acknowledged-but-lost',
+  'refused-but-took-effect',
+  'assertion-failed',
+  'invariant-broken',
+]);
+
 export interface SequenceStep {
   /** From the run's origin. */
   readonly timeNs: number;

@@ -3,6 +3,7 @@
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
 import { type Disturbance, disturbancesIn } from '../../checkers/availability/disturbances.ts';
+import { actionFindings } from '../core/sequence.ts';
 import { sidesText } from '../core/fault-aim.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../core/history/entry-columns.ts';
 import { type Entry, isClient } from '../core/history/entry.ts';
@@ -51,7 +52,9 @@ export function withCircumstances(
 /** Their evidence begins with the rightful holder of a lock. */
 const blamesSecond = new Set(['stale-token', 'stale-token-accepted']);
 
-const isViolation = ({ kind }: Finding): boolean => kind === 'safety';
+/** The story of an action names its node and the faults on its path. */
+const isViolation = ({ kind, type }: Finding): boolean =>
+  kind === 'safety' && !actionFindings.has(type);
 
 export function answerTo(invoke: Entry, history: HistoryEntries): Entry | undefined {
   for (const entry of eachEntry(history, invoke.index + 1))

@@ -54,6 +54,8 @@ const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => (
   stressed: step.stressed === true,
 });
 
+const roleName = (node: string): string => node.replace(/-\d+$/, '');
+
 const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
 
 /** Lines about trouble or with an action's id come first, then the nearest. */
@@ -75,10 +77,15 @@ function linesOf(
   const hasId = ({ text }: LogLine): boolean =>
     text.split(/[^\w.:-]+|:(?<!\d:)/).some((word) => ids.has(word));
   const rank = (line: LogLine): number => 2 * Number(hasId(line)) + Number(trouble.test(line.text));
+  // The trouble of a worker may matter, but not that of another instance of a drawn role.
+  const isNear = (line: LogLine): boolean =>
+    lanes.includes(line.node) ||
+    hasId(line) ||
+    (rank(line) > 0 && !lanes.map(roleName).includes(roleName(line.node)));
   const distance = ({ timeUs }: LogLine): number => Math.abs(timeUs - momentsUs[0]!);
   const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2]));
   return [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()]
-    .filter((line) => isThen(line) && (lanes.includes(line.node) || rank(line) > 0))
+    .filter((line) => isThen(line) && isNear(line))
     .toSorted((a, b) => rank(b) - rank(a) || distance(a) - distance(b))
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs);

@@ -2,6 +2,7 @@
 import { durationText } from '../../core/duration.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient } from '../../core/history/entry.ts';
+import { actionFindings } from '../../core/sequence.ts';
 import type { Finding } from '../../core/verdict.ts';
 import { answerTo } from '../circumstances.ts';
 
@@ -36,19 +37,11 @@ export interface Copy {
   readonly requests: readonly Request[];
 }
 
-const types = new Set([
-  'took-effect-twice',
-  'acknowledged-but-lost',
-  'refused-but-took-effect',
-  'assertion-failed',
-  'invariant-broken',
-]);
-
 const candidatesMax = 50;
 
 /** One action, or two that overlapped, or none for other findings. */
 export function actionsOf({ type, entries }: Finding, history: History): Action[] {
-  if (!types.has(type)) return [];
+  if (!actionFindings.has(type)) return [];
   const named = entries
     .slice(0, candidatesMax)
     .flatMap((index) => actionAt(eachEntry(history, index).next().value, history) ?? []);
