@@ -1,23 +1,11 @@
 /** Separate networks for a user other than root. */
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { readRecord, type RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { isolatedFolder, launcher, nothingLeft } from '../support/dsp.ts';
-import { isAvailable } from '../support/needs.ts';
-import { hasNetworks } from '../support/networks.ts';
-
-/** Root becomes `nobody` without any capability, and can still read the checkout. */
-const asUser =
-  process.getuid?.() === 0 ? ['unshare', '--map-user=65534', '--map-group=65534'] : ['env'];
-
-const hasUserNamespaces = (): boolean => {
-  const trial = [...asUser.slice(1), 'unshare', '--map-root-user', '--net', 'true'];
-  const { status } = spawnSync(asUser[0]!, trial);
-  return isAvailable('namespaces', status === 0 ? undefined : 'user namespaces are forbidden');
-};
+import { asUser, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
 
 let folder: string;
 beforeEach(() => {

@@ -20,7 +20,7 @@ export function requestDescriber(): RequestDescriber {
   return (sent) => {
     const length = Math.min(sent.length, bytesDescribedMax);
     const bytes = Buffer.from(sent.buffer, sent.byteOffset, length);
-    const words = http(bytes) ?? redis(bytes) ?? postgres(bytes, prepared) ?? mysql(bytes);
+    const words = http(bytes) ?? redis(bytes) ?? mysql(bytes) ?? postgres(bytes, prepared);
     return words ? short(words) : undefined;
   };
 }
@@ -78,6 +78,7 @@ function postgres(bytes: Buffer, prepared: Map<string, string>): string | undefi
     const type = String.fromCodePoint(bytes[at]!);
     const length = bytes.readUInt32BE(at + 1);
     if (!'QPBDECHSp'.includes(type) || length < 4 || length >= 2 ** 24) break;
+    if (at + 1 + length > bytes.length && bytes.length < bytesDescribedMax) break;
     if (type === 'p') return 'login';
     const [first = '', second = ''] = bytes.toString('utf8', at + 5, at + 1 + length).split('\0');
     if (type === 'Q') run.push(withoutLiterals(first, postgresLiteral));
@@ -103,16 +104,16 @@ function mysql(bytes: Buffer): string | undefined {
   if (bytes[4] !== comQuery && bytes[4] !== comPrepare) return undefined;
   // With CLIENT_QUERY_ATTRIBUTES, the text follows the number of attributes and that of their sets.
   const text = bytes.toString('utf8', bytes[5] === 0 && bytes[6] === 1 ? 7 : 5);
-  if (!/^\s*[a-z(/]/i.test(text)) return undefined;
+  if (!/^\s*[a-z(/#-]/i.test(text)) return undefined;
   return `${bytes[4] === comPrepare ? 'PREPARE ' : ''}${withoutLiterals(text, mysqlLiteral)}`;
 }
 
 /** A literal whose end was cut off reaches to the end of the text. */
 const postgresLiteral = /\be'(?:[^'\\]|\\.|'')*'?|'(?:[^']|'')*'?|(\$(?!\d)\w*\$).*?(?:\1|$)/gis;
-const mysqlLiteral = /'(?:[^'\\]|\\.|'')*'?|"(?:[^"\\]|\\.|"")*"?/gs;
+const mysqlLiteral = /#[^\n]*|'(?:[^'\\]|\\.|'')*'?|"(?:[^"\\]|\\.|"")*"?/gs;
 
 /** Comments go too: a quote in one would turn the literals after it inside out. */
 function withoutLiterals(sql: string, literal: RegExp): string {
   const commentOrLiteral = new RegExp(`--[^\\n]*|/\\*.*?(?:\\*/|$)|${literal.source}`, 'gis');
-  return sql.replace(commentOrLiteral, (found) => (/^[-/]/.test(found) ? ' ' : '?')).trim();
+  return sql.replace(commentOrLiteral, (found) => (/^[-/#]/.test(found) ? ' ' : '?')).trim();
 }

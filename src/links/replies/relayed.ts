@@ -1,5 +1,6 @@
 /** The controller's side of the relay that loses replies, wherever that runs. */
 import type { HostPair, Link } from '../../core/ids.ts';
+import type { LostReply } from '../../core/lost-replies.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { trueTimeNow } from '../../core/time.ts';
@@ -38,8 +39,13 @@ export async function openRoutes(
         // The relay has this host's clock, unless Docker runs it in a virtual machine.
         const isSameClock = beforeNs <= nowNs && nowNs <= afterNs;
         const offsetNs = isSameClock ? 0 : Math.round((beforeNs + afterNs) / 2 - nowNs);
-        return { count, listed: listed.map((each) => ({ ...each, atNs: each.atNs + offsetNs })) };
+        return { count, listed: listed.map((each) => later(each, offsetNs)) };
       },
     },
   };
 }
+
+const later = (reply: LostReply, byNs: number): LostReply => ({
+  ...reply,
+  atNs: reply.atNs + byNs,
+});
