@@ -86,11 +86,15 @@ export function drawLinkTargets(
 /**
  * The links that a fault affects if it is applied now, and what the history records about the role
  * and its leader. Between roles, links that carry no traffic are left out while others do.
+ *
+ * Finding the leader takes seconds while another fault stops a node. With `if targeted` that is
+ * done only where the links depend on it.
  */
 export async function resolveLinks(
   drawn: TargetedLinks,
   cluster: Cluster,
   kind: LinkFaultKind,
+  findsLeader: 'always' | 'if targeted' = 'always',
 ): Promise<{ readonly links: readonly Link[]; readonly evidence: object }> {
   const linksOf = ({ target, order }: Aim<LinkTargetName>, leader?: NodeId) =>
     strikableLinks(cluster).filter((link) => linkTargets[target].hits(link, { order, leader }));
@@ -98,14 +102,17 @@ export async function resolveLinks(
     drawn,
     async (each) => (await linksInUse(cluster, linksOf(each), kind)).length > 0,
   );
-  const leadership = await findLeader(restrict(cluster, aim.role).nodes);
-  const all = linksOf(aim, leadership.leader);
+  const leadership =
+    findsLeader === 'always' || aim.target === 'leader'
+      ? await findLeader(restrict(cluster, aim.role).nodes)
+      : undefined;
+  const all = linksOf(aim, leadership?.leader);
   const used = cluster.topology.roles.length > 1 ? await linksInUse(cluster, all, kind) : [];
   return {
     links: used.length > 0 ? used : all,
     evidence: {
       ...aimEvidence(drawn, aim),
-      ...leaderEvidence(leadership, aim.target === 'leader'),
+      ...(leadership && leaderEvidence(leadership, aim.target === 'leader')),
     },
   };
 }

@@ -31,6 +31,16 @@ describe('a fault', () => {
     expect((await lostReply.heal(cluster)).evidence).toEqual({ lost: 0, lostReplies: [] });
   });
 
+  test('starts without delay, unless it has to find the leader', async () => {
+    await using cluster = await losingCluster();
+    const beforeNs = cluster.clock.now();
+    await lostReply.apply(start('clients'), cluster);
+    expect(cluster.clock.now()).toBe(beforeNs);
+    expect((await lostReply.apply(start('leader'), cluster)).evidence).toMatchObject({
+      hitsLeader: true,
+    });
+  });
+
   test('has no effect on probes and status requests', async () => {
     await using cluster = await losingCluster();
     const { measure } = await lostReply.apply(start('clients'), cluster);

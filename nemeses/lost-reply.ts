@@ -62,7 +62,7 @@ export const lostReply: Nemesis = {
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;
     const { mode, share, target, order } = drawn;
-    const { links, evidence } = await resolveLinks(drawn, cluster, 'reset');
+    const { links, evidence } = await resolveLinks(drawn, cluster, 'reset', 'if targeted');
     if (links.length === 0)
       return {
         outcome: 'skipped',
