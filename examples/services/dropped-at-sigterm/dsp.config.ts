@@ -1,0 +1,24 @@
+import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { environment, options, settings } from '../shared/settings.ts';
+import { sql } from '../shared/sql.ts';
+
+const billing = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
+
+const invoices = defineWorkload({
+  system: billing,
+  actions: {
+    invoice: ({ http, key, id }) => http.post('/invoices', { id, customer: key }),
+  },
+  once: {
+    invoice: async ({ nodes }) =>
+      (await sql(nodes.db.url, 'SELECT id FROM invoices')).map((row) => row.id),
+  },
+});
+
+export default defineConfig({
+  ...settings,
+  systems: { billing },
+  workloads: { invoices },
+  system: 'billing',
+  workload: 'invoices',
+});

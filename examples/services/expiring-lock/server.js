@@ -1,0 +1,63 @@
+/** Shopping carts, with Express, pg and ioredis. A lock in Redis guards each cart. */
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import express from 'express';
+import { Redis } from 'ioredis';
+import { pool } from '../shared/db.js';
+
+const fixed = process.env.FIXED === 'true';
+const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 500 });
+redis.on('error', (error) => console.error(`redis: ${error.message}`));
+const app = express().use(express.json());
+
+/** Twenty times as long as the work takes. The lock must expire, because its holder may die. */
+const lockMs = 400;
+const unlock = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end`;
+
+/** Returns the result of `work`, or false if the lock stays taken. */
+async function withLock(name, work) {
+  const owner = randomUUID();
+  for (let attempt = 0; !(await redis.set(name, owner, 'PX', lockMs, 'NX')); attempt++) {
+    if (attempt === 30) return false;
+    await sleep(20);
+  }
+  try {
+    return await work();
+  } finally {
+    const released = await redis.eval(unlock, 1, name, owner).catch(() => 'unknown');
+    if (!released) console.error(`${name} was no longer held at its release`);
+  }
+}
+
+/** Stands for a call to a pricing service. */
+const priceOf = (items) => sleep(15, items.length * 100);
+
+/** The bug: a holder that was paused writes although its lock has expired. */
+async function addItem(cart, item) {
+  const { rows } = await pool.query('SELECT items FROM carts WHERE id = $1', [cart]);
+  const items = [...rows[0].items, item];
+  const write = 'UPDATE carts SET items = $2, total = $3 WHERE id = $1';
+  await pool.query(write, [cart, items, await priceOf(items)]);
+  return true;
+}
+
+/** Each holder takes a new token as it reads, and the database accepts only the latest. */
+async function addItemWithFence(cart, item) {
+  const read = 'UPDATE carts SET fence = fence + 1 WHERE id = $1 RETURNING items, fence';
+  const { rows } = await pool.query(read, [cart]);
+  const items = [...rows[0].items, item];
+  const write = 'UPDATE carts SET items = $2, total = $3 WHERE id = $1 AND fence = $4';
+  const { rowCount } = await pool.query(write, [cart, items, await priceOf(items), rows[0].fence]);
+  return rowCount === 1;
+}
+
+app.post('/carts/:cart/items', async (request, response) => {
+  const { cart } = request.params;
+  const { item } = request.body;
+  const add = fixed ? addItemWithFence : addItem;
+  if (await withLock(`lock:cart:${cart}`, () => add(cart, item)))
+    response.status(201).json({ item });
+  else response.status(409).json({ error: 'the cart is busy' });
+});
+
+app.listen(3000);

@@ -1,0 +1,22 @@
+services:
+  api:
+    build: ..
+    working_dir: /app/stale-cache
+    environment:
+      DATABASE_URL: postgres://postgres:secret@db/postgres
+      REDIS_URL: redis://redis
+      FIXED: ${FIXED:-false}
+    ports: ['3000']
+    deploy:
+      replicas: 2
+    depends_on: [db, redis]
+  db:
+    image: postgres:17
+    environment:
+      POSTGRES_PASSWORD: secret
+    volumes:
+      - ./schema.sql:/docker-entrypoint-initdb.d/schema.sql:ro
+  redis:
+    image: redis:8
+    # The cache stays warm when Redis restarts.
+    command: redis-server --appendonly yes --appendfsync always
