@@ -6,9 +6,11 @@ const panic = /(?<![\w-])panic(?![\w=-])/i;
 
 /**
  * PostgreSQL ends a single session with `FATAL:  ` and two spaces, also for every client that
- * connects while it starts, so that does not match.
+ * connects while it starts, so that does not match. Nor does a driver's report of it in the log of
+ * a service: `"severity":"FATAL"`, `fatal: true`, or PostgreSQL's message after one space.
  */
-const fatal = /(?<![\w-]|\bnon )fatal(?![\w=-]|: {2})/i;
+const fatal =
+  /(?<![\w-]|\bnon |\bseverity\w{0,20}\W{1,8}|\bafter )fatal(?![\w=-]|: {2}|\W{1,4}(true|false)\b|: (the database system|terminating connection|sorry, too many))/i;
 
 /** The exception of Node.js, Python and Java, but not a stack frame or a source line. */
 const assertionError = /(?<!(new|raise|except) )\bAssertion(Failed)?Error\b(?!\.\S)/i;

@@ -85,6 +85,14 @@ describe('log-patterns', () => {
     '2026-12-17 08:04:09.541 UTC [13164] FATAL:  the database system is starting up',
     '2026-12-17 08:04:09.541 UTC [13164] FATAL:  terminating connection due to administrator command',
     '2026-12-17 08:04:09.259 UTC [13011] LOG:  server process (PID 13141) was terminated by signal 9: Killed',
+    // Services log what their drivers report: pg, pino, JDBC, pgx and mysql2.
+    "  severity: 'FATAL',",
+    '{"level":50,"err":{"severity":"FATAL","code":"57P03"},"msg":"request failed"}',
+    'org.postgresql.util.PSQLException: FATAL: terminating connection due to administrator command',
+    'failed to connect: server error: FATAL: the database system is starting up (SQLSTATE 57P03)',
+    '  fatal: true,',
+    '{"code":"PROTOCOL_CONNECTION_LOST","fatal":true}',
+    'Error: Cannot enqueue Query after fatal error.',
     // Redis after a kill.
     '# !!! Warning: short read while loading the AOF file !!!',
     'no panicking here',
@@ -109,6 +117,15 @@ describe('log-patterns', () => {
     expect(checked(wrote(line), { patterns: 'fatal' })).toMatchObject({
       verdict: { kind: 'safety' },
     });
+  });
+
+  test.each([
+    [{}, 'FATAL: the database is gone', 'valid'],
+    [{}, 'panic: bad index', 'invalid'],
+    [{ replicated: true }, 'FATAL: the database is gone', 'invalid'],
+  ])('a node of the role %j that logs "%s" is %s', (role, line, verdict) => {
+    const load = mark('load', { roles: [{ nodes: ['n2'], ...role }] });
+    expect(checked(wrote(line), {}, [load])).toMatchObject({ verdict: { verdict } });
   });
 
   test('many servers that give up hide no panic', () => {

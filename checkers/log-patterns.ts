@@ -10,6 +10,9 @@
  * A node whose disk fails, is full or damaged may end itself with such a line, so its logs are only
  * judged by patterns from the options.
  *
+ * Between roles, a node logs the errors of those that it depends on, and may give up while they are
+ * down. So there a `FATAL` line counts only for a replicated role; exits are judged anyway.
+ *
  * Lines logged before the load are ignored: a server that cannot start because of a wrong option
  * proves nothing about its behaviour.
  */
@@ -35,6 +38,7 @@ import {
   valid,
 } from '../src/core/verdict.ts';
 import { fieldOf } from './availability/marks.ts';
+import { rolesIn } from './availability/roles.ts';
 import { type GivenOptions, type OptionReader, readOptions } from './claims/options.ts';
 import { counted } from './claims/shown.ts';
 import { defaultPatterns, kindOfLine } from './log-patterns-default.ts';
@@ -64,6 +68,7 @@ export function logPatternsFrom(given: GivenOptions): NamedChecker {
             logs().filter(({ node }) => !excused.has(node)),
             patterns,
             (log) => linesBefore(load, log),
+            (node) => mayGiveUp(marks, node),
           );
     },
   };
@@ -80,6 +85,11 @@ const nodesWithBadDisks = (marks: readonly Entry[]): ReadonlySet<unknown> =>
       .map((mark) => fieldOf(mark, 'evidence') as { readonly after?: object } | undefined)
       .flatMap((evidence) => Object.keys(evidence?.after ?? {})),
   );
+
+function mayGiveUp(marks: readonly Entry[], node: string): boolean {
+  const [role] = rolesIn(marks, [node]);
+  return role?.replicated === false;
+}
 
 /** How many lines the log had when the load began; 0 if the run did not record it. */
 function linesBefore(load: Entry | undefined, { node, file }: NodeLog): number {
@@ -119,21 +129,24 @@ function resultOf(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
   skippedIn: (log: NodeLog) => number,
+  isGivingUpAllowed: (node: string) => boolean,
 ): CheckResult {
   const figures = { lines: 0, linesMatched: 0 };
   const kept: Finding[] = [];
   const seen = new Set<string>();
   for (const log of logs) {
     const isStackTrace = stackTraceFilter();
+    const mayEnd = isGivingUpAllowed(log.node);
     let hasMatched = false;
     for (const line of messagesIn(log, skippedIn(log))) {
       figures.lines += 1;
       // A frame such as `zap.(*Logger).Panic(…)` belongs to the crash that was just reported.
       if (hasMatched && patterns === defaultPatterns && isStackTrace(line.text)) continue;
       if (!patterns.some((pattern) => pattern.test(line.text))) continue;
+      const kind = patterns === defaultPatterns ? kindOfLine(line.text) : 'safety';
+      if (kind === 'liveness' && mayEnd) continue;
       hasMatched = true;
       figures.linesMatched += 1;
-      const kind = patterns === defaultPatterns ? kindOfLine(line.text) : 'safety';
       const found = findingOf(log, line, kind);
       const finding = seen.has(keyOf(found)) || seen.size < titlesMax ? found : tooMany(kind);
       if (kept.length < findingsMax || !seen.has(keyOf(finding))) kept.push(finding);
