@@ -5,6 +5,7 @@
  * answer. A code of the error registry, such as `no-leader`, means that the system could not serve
  * the request. So does the system error of a connection, which many clients pass on unchanged.
  */
+import { refusedHalfway } from '../../src/core/action-marks.ts';
 import { isOfRegistry } from '../../src/core/error-registry.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 
@@ -14,7 +15,9 @@ interface Outcome {
 }
 
 export const isRefusal = ({ type, error }: Outcome): boolean =>
-  type === 'fail' && !isOfRegistry(error) && !connectionError.test(error ?? '');
+  type === 'fail'
+    ? !isOfRegistry(error) && !connectionError.test(error ?? '')
+    : type === 'info' && error?.endsWith(refusedHalfway) === true;
 
 export const isAnswer = (outcome: Outcome): boolean => outcome.type === 'ok' || isRefusal(outcome);
 

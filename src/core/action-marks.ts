@@ -35,6 +35,12 @@ export interface FailedAssertion {
   readonly mentions?: readonly (number | string)[];
 }
 
+/**
+ * Ends the error of an action whose request was refused after another one had been accepted. Its
+ * outcome is unknown, but the system has answered.
+ */
+export const refusedHalfway = ' after another request';
+
 export type NoteMark = <Name extends keyof ActionMarks>(
   name: Name,
   value: ActionMarks[Name],

@@ -3,8 +3,16 @@ import type { UnknownReason } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 /** The story of the leading finding, or what to do about an unknown verdict. */
-export function explanationOf({ verdict, reason, findings }: VerdictFile): readonly string[] {
+export function explanationOf({
+  verdict,
+  reason,
+  findings,
+  checks,
+}: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
+  const actions = checks.find(({ checker }) => checker === 'actions');
+  if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
+    return ['Next: fix the workload and run again (more in docs/actions.md).'];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
   return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];
 }

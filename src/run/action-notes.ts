@@ -1,5 +1,6 @@
 /** Writes the marks of a workload of actions into the history, and keeps repeats of them few. */
 import type { ActionMarks, NoteMark } from '../core/action-marks.ts';
+import type { Violation } from '../judge/live/messages.ts';
 import type { Interpreter } from './interpreter.ts';
 
 export interface ActionNotes {
@@ -12,22 +13,40 @@ const errorsMax = 5;
 /** For each action, so that a frequent failure cannot hide a rare one. */
 const assertionsMax = 20;
 
-export function actionNotes(interpreter: () => Pick<Interpreter, 'note'>): ActionNotes {
+/** `onViolation` gets each kind of violation once, as soon as it is certain. */
+export function actionNotes(
+  interpreter: () => Pick<Interpreter, 'note'>,
+  onViolation: (violation: Violation) => void,
+): ActionNotes {
   const errors = new Set<string>();
   const assertions = new Map<string, number>();
-  const note: NoteMark = (name, value) => {
-    if (name === 'workload-error') {
-      const { message } = value as ActionMarks['workload-error'];
-      if (errors.has(message) || errors.size >= errorsMax) return;
-      errors.add(message);
-    }
-    if (name === 'assertion-failed') {
-      const { action } = value as ActionMarks['assertion-failed'];
+  /** Each returns whether the mark is written. */
+  const admit: { readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean } = {
+    once: () => true,
+    invariant({ name: title, failure, underLoad }) {
+      const summary = `the invariant "${title}" is broken: ${failure?.message}`;
+      if (failure !== undefined && underLoad)
+        onViolation({ checker: 'service-invariants', type: 'invariant-broken', title, summary });
+      return true;
+    },
+    'assertion-failed'({ action, id, message }) {
       const count = assertions.get(action) ?? 0;
-      if (count >= assertionsMax) return;
       assertions.set(action, count + 1);
-    }
-    interpreter().note(name, value);
+      const summary = `${action} ${id} failed an assertion: ${message}`;
+      if (count === 0)
+        onViolation({ checker: 'actions', type: 'assertion-failed', title: action, summary });
+      return count < assertionsMax;
+    },
+    'workload-error'({ message }) {
+      if (errors.has(message) || errors.size >= errorsMax) return false;
+      errors.add(message);
+      return true;
+    },
   };
-  return { note, hasProblem: () => errors.size + assertions.size > 0 };
+  return {
+    note(name, value) {
+      if (admit[name](value)) interpreter().note(name, value);
+    },
+    hasProblem: () => errors.size + assertions.size > 0,
+  };
 }

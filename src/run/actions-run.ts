@@ -21,12 +21,12 @@ export interface ActionsRun extends ActionNotes {
 
 /** Undefined for other workloads. */
 export function actionsRun(
-  { plan, cast, cluster, ofUser, signal }: Stage,
+  { plan, cast, cluster, ofUser, loadWatch, signal }: Stage,
   interpreter: () => Interpreter,
 ): ActionsRun | undefined {
   const inspections = cast.workload.inspections?.();
   if (inspections === undefined) return undefined;
-  const { note, hasProblem } = actionNotes(interpreter);
+  const { note, hasProblem } = actionNotes(interpreter, (seen) => loadWatch?.report(seen));
   const log = new ActionLog();
   const inspector = new Inspector({
     plan,

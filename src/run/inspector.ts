@@ -34,6 +34,9 @@ const unreadSecondsMax = 3;
 
 export class Inspector {
   readonly #options: InspectorOptions;
+  readonly #lastHeld = new Map<Inspection, Extract<Look, { state: 'holds' }>>();
+  /** They are not reported a second time after healing. */
+  readonly #brokenUnderLoad = new Set<Inspection>();
 
   constructor(options: InspectorOptions) {
     this.#options = options;
@@ -71,7 +74,10 @@ export class Inspector {
       let held = this.#lastHeld.get(inspection);
       while (await this.#pause(pauseSeconds, until)) {
         const result = await this.#look(inspection, plan.operationTimeoutMs / 1000, until);
-        if (result.state === 'broken') return result.record(note, { underLoad: true });
+        if (result.state === 'broken') {
+          this.#brokenUnderLoad.add(inspection);
+          return result.record(note, { underLoad: true });
+        }
         if (result.state === 'mistaken') return this.#noteError(inspection, result.problem);
         if (result.state === 'holds') [held, times] = [result, times + 1];
       }
@@ -113,11 +119,10 @@ export class Inspector {
     }
   }
 
-  readonly #lastHeld = new Map<Inspection, Extract<Look, { state: 'holds' }>>();
-
   #record(results: readonly Result[], ending: Ending): void {
     const { inspections, note, signal } = this.#options;
     for (const [at, result] of results.entries()) {
+      if (this.#brokenUnderLoad.has(inspections[at]!)) continue;
       if ('record' in result) result.record(note, result.state === 'late' ? ending : {});
       else if (!signal.aborted) this.#noteError(inspections[at]!, result.problem);
     }

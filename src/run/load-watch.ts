@@ -30,6 +30,8 @@ export interface LoadWatch extends AsyncDisposable {
   prepare(): void;
   /** Called when the load begins. The signal aborts to end it. */
   begin(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): AbortSignal;
+  /** Reports a violation that the run has seen itself. Ignored outside of the load. */
+  report(violation: Violation): void;
   /** Called when the load has ended. */
   end(): Promise<void>;
 }
@@ -50,7 +52,11 @@ export function watchLoad(
   if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;
   const started = () => (judge ??= openLiveJudge());
-  const end = async () => judge?.[Symbol.asyncDispose]();
+  let report: LoadWatch['report'] | undefined;
+  const end = async () => {
+    report = undefined;
+    await judge?.[Symbol.asyncDispose]();
+  };
   return {
     prepare: () => void started(),
     begin(interpreter, clock, originNs) {
@@ -62,7 +68,7 @@ export function watchLoad(
         checks: specsOf(plan),
         everyKind: stopOnViolation && isExcused !== undefined,
       };
-      started().follow(request, (violation) => {
+      report = (violation) => {
         if (ending.signal.aborted) return;
         interpreter.note(violationSeen, violation);
         const seconds = (clock.now() - originNs) / nsPerSecond;
@@ -70,9 +76,11 @@ export function watchLoad(
         const endsLoad = stopOnViolation && !excused;
         onViolation?.({ ...violation, seconds, isExcused: excused, endsLoad });
         if (endsLoad) ending.abort();
-      });
+      };
+      started().follow(request, report);
       return ending.signal;
     },
+    report: (violation) => report?.(violation),
     end,
     [Symbol.asyncDispose]: end,
   };

@@ -1,4 +1,5 @@
 /** The client of a workload of actions: runs the user's function, and classifies how it ended. */
+import { refusedHalfway } from '../../core/action-marks.ts';
 import { SessionError } from '../../core/error-registry.ts';
 import { seededRandom } from '../../core/random.ts';
 import { fail, info, isOperationError, type OperationError } from '../../core/seams/client.ts';
@@ -11,7 +12,7 @@ import { withUrls } from './nodes.ts';
 import { bugOf, failedAssertionOf } from './thrown.ts';
 
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
-export const actionHeader = 'x-dsp-action';
+const actionHeader = 'x-dsp-action';
 
 export function actionsClient(
   { actions, headers, checks = [] }: ActionsDefinition,
@@ -61,11 +62,9 @@ function outcomeOf(error: HttpError, exchanges: readonly Exchange[]): OperationE
   // Thrown, so that the client is replaced, and waits a little if its node stays away.
   if (error.status === undefined)
     throw new SessionError(isDefinite ? 'not-connected' : 'connection-lost', error.message);
-  const code = `HTTP ${error.status}${isPartial ? partly : ''}`;
+  const code = `HTTP ${error.status}${isPartial ? refusedHalfway : ''}`;
   return Object.assign((isDefinite ? fail : info)(code), { cause: error });
 }
-
-const partly = ' after another request';
 
 /** A list that grows with every action would make the history grow quadratically. */
 const resultLengthMax = 16_384;

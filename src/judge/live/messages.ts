@@ -14,5 +14,6 @@ export interface Violation {
   readonly checker: string;
   /** The type of the finding. */
   readonly type: string;
+  readonly title?: string;
   readonly summary: string;
 }
