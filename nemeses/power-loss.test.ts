@@ -42,7 +42,7 @@ describe('a power loss', () => {
       evidence: { before: { n1: 'running' }, after: { n1: 'dead' }, failures: [] },
     });
     const { struck } = report.evidence as { struck: Record<string, { bytesLost: number }> };
-    expect(struck).toEqual({ n1: { bytesLost: expect.any(Number) as number } });
+    expect(struck).toMatchObject({ n1: { bytesLost: expect.any(Number) as number } });
     expect(await powerLoss.heal(cluster)).toMatchObject({
       outcome: 'installed',
       evidence: { before: { n1: 'dead', n2: 'running' }, after: { n1: 'running' } },

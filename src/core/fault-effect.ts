@@ -1,6 +1,7 @@
 /** What faults did, from the evidence in the history. */
 import { fields } from './fields.ts';
 import { type Entry, isNemesis, type ProcessId } from './history/entry.ts';
+import { grouped } from './numbers.ts';
 
 /** Why a fault hit nothing; see `FaultEffect`. */
 export interface Miss {
@@ -54,12 +55,41 @@ export function effectText(effect: unknown): string | undefined {
     isFull,
   } = fields(effect);
   const { of, lasting } = fields(errors);
-  if (typeof bytesLost === 'number') return `lost ${bytesLost} unsynced bytes`;
+  if (typeof bytesLost === 'number') return lossText([effect]);
   if (typeof of === 'string') return `${lasting === true ? 'every' : 'one'} ${of} fails`;
   if (isFull === true) return 'the disk is full';
   if (typeof syncMs === 'number') return `a sync takes ${Math.round(syncMs)} ms`;
   if (typeof min !== 'number' || typeof max !== 'number') return undefined;
-  const offset = [...new Set([Math.round(min), Math.round(max)])].join(' to ');
+  const [unit, ms] = Math.max(-min, max) < 10_000 ? ['ms', 1] : ['s', 1000];
+  const offset = [...new Set([Math.round(min / ms), Math.round(max / ms)])].join(' to ');
   const speed = typeof rate === 'number' ? Number(rate.toFixed(3)) : 1;
-  return `off by ${offset} ms${speed === 1 ? '' : `, at ${speed} times the speed`}`;
+  return `off by ${offset} ${unit}${speed === 1 ? '' : `, at ${speed} times the speed`}`;
+}
+
+/** The sum of what a power failure did to these disks; undefined for other faults. */
+export function lossText(effects: readonly unknown[]): string | undefined {
+  const losses = effects.map(fields).filter(({ bytesLost }) => typeof bytesLost === 'number');
+  if (losses.length === 0) return undefined;
+  const bytes = losses.reduce((sum, { bytesLost }) => sum + (bytesLost as number), 0);
+  const [lost, restored] = ['filesLost', 'filesRestored'].map((field) =>
+    filesText(losses.flatMap((loss) => (Array.isArray(loss[field]) ? loss[field] : []))),
+  );
+  const gone = [
+    ...(bytes === 0
+      ? []
+      : [`${grouped(bytes)} unsynced bytes${losses.length > 1 ? ' in all' : ''}`]),
+    ...(lost === undefined ? [] : [lost]),
+  ];
+  const parts = [
+    ...(gone.length === 0 ? [] : [`lost ${gone.join(' and ')}`]),
+    ...(restored === undefined ? [] : [`brought back ${restored}`]),
+  ];
+  return parts.join(', ') || 'lost 0 unsynced bytes';
+}
+
+function filesText(all: readonly unknown[]): string | undefined {
+  const names = [...new Set(all.map(String))];
+  if (names.length === 0) return undefined;
+  if (names.length === 1) return `the file ${names[0]}`;
+  return names.length === 2 ? `the files ${names.join(' and ')}` : `${all.length} files`;
 }

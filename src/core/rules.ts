@@ -6,7 +6,8 @@
  *    fault counts once it is installed.
  * 2. The load starts when writes work, recovery needs a success of every kind of operation, and a
  *    fault counts when it hit something.
+ * 3. A power loss records all lost bytes and files, not only by how much the disk's content shrank.
  */
-export const currentRules = 2;
+export const currentRules = 3;
 
 export const rulesOf = ({ rules = 1 }: { readonly rules?: number | undefined }): number => rules;

@@ -1,7 +1,7 @@
 /** The sentence about the faults during a finding, or else about the last one before it. */
 import type { Disturbance } from '../../checkers/availability/disturbances.ts';
 import { offsetText } from '../core/duration.ts';
-import { effectsIn, effectText } from '../core/fault-effect.ts';
+import { effectsIn, effectText, lossText } from '../core/fault-effect.ts';
 import { eachEntry } from '../core/history/entry-columns.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { answerTo, faultInWords } from './circumstances.ts';
@@ -49,9 +49,10 @@ export function faultStory(
   }
   const first = missed ?? seen;
   const origin = missed?.invoke.f === seen.invoke.f ? 'first' : first.invoke.f;
+  const ended = first.answer.type === 'ok' ? 'returned' : 'ended';
   const named = mostVaried(inForce).map(
     (fault) =>
-      `${name(fault)}, begun ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} returned`,
+      `${name(fault)}, begun ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} ${ended}`,
   );
   const more = inForce.length - named.length;
   return [
@@ -72,7 +73,10 @@ const familyOf = ({ what }: Disturbance): string => what.split(' ', 1)[0]!;
 const callName = ({ invoke, answer }: Call): string =>
   `client ${invoke.process}'s ${invoke.f}${answer.node === undefined ? '' : ` at ${answer.node}`}`;
 
-/** `power loss of n1 n2 (n2: lost 22 unsynced bytes)`, with the effect on one of `involved`. */
+/**
+ * `disk error of n1 n2 (n2: one sync fails)`, with the effect on one of `involved`. A power loss
+ * has the losses of all its nodes.
+ */
 function faultName(
   fault: Disturbance,
   involved: readonly string[],
@@ -92,6 +96,8 @@ function faultName(
   const family = familyOf(fault)
     .replaceAll('-', ' ')
     .replace(/^clock$/, 'wrong clock');
+  const loss = lossText(targets.map((target) => effects[target]));
+  if (loss !== undefined) return `${family} of ${targets.join(' ')} (${loss})`;
   const detail = effect === undefined ? '' : ` (${targets.length > 1 ? `${node}: ` : ''}${effect})`;
   return `${family} of ${targets.join(' ')}${detail}`;
 }

@@ -8,7 +8,7 @@ import { textOfFact, textOfLine } from './text-table.ts';
 export const effectsOf = (value: unknown): FaultEffect[] =>
   Object.entries(effectsIn(value)).map(([node, effect]) => ({
     node: textOfLine(node, 40),
-    text: textOfFact(effectText(effect) ?? fields(effect)['state'] ?? effect, 80),
+    text: textOfFact(effectText(effect) ?? fields(effect)['state'] ?? effect, 160),
   }));
 
 /** `n1 n2 | n3` if the cut links divide all nodes into groups; otherwise the links. */

@@ -65,7 +65,7 @@ export async function liveRun(
   const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const needs = cast.nemeses.flatMap((nemesis) => nemesis.needs);
-  const common = { system, topology, seed, bugs, options, images };
+  const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
   const spec = { ...common, runFolder, keepDisks, needs, ...timeouts };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));

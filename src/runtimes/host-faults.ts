@@ -57,8 +57,7 @@ export function injectHostFaults(
       },
     },
     disks: ({ whileDead, mayExit }) => ({
-      losePower: (node) =>
-        whileDead(node, async () => ({ bytesLost: host(node).disk.losePower(random) })),
+      losePower: (node) => whileDead(node, async () => host(node).disk.losePower(random)),
       damage: (node) => whileDead(node, async () => host(node).disk.flipAnyBit(random)),
       fail: async (node, errors) =>
         host(node).inject('error', (changed) => (changed.errors = errors)),

@@ -45,6 +45,8 @@ export interface ClusterSpec {
   readonly system: System;
   readonly topology: Topology;
   readonly seed: string;
+  /** The rules of the run's plan (`src/core/rules.ts`); 1 if absent. */
+  readonly rules?: number | undefined;
   readonly bugs: readonly string[];
   readonly options: Readonly<Record<string, string>>;
   /** Container images that replace others, by name; see `Plan.images`. */
@@ -361,13 +363,23 @@ export interface DiskActivity {
 
 export type DiskHits = Readonly<Record<'error' | 'full' | 'slow', number>>;
 
+/** What a power failure did to one disk. */
+export interface PowerLoss {
+  /** Appended bytes that are gone, overwritten ones that changed back, and those of lost files. */
+  readonly bytesLost: number;
+  /** Names that no longer exist, without their folders; absent if there are none. */
+  readonly filesLost?: readonly string[];
+  /** Names of removed or replaced files that are back; absent if there are none. */
+  readonly filesRestored?: readonly string[];
+}
+
 /** Faults of the nodes' disks. */
 export interface Disks {
   /**
    * Ends the node as a power failure does: any part of the data that it had not synced is lost, and
    * the last write may be torn.
    */
-  losePower(node: NodeId): Promise<{ readonly bytesLost: number }>;
+  losePower(node: NodeId): Promise<PowerLoss>;
   /**
    * Ends the node and flips one bit of its disk. Returns a description of the bit, or undefined if
    * the disk has too little data. No program can mistake the damage for a write that a crash

@@ -136,7 +136,7 @@ function openBackend(
     emptyDisk,
     clocks: simulatedClocks(simulation),
     disks: {
-      disks: (nodes) => simulatedDisks(simulation, spec.seed, nodes),
+      disks: (nodes) => simulatedDisks(simulation, spec, nodes),
       hasFaultyDisk: (node) => simulation.disk(node).isFaulty,
       emptyDisk,
     },

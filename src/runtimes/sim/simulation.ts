@@ -16,7 +16,7 @@ import { nsPerMs, type MonotonicTimeMs } from '../../core/time.ts';
 import type { Traced } from '../../core/trace.ts';
 import { virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
 import { quietConditions, type Conditions } from './conditions.ts';
-import { SimulatedDisk } from '../disks/model/disk.ts';
+import { type DiskLoss, SimulatedDisk } from '../disks/model/disk.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import { SimulatedNetwork, type NetworkProcess } from './network/network.ts';
 import type { NodeOutput } from './output.ts';
@@ -137,11 +137,8 @@ export class Simulation {
     if (process !== undefined) this.#end(process);
   }
 
-  /**
-   * Kills the node and loses some or all unsynced data of its disk. Returns the number of lost
-   * bytes.
-   */
-  losePower(node: NodeId): number {
+  /** Kills the node and loses some or all unsynced data of its disk. */
+  losePower(node: NodeId): DiskLoss {
     this.kill(node);
     const { disk, powerLosses } = this.#host(node);
     return disk.losePower(powerLosses);

@@ -3,10 +3,11 @@
  * power failure loses some or all unsynced data.
  */
 import type { Random } from '../../../core/random.ts';
-import type { DiskErrors, DiskHits } from '../../../core/seams/runtime.ts';
+import type { DiskErrors, DiskHits, PowerLoss } from '../../../core/seams/runtime.ts';
 import { SimulatedFile } from './file.ts';
 import { FileTree } from './file-tree.ts';
 import type { FolderInode } from './inodes.ts';
+import { nameChanges } from './name-changes.ts';
 import { sectorBytes } from './overwritten-sectors.ts';
 import { applyNames, type NameOfFile, UnsyncedNames } from './unsynced-names.ts';
 
@@ -18,6 +19,12 @@ export class DiskError extends Error {
     super(`${code}: ${message}`);
     this.code = code;
   }
+}
+
+export interface DiskLoss {
+  readonly loss: PowerLoss;
+  /** By how much all files shrank together, which runs of rules 1 and 2 record as the loss. */
+  readonly bytesShrunk: number;
 }
 
 /** How many bits are drawn in search of one that may be damaged. */
@@ -153,15 +160,27 @@ export class SimulatedDisk {
     this.#names.sync();
   }
 
-  /** Returns the number of lost bytes. */
-  losePower(random: Random): number {
-    const before = this.#bytes();
+  losePower(random: Random): DiskLoss {
+    const before = new Map(this.#allFiles());
+    const bytesBefore = this.#bytes();
     this.#files = this.#names.losePower(random);
     const zeros = this.#isHarsh;
-    let zerosLeft = 0;
-    for (const file of this.#files.values()) zerosLeft += file.losePower(random, { zeros });
-    zerosLeft += this.tree.losePower(random, zeros);
-    return Math.max(0, before - this.#bytes() + zerosLeft);
+    const losses = new Map([
+      ...[...this.#files.values()].map(
+        (file) => [file, file.losePower(random, { zeros })] as const,
+      ),
+      ...this.tree.losePower(random, zeros),
+    ]);
+    const after = new Map(this.#allFiles());
+    const left = new Set(after.values());
+    let [bytesLost, zerosLeft] = [0, 0];
+    for (const file of before.values())
+      bytesLost += left.has(file) ? (losses.get(file)?.bytesLost ?? 0) : file.size;
+    for (const loss of losses.values()) zerosLeft += loss.zerosLeft;
+    return {
+      loss: { bytesLost, ...nameChanges(before, after) },
+      bytesShrunk: Math.max(0, bytesBefore - this.#bytes() + zerosLeft),
+    };
   }
 
   /** The injected errors, whether or not an operation has failed with them yet. */

@@ -3,7 +3,7 @@ import { constants } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../../core/random.ts';
 import type { FileBytes } from './file-bytes.ts';
-import type { SimulatedFile } from './file.ts';
+import type { FileLoss, SimulatedFile } from './file.ts';
 import {
   type Attributes,
   type FileInode,
@@ -106,12 +106,13 @@ export class FileTree {
   }
 
   /** `zeros` is as in `SimulatedFile.losePower`. */
-  losePower(random: Random, zeros: boolean): number {
+  losePower(random: Random, zeros: boolean): Map<SimulatedFile, FileLoss> {
     this.#journal.losePower(random);
-    let zerosLeft = 0;
+    const losses = new Map<SimulatedFile, FileLoss>();
     for (const file of this.files().values())
-      if (!file.isSynced) zerosLeft += file.losePower(random, { kept: file.intactLength, zeros });
-    return zerosLeft;
+      if (!file.isSynced)
+        losses.set(file, file.losePower(random, { kept: file.intactLength, zeros }));
+    return losses;
   }
 
   /** The files that programs have opened, by path. One with several names has the first. */

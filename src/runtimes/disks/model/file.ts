@@ -7,6 +7,13 @@ import { UnwrittenPages } from './unwritten-pages.ts';
 
 const zerosChance = 0.25;
 
+export interface FileLoss {
+  /** The bytes that are gone or have changed. */
+  readonly bytesLost: number;
+  /** Those of them that became zeros at the file's end. */
+  readonly zerosLeft: number;
+}
+
 export class SimulatedFile {
   readonly #bytes: FileBytes;
   readonly #durability = new Durability();
@@ -162,25 +169,36 @@ export class SimulatedFile {
 
   /**
    * At least `kept` bytes are left, by default those that were synced. With `zeros`, some of the
-   * lost bytes after them may have become zeros. Returns how many did.
+   * lost bytes after them may have become zeros.
    */
-  losePower(random: Random, { kept, zeros }: { readonly kept?: number; zeros: boolean }): number {
-    if (!this.#unwritten.isEmpty) this.#withoutDamage(() => this.#unwritten.evict(this.#bytes));
+  losePower(random: Random, { kept, zeros }: { readonly kept?: number; zeros: boolean }): FileLoss {
     const { size } = this;
     const { length, restored } = this.#durability.losePower(size, random, kept);
+    let bytesLost = size - length;
+    const counting: Pick<FileBytes, 'write'> = {
+      write: (position, older) => {
+        const current = this.slice(
+          position,
+          Math.min(older.length, Math.max(0, length - position)),
+        );
+        for (let i = 0; i < current.length; i++) if (current[i] !== older[i]) bytesLost += 1;
+        this.#bytes.write(position, older);
+      },
+    };
+    if (!this.#unwritten.isEmpty) this.#withoutDamage(() => this.#unwritten.evict(counting));
     this.#bytes.resize(length);
     const leavesZeros =
       zeros && restored.length === 0 && length < size && random.chance(zerosChance);
     if (leavesZeros) this.#bytes.resize(random.integer(length, size));
     const zerosLeft = this.size - length;
     this.append(restored);
-    this.#restoreSectors(random);
+    this.#restoreSectors(random, counting);
     this.sync();
-    return zerosLeft;
+    return { bytesLost, zerosLeft };
   }
 
-  #restoreSectors(random: Random): void {
-    const restored = this.#overwritten.restore(this.#bytes, random);
+  #restoreSectors(random: Random, into: Pick<FileBytes, 'write'> = this.#bytes): void {
+    const restored = this.#overwritten.restore(into, random);
     this.#flipped = this.#flipped.filter((bit) => !restored.has(Math.floor(bit / 8 / sectorBytes)));
   }
 

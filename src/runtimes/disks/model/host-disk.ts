@@ -18,9 +18,11 @@ import { join } from 'node:path';
 import { fileNumbers, type DiskEvent } from '../../../../nodes/sdk/host/disk-journal.ts';
 import { hostFolders } from '../../../../nodes/sdk/host/host-faults.ts';
 import type { Random } from '../../../core/random.ts';
+import type { PowerLoss } from '../../../core/seams/runtime.ts';
 import { emptyFolder } from './empty-folder.ts';
 import { flipBit, isFlipped, unflip, type FlippedBit } from './flipped-bit.ts';
 import { JournalReader } from './journal-reader.ts';
+import { nameChanges } from './name-changes.ts';
 
 export class HostDisk {
   readonly #folders: ReturnType<typeof hostFolders>;
@@ -38,27 +40,33 @@ export class HostDisk {
     return readdirSync(this.#folders.files).length > 0;
   }
 
-  /** Loses some or all of the unsynced data. Returns the number of lost bytes. */
-  losePower(random: Random): number {
+  /** Loses some or all of the unsynced data. */
+  losePower(random: Random): PowerLoss {
     const { files, removed } = this.#folders;
     this.#journal.update();
-    const before = bytesIn(files);
-    for (const [name, number] of Object.entries(fileNumbers(files))) {
+    const before = new Map(Object.entries(fileNumbers(files)));
+    const lost = new Map(
+      [...before].map(([name, number]) => [number, statSync(join(files, name)).size]),
+    );
+    for (const [name, number] of before) {
       // Renaming a second hard link over the first does nothing, and would leave both names.
       if (existsSync(join(removed, `${number}`))) rmSync(join(files, name));
       else renameSync(join(files, name), join(removed, `${number}`));
     }
-    for (const [name, number] of Object.entries(this.#journal.names)) {
+    const after = new Map(Object.entries(this.#journal.names));
+    for (const [name, number] of after) {
       const path = join(files, name);
       renameSync(join(removed, `${number}`), path);
       const durability = this.#journal.durabilityOf(number);
       const { length, restored } = durability.losePower(statSync(path).size, random);
+      if (lost.has(number)) lost.set(number, lost.get(number)! - length);
       truncateSync(path, length);
       appendFileSync(path, restored);
     }
     emptyFolder(removed);
     this.#journal = this.#beginJournal();
-    return Math.max(0, before - bytesIn(files));
+    const bytesLost = lost.values().reduce((sum, bytes) => sum + bytes, 0);
+    return { bytesLost, ...nameChanges(before, after) };
   }
 
   /** Removes all files, also those that a power failure would bring back. */
@@ -107,9 +115,6 @@ export class HostDisk {
     return new JournalReader(journal);
   }
 }
-
-const bytesIn = (folder: string): number =>
-  readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
 
 /** The journal of a folder in which everything is durable. */
 function allSynced(folder: string): string {

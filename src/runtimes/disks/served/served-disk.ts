@@ -4,7 +4,12 @@
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/runtime.ts';
+import type {
+  DiskActivity,
+  DiskErrors,
+  DiskReading,
+  PowerLoss,
+} from '../../../core/seams/runtime.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
 import type { Served } from './fuse/operations.ts';
 import { OperationError } from './fuse/protocol.ts';
@@ -66,12 +71,12 @@ export class ServedDisk {
     this.#writesAtReady ??= this.#volume.disk.writes;
   }
 
-  async losePower(): Promise<{ readonly bytesLost: number }> {
+  async losePower(): Promise<PowerLoss> {
     await this.#mount?.abandon();
     this.#mount = undefined;
-    const bytesLost = this.#volume.disk.losePower(this.#random);
+    const { loss } = this.#volume.disk.losePower(this.#random);
     this.#volume.forgetAll();
-    return { bytesLost };
+    return loss;
   }
 
   async damage(): Promise<string | undefined> {

@@ -4,6 +4,7 @@ import { replaceFile } from '../../../../nodes/sdk/files.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { simulatedNode } from '../simulated-node.fixture.ts';
 import { SimulatedDisk } from '../../disks/model/disk.ts';
+import { simulatedDisks } from './disks.ts';
 
 const newDisk = () => new SimulatedDisk(0.3);
 const textOf = (disk: SimulatedDisk, name = 'f'): string | undefined => {
@@ -117,7 +118,7 @@ describe('after a power failure', () => {
     disk.syncFolder();
     disk.append('f', bytes('efgh'));
     if (sync) disk.syncFile('f');
-    const lost = disk.losePower(seededRandom(seed));
+    const lost = disk.losePower(seededRandom(seed)).loss.bytesLost;
     expect(textOf(disk)!.replace(/\0+$/, '')).toHaveLength(8 - lost);
     return lost;
   };
@@ -125,6 +126,66 @@ describe('after a power failure', () => {
   test('any part of the unsynced bytes is lost, and counted', () => {
     const seen = new Set(Array.from({ length: 100 }, (_, seed) => bytesLost(seed, false)));
     expect(seen).toEqual(new Set([0, 1, 2, 3, 4]));
+  });
+
+  /** The different losses of twenty seeds, after a synced file `f` of four bytes. */
+  const lossesAfter = (change: (disk: SimulatedDisk) => void) => {
+    const losses = Array.from({ length: 20 }, (_, seed) => {
+      const disk = newDisk();
+      disk.append('f', bytes('abcd'));
+      disk.syncFile('f');
+      disk.syncFolder();
+      change(disk);
+      return JSON.stringify(disk.losePower(seededRandom(seed)));
+    });
+    return [...new Set(losses)].map((loss) => JSON.parse(loss) as unknown);
+  };
+
+  test('a lost file is counted and named, also if a removed one comes back', () => {
+    const losses = lossesAfter((disk) => {
+      disk.remove('f');
+      disk.append('g', bytes('xyz'));
+      disk.syncFile('g');
+    });
+    expect(losses).toContainEqual({
+      loss: { bytesLost: 3, filesLost: ['g'], filesRestored: ['f'] },
+      bytesShrunk: 0,
+    });
+    expect(losses).toContainEqual({ loss: { bytesLost: 0 }, bytesShrunk: 0 });
+  });
+
+  test('overwritten bytes that change back are counted, though no file shrinks', () => {
+    const losses = lossesAfter((disk) => {
+      const inode = disk.tree.newFile(0, 0o644);
+      disk.tree.child(disk.tree.root, 'log');
+      disk.tree.change({ folder: disk.tree.root, name: 'log', inode });
+      disk.resize(inode.content(), 1024);
+      disk.tree.settle();
+      disk.write(inode.content(), 10, bytes('record'));
+    });
+    expect(losses).toHaveLength(2);
+    expect(losses).toContainEqual({ loss: { bytesLost: 6 }, bytesShrunk: 0 });
+  });
+
+  test.each([
+    [2, [{ bytesLost: 0 }]],
+    [3, [{ bytesLost: 0 }, { bytesLost: 0, filesLost: ['g'] }]],
+  ])('a run of rules %i records the losses %j of a new empty file', async (rules, expected) => {
+    const { simulation, id } = simulatedNode();
+    const disks = simulatedDisks(
+      simulation,
+      { seed: '1', rules },
+      { whileDead: (_, work) => work(), mayExit() {} },
+    );
+    const losses = new Set<string>();
+    for (let round = 0; round < 20; round++) {
+      const disk = simulation.disk(id);
+      disk.remove('g');
+      disk.syncFolder();
+      disk.append('g', bytes(''));
+      losses.add(JSON.stringify(await disks.losePower(id)));
+    }
+    expect(losses).toEqual(new Set(expected.map((loss) => JSON.stringify(loss))));
   });
 
   test('no synced byte is lost', () => {

@@ -34,7 +34,7 @@ describe('the disks of simulated nodes', () => {
   test('end their node in a power failure, which is not an unexpected exit', async () => {
     const exits: string[] = [];
     cluster.nodes.onUnexpectedExit((node, how) => exits.push(`${node}: ${how}`));
-    expect(await disks.losePower(n1)).toEqual({ bytesLost: expect.any(Number) as number });
+    expect(await disks.losePower(n1)).toMatchObject({ bytesLost: expect.any(Number) as number });
     expect(await cluster.nodes.state(n1)).toBe('dead');
     await cluster.nodes.restart(n1);
     await settle(cluster, replicatedLog, 10_000, never);

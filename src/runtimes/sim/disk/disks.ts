@@ -1,18 +1,23 @@
 /** The runtime seam's `Disks` on simulated hosts. */
 import { seededRandom } from '../../../core/random.ts';
-import type { Disks } from '../../../core/seams/runtime.ts';
+import { rulesOf } from '../../../core/rules.ts';
+import type { ClusterSpec, Disks } from '../../../core/seams/runtime.ts';
 import type { LaunchedNodes } from '../../nodes.ts';
 import type { Simulation } from '../simulation.ts';
 
 export function simulatedDisks(
   simulation: Simulation,
-  seed: string,
+  spec: Pick<ClusterSpec, 'seed' | 'rules'>,
   { whileDead, mayExit }: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>,
 ): Disks {
-  const random = seededRandom(seed).fork('disk-damage');
-  const errorsRandom = seededRandom(seed).fork('disk-errors');
+  const random = seededRandom(spec.seed).fork('disk-damage');
+  const errorsRandom = seededRandom(spec.seed).fork('disk-errors');
   return {
-    losePower: (node) => whileDead(node, async () => ({ bytesLost: simulation.losePower(node) })),
+    losePower: (node) =>
+      whileDead(node, async () => {
+        const { loss, bytesShrunk } = simulation.losePower(node);
+        return rulesOf(spec) >= 3 ? loss : { bytesLost: bytesShrunk };
+      }),
     damage: (node) => whileDead(node, async () => simulation.disk(node).flipAnyBit(random)),
     async fail(node, errors) {
       simulation.disk(node).fail(errors, errorsRandom);

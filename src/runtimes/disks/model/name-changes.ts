@@ -1,0 +1,22 @@
+/** What a power failure did to the names of a disk's files. */
+import { basename } from 'node:path';
+import type { PowerLoss } from '../../../core/seams/runtime.ts';
+
+/** A folder that is lost may have any number of files. */
+const namesMax = 100;
+
+/** Compares the files by their paths, before and after. */
+export function nameChanges<File>(
+  before: ReadonlyMap<string, File>,
+  after: ReadonlyMap<string, File>,
+): Omit<PowerLoss, 'bytesLost'> {
+  const lost = [...before.keys()].filter((path) => !after.has(path));
+  const restored = [...after.keys()].filter((path) => after.get(path) !== before.get(path));
+  return {
+    ...(lost.length > 0 && { filesLost: namesOf(lost) }),
+    ...(restored.length > 0 && { filesRestored: namesOf(restored) }),
+  };
+}
+
+const namesOf = (paths: readonly string[]): string[] =>
+  paths.slice(0, namesMax).map((path) => basename(path));
