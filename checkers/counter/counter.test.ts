@@ -46,7 +46,7 @@ describe('counter', () => {
     expect(await judged('counter', [...inc, '1 invoke read', '1 ok read 0'])).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary: 'client 1 read 0, expected 1',
-      findings: [{ type: 'counter-too-low', entries: [2] }],
+      findings: [{ type: 'counter-too-low', entries: [2, 0] }],
     });
     expect(await verdictOf('counter', [...inc, '1 invoke read', '1 ok read 1'])).toBe('valid');
   });

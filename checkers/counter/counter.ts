@@ -12,7 +12,7 @@ import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
-import { note, violation } from '../claims/findings.ts';
+import { note, violation, withStory } from '../claims/findings.ts';
 import { aNumber, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
@@ -69,9 +69,11 @@ function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
   const isExact = ({ operation }: BoundedRead): boolean =>
     operation.completeIndex! < (firstOther?.invokeIndex ?? Infinity);
   return {
-    findings: reads.flatMap(
-      (read) => outside(read) ?? (isExact(read) ? wrongDigit(read, digits) : undefined) ?? [],
-    ),
+    findings: reads.flatMap((read) => {
+      const exact = isExact(read) ? wrongDigit(read, digits) : undefined;
+      const finding = outside(read);
+      return finding === undefined ? (exact ?? []) : withCulprit(finding, exact);
+    }),
     figures: {
       operations: operations.length,
       reads: reads.length,
@@ -89,6 +91,13 @@ function outside({ operation: read, value, lower, upper }: BoundedRead): Finding
   const between = lower === upper ? `${lower}` : `${lower} to ${upper}`;
   const type = value < lower ? 'counter-too-low' : 'counter-too-high';
   return violation(type, `client ${read.process} read ${value}, expected ${between}`, [read]);
+}
+
+/** The digits know which add is wrong. Beyond the bounds they may blame one for the opposite. */
+function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
+  if (exact?.type !== finding.type || exact.entries.length < 2) return finding;
+  const sentence = `${exact.summary.replace(/^.*?, which/, 'That sum')}.`;
+  return withStory({ ...finding, entries: exact.entries }, sentence);
 }
 
 /** A last read that is up to date counts even if it was allowed to be stale. */

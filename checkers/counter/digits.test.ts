@@ -66,3 +66,31 @@ describe('other amounts', () => {
     expect(await verdictOf('counter', lines)).toBe('valid');
   });
 });
+
+const adds = ['0 invoke add 1', '0 ok add 1', '0 invoke add 3', '0 ok add 3'];
+
+test('a read beyond its bounds names the add that counts twice, and none if no add explains it', async () => {
+  expect(await judged('counter', [...adds, '1 invoke read', '1 ok read 7'])).toMatchObject({
+    findings: [{ entries: [4, 2], story: ['That sum counts the add of 3 twice.'] }],
+  });
+  expect(await judged('counter', [...adds, '1 invoke read', '1 ok read 13'])).toMatchObject({
+    findings: [{ entries: [4] }],
+  });
+});
+
+test('an add that seems lost may have been applied three times, unless the next one is certain', async () => {
+  const storyAfter = async (outcome: string, sum: number) => {
+    const lines = [
+      ...adds,
+      '0 invoke add 9',
+      `0 ${outcome} add 9`,
+      '1 invoke read',
+      `1 ok read ${sum}`,
+    ];
+    return (await judged('counter', lines)).findings[0]!.story;
+  };
+  expect(await storyAfter('info', 10)).toEqual([
+    'The sum is the same if the add of 3 was applied three times.',
+  ]);
+  expect(await storyAfter('ok', 10)).toEqual(['That sum lacks the acknowledged add of 3.']);
+});

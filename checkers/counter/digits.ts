@@ -8,7 +8,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import type { BoundedRead } from './bounds.ts';
 
 const amountBase = 3;
@@ -61,7 +61,24 @@ export function wrongDigit(
   }
   const lost = digits.find(({ amount, rank }) => rank < required && timesOf(amount) === 0);
   if (lost !== undefined)
-    return finding('counter-too-low', `lacks the acknowledged add of ${lost.amount}`, lost.add);
+    return withStory(
+      finding('counter-too-low', `lacks the acknowledged add of ${lost.amount}`, lost.add),
+      ...carryOf(lost, digits, required, timesOf),
+    );
   const explained = digits.reduce((sum, { amount }) => sum + timesOf(amount) * amount, 0);
   return explained === value ? undefined : finding('counter-too-high', 'is not a sum of the adds');
+}
+
+/** Three times an amount is the next one, so a threefold add looks like a lost one. */
+function carryOf(
+  { amount }: Digit,
+  digits: readonly Digit[],
+  required: number,
+  timesOf: (amount: number) => number,
+): string[] {
+  const next = amount * amountBase;
+  const isRequired = digits.some((digit) => digit.amount === next && digit.rank < required);
+  return isRequired || timesOf(next) === 0
+    ? []
+    : [`The sum is the same if the add of ${amount} was applied three times.`];
 }

@@ -75,7 +75,7 @@ export function strangersIn(reads: readonly SetRead[], elements: Elements): Find
     for (const each of strangers) reported.add(each);
     return [
       ...strangers.map((each) => unexpected(each, elements.get(each), read)),
-      ...(read.twice.length === 0 ? [] : [duplicated(read)]),
+      ...(read.twice.length === 0 ? [] : [duplicated(read, elements)]),
     ];
   });
 }
@@ -95,9 +95,9 @@ function unexpected(name: Atom, element: Element | undefined, read: SetRead): Fi
   return violation('unexpected-element', `element ${describeAtom(name)} was read ${why}`, evidence);
 }
 
-const duplicated = ({ operation, twice }: SetRead): Finding =>
+const duplicated = ({ operation, twice }: SetRead, elements: Elements): Finding =>
   violation(
     'duplicated-element',
     `a read names ${counted(twice.length, 'element')} more than once: ${shownList(twice)}`,
-    [operation],
+    [operation, ...twice.flatMap((each) => elements.get(each)?.added ?? [])],
   );

@@ -155,7 +155,7 @@ const lostFinding = (
     violation(
       'lost-element',
       `element ${describeAtom(element)}, ${provedBy(known!)}, is in no read after operation ${firstMissed!.invokeIndex}`,
-      [firstMissed!, known!, ...(lastSeen === undefined || lastSeen === known ? [] : [lastSeen])],
+      [...new Set([firstMissed!, known!, lastSeen ?? rival?.known ?? known!])],
     ),
     lastSeen === undefined
       ? `No read ever had it${rival ? `; the concurrent add of ${describeAtom(rival.element)} by client ${rival.known!.process} survived` : ''}.`

@@ -72,6 +72,7 @@ describe('set', () => {
     const twice = ['0 invoke add 1', '0 ok add 1', '1 invoke read', '1 ok read [1,1]'];
     expect(await verdictOf('set', twice)).toBe('invalid (safety): duplicated-element');
     expect(await verdictOf('set-full', twice)).toBe('invalid (safety): duplicated-element');
+    expect(await judged('set', twice)).toMatchObject({ findings: [{ entries: [2, 0] }] });
   });
 
   test.each(['set', 'set-full'])(

@@ -138,13 +138,14 @@ function inTheEnd(
   const story = `Concurrent writes must be kept side by side; reads of this key had at most ${counted(most, 'value')} at once.`;
   return [
     ...back.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),
-    ...lost.map((write) => withStory(lostFinding(last.operation, write), story)),
+    ...lost.map((write) => withStory(lostFinding(last, write), story)),
   ];
 }
 
-const lostFinding = (read: Operation, { operation, value }: Write): Finding =>
+/** Its evidence ends with the writes that were kept instead. */
+const lostFinding = (last: Answer, { operation, value }: Write): Finding =>
   violation(
     'lost-value',
     `${describeAtom(value!)}, written by client ${operation.process}, is missing at the end, and no write that could have replaced it is visible`,
-    [operation, read],
+    [operation, last.operation, ...last.writes.map((kept) => kept.operation)],
   );
