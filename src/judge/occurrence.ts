@@ -14,7 +14,7 @@ export interface Call {
 export interface Occurrence {
   /** The successful operations, beginning with the one that showed the violation. */
   readonly calls: readonly Call[];
-  /** The operation that the first of `calls` should have seen. */
+  /** The operation that the first of `calls` should have seen, or whose effect it repeated. */
   readonly missed: Call | undefined;
   readonly evidence: readonly Traced[];
   readonly nodes: readonly string[];
@@ -24,8 +24,15 @@ export interface Occurrence {
 
 const evidenceMax = 20;
 
-/** Their evidence begins with the earlier of two operations. */
+/** Their evidence begins with the two operations that had the same effect, in either order. */
+const duplicates = new Set(['duplicated-element', 'duplicated-record', 'duplicate-id']);
+
+/** Their evidence may begin with the earlier of two operations. */
 const earlierFirst = new Set([
+  ...duplicates,
+  'inconsistent-offset',
+  'unordered-sends',
+  'unrepeatable-snapshot',
   'lost-record',
   'lost-value',
   'held-by-two',
@@ -35,11 +42,12 @@ const earlierFirst = new Set([
 
 /** Undefined for a finding without times. */
 export function occurrenceOf(finding: Finding, history: History): Occurrence | undefined {
-  const entries = finding.entries
-    .slice(0, evidenceMax)
-    .flatMap((index) => eachEntry(history, index).next().value ?? []);
-  const calls = entries.flatMap((entry) => callOf(entry, history) ?? []);
-  if (calls.length > 0 && calls[0]!.invoke === entries[0]) return ofCalls(finding, calls);
+  const entries = [...new Set(finding.entries.slice(0, evidenceMax))].flatMap(
+    (index) => eachEntry(history, index).next().value ?? [],
+  );
+  const ended = entries.flatMap((entry) => callOf(entry, history) ?? []);
+  const calls = ended.filter(({ answer }) => answer.type === 'ok');
+  if (calls.length > 0 && calls[0]!.invoke === entries[0]) return ofCalls(finding, calls, ended);
   const evidence = tracedEvidence(finding);
   const { fromNs, toNs, node } = (finding.details ?? entries[0]?.value ?? {}) as Record<
     string,
@@ -73,7 +81,7 @@ export function tracedEvidence({ details }: Finding): Traced[] {
     .slice(-evidenceMax);
 }
 
-function ofCalls({ type }: Finding, named: readonly Call[]): Occurrence {
+function ofCalls({ type }: Finding, named: readonly Call[], ended: readonly Call[]): Occurrence {
   const calls = earlierFirst.has(type)
     ? [...named.slice(0, 2).toSorted((a, b) => b.answer.index - a.answer.index), ...named.slice(2)]
     : named;
@@ -82,14 +90,18 @@ function ofCalls({ type }: Finding, named: readonly Call[]): Occurrence {
     .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
     .filter(({ answer }) => answer.index < seen.invoke.index)
     .toSorted((a, b) => b.answer.index - a.answer.index);
-  const missed = earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0];
+  // What is applied twice was often retried, and ended without an answer.
+  const missed =
+    duplicates.has(type) || type === 'counter-too-high'
+      ? (calls[1] ?? ended[1])
+      : (earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0]);
   const nodes = calls.flatMap(({ answer }) => answer.node ?? []);
   return {
     calls,
     missed,
     evidence: [],
     nodes,
-    fromNs: (missed ?? seen).invoke.timeNs,
+    fromNs: Math.min(seen.invoke.timeNs, (missed ?? seen).invoke.timeNs),
     toNs: seen.answer.timeNs,
   };
 }
@@ -97,5 +109,5 @@ function ofCalls({ type }: Finding, named: readonly Call[]): Occurrence {
 function callOf(invoke: Entry, history: History): Call | undefined {
   if (invoke.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   const answer = answerTo(invoke, history);
-  return answer?.type === 'ok' ? { invoke, answer } : undefined;
+  return answer && { invoke, answer };
 }

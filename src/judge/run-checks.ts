@@ -7,6 +7,7 @@ import { type CheckResult, unknown, type UnknownReason } from '../core/verdict.t
 import { timerMsMax } from './child.ts';
 import { withCircumstances } from './circumstances.ts';
 import type { TimedCheck } from './request.ts';
+import { inRunTime } from './run-times.ts';
 import { withStories } from './stories.ts';
 
 /**
@@ -49,7 +50,8 @@ async function checkWithin(
     const result = await Promise.race([checked, late.promise]);
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
-    return { result: withStories(withCircumstances(result, input), input) };
+    const worded = inRunTime(result, input.history.header.startedAt);
+    return { result: withStories(withCircumstances(worded, input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {

@@ -16,8 +16,13 @@ const checkOf = (finding: Finding): CheckResult => ({
 });
 
 /** A write, a power loss, and a read at n3 from second 6 to second 7. */
-function storyWith(trace: Trace, faultOutcome = 'ok', finding = stale): readonly string[] {
-  const evidence = { after: { n1: 'dead', n2: 'dead' } };
+function storyWith(
+  trace: Trace,
+  faultOutcome = 'ok',
+  finding = stale,
+  struck = {},
+): readonly string[] {
+  const evidence = { after: { n1: 'dead', n2: 'dead' }, struck };
   const entries = [
     [1, 'invoke', 'write', 5, 'n1'],
     [1, 'ok', 'write', 5, 'n1'],
@@ -77,6 +82,33 @@ test('a lost write names the power loss, as far as that is confirmed', () => {
   expect(storyWith(traceOf([]), 'info')[1]).toContain('power-loss majority (unconfirmed)');
   expect(storyWith(traceOf([]), 'fail')).toHaveLength(1);
 });
+
+test.each([
+  [{ bytesLost: 0 }, { bytesLost: 2200 }, '(lost 2,200 unsynced bytes in all)'],
+  [
+    { bytesLost: 5, filesLost: ['log-7'] },
+    { bytesLost: 2 },
+    '(lost 7 unsynced bytes in all and the file log-7)',
+  ],
+  [{ bytesLost: 0 }, { bytesLost: 0, filesRestored: ['state'] }, '(brought back the file state)'],
+  [{ bytesLost: 0 }, { bytesLost: 0 }, '(lost 0 unsynced bytes)'],
+])('a power loss counts the losses of all its nodes: %j, %j', (n1, n2, words) => {
+  expect(storyWith(traceOf([]), 'ok', stale, { n1, n2 })[1]).toContain(`of n1 n2 ${words}`);
+});
+
+test.each(['duplicated-element', 'duplicated-record', 'duplicate-id'])(
+  '%s names the faults between its two effects, whichever comes first in its evidence',
+  (type) => {
+    for (const entries of [
+      [0, 6],
+      [6, 0],
+      [6, 6, 0],
+    ])
+      expect(storyWith(traceOf([]), 'ok', { ...stale, type, entries })[1]).toMatch(
+        /^Faults from client 1's write at n1 to client 7's read at n3: power loss of n1 n2/,
+      );
+  },
+);
 
 const early = { ...stale, summary: 'early', entries: [], details: { events: [leads] } };
 const late = { ...early, summary: 'late', details: { events: [leads, replaced] } };

@@ -9,6 +9,7 @@ import { actionTeller } from './actions/action-story.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
+import { lastLines } from './last-lines.ts';
 import { whoAnswered } from './leadership.ts';
 import { occurrenceOf } from './occurrence.ts';
 import type { StoryInput } from './story-input.ts';
@@ -37,6 +38,7 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     const story = [
       ...clues.map(({ sentence }) => sentence),
       ...(finding.story ?? []),
+      ...lastLines(finding, input),
       ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
       ...withInjected(
         faultStory({ ...occurrence, nodes: [...occurrence.nodes, ...named] }, faults, input),

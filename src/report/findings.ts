@@ -4,6 +4,7 @@
  */
 import { fields } from '../core/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
+import { timestampOrigin, withRunTimes } from '../core/timestamps.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -36,6 +37,8 @@ export interface FindingContext {
   readonly operations: ShownOperations;
   readonly faults: readonly ReportFault[];
   readonly originNs: number;
+  /** The date of the run's origin; absent for a history file. */
+  readonly startedAt?: string | undefined;
   /** Absent without recorded messages. */
   readonly spaceTime: SpaceTimeSources | undefined;
   readonly logs?: LogsAround | undefined;
@@ -96,6 +99,7 @@ function toReportFinding(
     summary: textOfLine(finding.summary, 2000),
     story: (finding.story ?? []).slice(0, sentencesMax).map((sentence) => textOfLine(sentence)),
     moments: storyMoments(finding),
+    timestampOriginUs: timestampOrigin(finding.type, context.startedAt),
     logs: context.logs?.(moments.momentsUs) ?? [],
     operations: [...places].slice(0, operationsMax),
     operationsLeftOut: Math.max(0, places.size - operationsMax),
@@ -155,8 +159,12 @@ function evidenceOf(finding: Finding, context: FindingContext): FindingEvidence 
   if (transactions !== undefined) return { shape: 'transactions', ...transactions };
   const periods = drawnPeriods(finding, context.operations);
   if (periods !== undefined) return { shape: 'periods', ...periods };
+  const originUs = timestampOrigin(finding.type, context.startedAt);
   const events = [
-    ...traceEventsIn(finding.details).map((event) => markOf(event, context.originNs)),
+    ...traceEventsIn(finding.details).map((event) => {
+      const mark = markOf(event, context.originNs);
+      return { ...mark, description: withRunTimes(mark.description, originUs) };
+    }),
     ...context.marks.filter(({ index }) => finding.entries.includes(index)).flatMap(runMarkOf),
   ];
   if (events.length > 0) {

@@ -72,6 +72,7 @@ export function makeReport(run: RunOnDisk): Report {
       faults,
       originNs,
       spaceTime: spaceTimeSources(run, survey.marks, faults),
+      startedAt: history?.header.startedAt,
       logs: run.logs,
     }),
     leaders: leadersOf(elections, survey.marks, originNs, range.endUs),

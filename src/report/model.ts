@@ -202,6 +202,8 @@ export interface ReportFinding {
   /** What its clues refer to, and the time of a stall. */
   readonly moments: readonly StoryMoment[];
   readonly logs: readonly LogLine[];
+  /** Present if its operations have timestamps; see `src/core/timestamps.ts`. */
+  readonly timestampOriginUs?: number | undefined;
   /** Indexes in the operation columns, the most important first. */
   readonly operations: readonly number[];
   /** Indexes in `faults`. */

@@ -7,9 +7,12 @@ import type { NodeLog } from '../core/seams/checker.ts';
 import { everyLineOf } from './lines.ts';
 import { logFiles } from './log-times.ts';
 import { runFiles } from './run-folder.ts';
+import { stampedLog } from './stamped-log.ts';
 
 /** Longer lines are truncated. */
 const lineLengthMax = 2 ** 16;
+/** Enough to reach over a stack trace. */
+const lastLinesMax = 60;
 
 /** The number of lines in each output of each node, by node and file. */
 export type LineCounts = Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -33,5 +36,7 @@ export function readNodeLogs(folder: string): NodeLog[] {
       node,
       file,
       lines: { [Symbol.iterator]: () => everyLineOf(path, lineLengthMax) },
+      until: (timeNs) =>
+        stampedLog(path, lastLinesMax)(timeNs).filter((line) => line.timeNs <= timeNs),
     }));
 }

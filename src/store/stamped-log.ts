@@ -12,12 +12,11 @@ export interface StampedLine {
   readonly text: string;
 }
 
-const linesBefore = 8;
 const linesAfter = 4;
 const reachBytes = 2 ** 15;
 
 /** Returns a function that gives the lines around a moment: none for a log without stamps. */
-export function stampedLog(log: string): (timeNs: number) => StampedLine[] {
+export function stampedLog(log: string, linesBefore = 8): (timeNs: number) => StampedLine[] {
   if (!isPlainFile(log) || !isPlainFile(timesPathOf(log))) return () => [];
   const { timesNs, sizes } = readStamps(timesPathOf(log));
   return (momentNs) => {

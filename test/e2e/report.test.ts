@@ -212,7 +212,7 @@ describe.skipIf(!hasBrowser())('report.html', () => {
       );
       const { lanesTop, laneHeight } = await lanesOf(page);
       const [x, y] = [
-        box.x + (76 + box.width - 12) / 2,
+        box.x + (104 + box.width - 12) / 2,
         box.y + lanesTop + (lane + 0.5) * laneHeight,
       ];
       await page.mouse.click(x, y);

@@ -1,8 +1,8 @@
 /** Clues about how a hybrid time relates to the host's clock. */
-import { durationText } from '../../../src/core/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';
+import { lengthOf } from './length.ts';
 
 const timeAndDate = clueFinder({
   name: 'time-and-date',
@@ -32,9 +32,3 @@ const timeAndDate = clueFinder({
 export const hybridClockClues = [timeAndDate];
 
 const leapMin = 1000 * timesPerMs;
-const timesPerDay = 86_400_000 * timesPerMs;
-
-const lengthOf = (times: number): string =>
-  times > 2 * timesPerDay
-    ? `${Math.round(times / timesPerDay)} days`
-    : durationText((times / timesPerMs) * nsPerMs);

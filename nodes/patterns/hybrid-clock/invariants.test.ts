@@ -18,7 +18,7 @@ describe('times come from dates', () => {
   test('a time that is ahead of all dates is named', () => {
     expect(judge(given('n1', 5000, 5000), given('n2', 8000, 6000))).toMatchObject({
       kind: 'violated',
-      summary: 'n2 gave an event time 8000, which is 2000 after all that dates and counts explain',
+      summary: 'n2 gave an event time 8000, which is 2 ms after all that dates and counts explain',
     });
   });
 

@@ -1,5 +1,6 @@
 /** The guarantees of a hybrid clock beyond those of a Lamport clock. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
+import { lengthOf } from './length.ts';
 
 /**
  * No time is later than if a single clock had given all of them and had read every host date that a
@@ -21,7 +22,7 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
         latest = Math.max(latest + 1, date);
         if (time > latest)
           return violated(
-            `${node} gave an event time ${time}, which is ${time - latest} after all that dates and counts explain`,
+            `${node} gave an event time ${time}, which is ${lengthOf(time - latest)} after all that dates and counts explain`,
             [event],
           );
         given++;

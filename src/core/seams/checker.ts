@@ -31,6 +31,10 @@ export interface NodeLog {
   readonly file: string;
   /** Read lazily. */
   readonly lines: Iterable<string>;
+  /** Its last lines up to a true time, each with its own; absent or empty without stamps. */
+  readonly until?: (
+    timeNs: number,
+  ) => readonly { readonly timeNs: number; readonly text: string }[];
 }
 
 /** A checker that a user may have written. */

@@ -1,16 +1,15 @@
 /** What else the first screen says about its finding: other kinds of violations, logs, options. */
 import type { Report, ReportFinding } from '../model.ts';
+import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { moment } from './format.ts';
+import { notableLines } from './notable-lines.ts';
 
 const linesMax = 3;
 
-/** Words with which servers commonly log a change of roles, or a loss or repair of data. */
-const notable =
-  /promot|\belected|(switch|convert-to)-|master mode|became leader|step(ped|ping) down|rollback|compact|recover|restored|corrupt|truncat|\bremoved\b|discard|expired|panic/i;
-
-export function asides(report: Report, leading: ReportFinding): HTMLElement | undefined {
-  const lines = [...otherKinds(report, leading), ...notableLogs(leading), ...options(report)];
+export function asides(context: Context, leading: ReportFinding): HTMLElement | undefined {
+  const { report } = context;
+  const lines = [...otherKinds(report, leading), ...logs(context, leading), ...options(report)];
   return lines.length === 0 ? undefined : el('ul', { class: 'aside hint' }, ...lines);
 }
 
@@ -30,11 +29,22 @@ function otherKinds({ findings }: Report, leading: ReportFinding): HTMLElement[]
     );
 }
 
-/** Lines that differ only in their numbers are shown once. */
-function notableLogs({ logs }: ReportFinding): HTMLElement[] {
-  const lines = logs.filter(({ text }) => notable.test(text));
-  const distinct = new Map(lines.map((line) => [line.text.replaceAll(/\d+/g, ''), line]));
-  return [...distinct.values()]
+function logs({ operations, report }: Context, finding: ReportFinding): HTMLElement[] {
+  const { evidence, moments } = finding;
+  const places = [
+    ...finding.operations.map((place) => ({
+      node: operations.text(place, 'nodes'),
+      startUs: operations.callUs[place]!,
+      endUs: operations.endUs[place]!,
+    })),
+    ...(evidence.shape === 'events' ? evidence.events : []).map(({ node, timeUs }) => ({
+      node,
+      startUs: timeUs,
+      endUs: timeUs,
+    })),
+    ...moments.map(({ name, startUs, endUs }) => ({ node: name, startUs, endUs })),
+  ];
+  return notableLines(finding, places, report.faults)
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs)
     .map(({ node, timeUs, text }) => el('li', {}, `Log of ${node} at ${moment(timeUs)}: ${text}`));

@@ -34,7 +34,7 @@ export function banner(context: Context): HTMLElement {
       ? undefined
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
-    ...(leading === undefined ? [] : story(context, leading, asides(report, leading))),
+    ...(leading === undefined ? [] : story(context, leading, asides(context, leading))),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',

@@ -5,6 +5,7 @@
 import type { ReportFinding, TimeRange } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
+import { leadersMatter } from './finding-parts.ts';
 import { counted, moment, ticks } from './format.ts';
 import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 
@@ -22,7 +23,11 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
     .toSorted((a, b) => a.startUs - b.startUs);
   const range = rangeOf(evidence);
   const isInRange = (row: SceneRow) => row.startUs <= range.endUs && row.endUs >= range.startUs;
-  const around = [faultRows(report), leaderRows(report)].map((rows) => rows.filter(isInRange));
+  const leaders = leaderRows(report).filter(isInRange);
+  const around = [
+    faultRows(report).filter(isInRange),
+    leadersMatter(finding, leaders.length) ? leaders : [],
+  ];
   const rows = [...around.flatMap(firstAndLast), ...evidence];
   const leftOut = all.length + around.flat().length - rows.length;
   const x = (us: number) =>

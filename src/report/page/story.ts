@@ -1,4 +1,5 @@
 /** A finding at a glance: its sentences, its picture, and what the nodes printed meanwhile. */
+import { lineBreak } from '../../core/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
@@ -16,7 +17,7 @@ export function story(
   finding: ReportFinding,
   aside?: HTMLElement,
 ): (HTMLElement | undefined)[] {
-  const sentences = finding.story.map((sentence) => el('li', {}, sentence));
+  const sentences = finding.story.map((sentence) => el('li', {}, ...quoting(sentence)));
   const meaning = anomalyMeaning(finding.type);
   return [
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
@@ -24,6 +25,14 @@ export function story(
     aside,
     finding.sequence === undefined ? scene(context, finding) : sequenceFigure(finding.sequence),
   ];
+}
+
+/** The lines of a log that a sentence quotes stand below it. */
+function quoting(sentence: string): (HTMLElement | string)[] {
+  const [, opening, lines] = /^(Last lines of \S+:) (.*)$/.exec(sentence) ?? [];
+  return lines === undefined
+    ? [sentence]
+    : [opening!, el('pre', {}, lines.replaceAll(lineBreak, '\n'))];
 }
 
 export function logLines({ logs }: ReportFinding): HTMLElement | undefined {

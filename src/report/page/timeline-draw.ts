@@ -49,8 +49,11 @@ function drawLanes({ pen, theme, geometry: at }: Ground, operations: Operations)
     pen.fillRect(gutter, top + at.laneHeight - 0.5, at.width - gutter, 0.5);
     if (lane % labelled !== 0) continue;
     pen.fillStyle = theme.muted;
-    const name = fitted(pen, clientsOf(operations, places, at.window), gutter - 12);
-    pen.fillText(name, gutter - 8, top + at.laneHeight / 2);
+    const name = clientsOf(operations, places, at.window);
+    // A number that is cut short would name another client.
+    const fits = pen.measureText(name).width <= gutter - 12;
+    const label = fits ? name : name.replace('client ', '');
+    pen.fillText(label, gutter - 8, top + at.laneHeight / 2, gutter - 12);
   }
 }
 

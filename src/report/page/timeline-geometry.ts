@@ -6,7 +6,7 @@ import { firstWhere } from '../../core/sorted.ts';
 import type { Report, TimeRange } from '../model.ts';
 import type { Operations } from './operations.ts';
 
-export const gutter = 76;
+export const gutter = 104;
 const rightMargin = 12;
 const axisHeight = 24;
 const rowHeight = 20;

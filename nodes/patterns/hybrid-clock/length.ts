@@ -1,0 +1,11 @@
+/** The difference between two hybrid times, in words. */
+import { durationText } from '../../../src/core/duration.ts';
+import { nsPerMs } from '../../../src/core/time.ts';
+import { timesPerMs } from './hybrid-clock.ts';
+
+const timesPerDay = 86_400_000 * timesPerMs;
+
+export const lengthOf = (times: number): string =>
+  times > 2 * timesPerDay
+    ? `${Math.round(times / timesPerDay)} days`
+    : durationText((times / timesPerMs) * nsPerMs);

@@ -1,0 +1,58 @@
+/** The part that operations and leaders play in a finding, for its picture. */
+import type { ReportFinding } from '../model.ts';
+
+/** `wrong` saw the failure, and `culprit` is the operation whose effect was lost or repeated. */
+export interface Part {
+  readonly kind: 'wrong' | 'culprit';
+  readonly words: string;
+}
+
+const wrong = (words: string): Part => ({ kind: 'wrong', words: ` ✕ ${words}` });
+const culprit = (words: string): Part => ({ kind: 'culprit', words: ` ← ${words}` });
+
+/** By the type of a finding, in the order of its evidence. */
+const partsByType = new Map<string, readonly Part[]>([
+  ['lost-element', [wrong('missing'), culprit('lost')]],
+  ['stale-read', [wrong('stale'), culprit('not seen')]],
+  ['lost-value', [culprit('lost'), wrong('missing')]],
+  ['lost-record', [culprit('lost'), wrong('missing')]],
+  ['counter-too-low', [wrong('too low'), culprit('not counted once')]],
+  ['counter-too-high', [wrong('too high'), culprit('counted too often')]],
+  ['duplicated-element', [wrong('has it twice'), culprit('applied twice')]],
+  ['duplicate-id', [culprit('the id'), wrong('the same id')]],
+  ['duplicated-record', [culprit('the record'), wrong('the same record')]],
+  ['replaced-value', [wrong('has the old value'), culprit('replaced it')]],
+  ['timestamp-inversion', [wrong('earlier time'), culprit('later time')]],
+  ['timestamp-before-cause', [wrong('earlier time'), culprit('its cause')]],
+  ['wrong-snapshot', [wrong('wrong state'), culprit('wrote the right one')]],
+  ['wrong-total', [wrong('wrong total')]],
+  ['event-before-start', [wrong('begins too early')]],
+  ['repeated-event', [wrong('has an event twice')]],
+]);
+
+/** `rank` is the operation's position in the evidence. */
+export function partIn(
+  { type, checker }: Pick<ReportFinding, 'type' | 'checker'>,
+  rank: number,
+): Part | undefined {
+  if (checker === 'total-queue' && type === 'duplicated-element')
+    return [culprit('first time'), wrong('again')][rank];
+  if (checker === 'total-queue' && type === 'lost-element')
+    return rank === 0 ? wrong('empty') : culprit('never came out');
+  return partsByType.get(type)?.[rank];
+}
+
+/**
+ * A bar illustrates what the sentences say. That a leader answered matters only if leaders changed
+ * meanwhile, and a system may have leaders that the failed operations never meet.
+ */
+export function leadersMatter(
+  { summary, story, kind }: Pick<ReportFinding, 'summary' | 'story' | 'kind'>,
+  leaderships: number,
+): boolean {
+  const text = [summary, ...story.filter((each) => !/^(Faults|No fault)/.test(each))].join(' ');
+  const routine = /which (acted as the leader|followed)/;
+  if (/\b(leaders?|led|elect\w+|generation|ballot|step down)\b/.test(text.replace(routine, '')))
+    return true;
+  return leaderships > 1 && (kind === 'liveness' || routine.test(text));
+}
