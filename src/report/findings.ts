@@ -4,7 +4,7 @@
  */
 import { fields } from '../core/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { timestampOrigin, withRunTimes } from '../core/timestamps.ts';
+import { timestampOrigin } from '../core/timestamps.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -161,10 +161,7 @@ function evidenceOf(finding: Finding, context: FindingContext): FindingEvidence 
   if (periods !== undefined) return { shape: 'periods', ...periods };
   const originUs = timestampOrigin(finding.type, context.startedAt);
   const events = [
-    ...traceEventsIn(finding.details).map((event) => {
-      const mark = markOf(event, context.originNs);
-      return { ...mark, description: withRunTimes(mark.description, originUs) };
-    }),
+    ...traceEventsIn(finding.details).map((event) => markOf(event, context.originNs, originUs)),
     ...context.marks.filter(({ index }) => finding.entries.includes(index)).flatMap(runMarkOf),
   ];
   if (events.length > 0) {

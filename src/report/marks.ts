@@ -4,6 +4,7 @@
  */
 import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
+import { withRunTimes } from '../core/timestamps.ts';
 import type { Trace, Traced } from '../core/trace.ts';
 import { toUs } from './micros.ts';
 import type { Mark } from './model.ts';
@@ -28,14 +29,14 @@ export function marksOf(
 }
 
 /** `generation 4, reason "…"`: every field except those that a mark shows separately. */
-export function markOf(traced: Traced, originNs: number): Mark {
+export function markOf(traced: Traced, originNs: number, timestampOriginUs?: number): Mark {
   const { node, number: _, timeNs, event, ...rest } = traced;
   const label = eventLabels.get(event);
   return {
     timeUs: toUs(Number(timeNs) - originNs),
     node: textOfLine(String(node), 40),
     event: textOfLine(event, 80),
-    description: textOfFields(rest),
+    description: withRunTimes(textOfFields(rest), timestampOriginUs),
     ...(label?.role === undefined
       ? {}
       : { role: { change: label.role, description: label.description } }),
