@@ -4,7 +4,8 @@
 export const settings = {
   nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
   faultSeconds: [0.5, 1.5] as [number, number],
-  calmSeconds: [1, 4] as [number, number],
+  calmSeconds: [2, 4] as [number, number],
+  concurrency: 20,
   timeLimit: 15,
 };
 

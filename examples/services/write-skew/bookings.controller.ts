@@ -1,10 +1,10 @@
-import { Body, Controller, Inject, Param, ParseIntPipe, Post } from '@nestjs/common';
+import { Body, Controller, Param, ParseIntPipe, Post } from '@nestjs/common';
+// oxlint-disable-next-line typescript/consistent-type-imports -- NestJS injects by this class.
 import { BookingsService, type Hours } from './bookings.service.ts';
 
 @Controller('rooms/:room/bookings')
 export class BookingsController {
-  // tsx emits no type metadata, so the provider is named.
-  constructor(@Inject(BookingsService) private readonly bookings: BookingsService) {}
+  constructor(private readonly bookings: BookingsService) {}
 
   @Post()
   book(@Param('room', ParseIntPipe) room: number, @Body() hours: Hours) {

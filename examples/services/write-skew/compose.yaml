@@ -2,7 +2,7 @@ services:
   api:
     build: ..
     working_dir: /app/write-skew
-    command: node --import tsx main.ts
+    command: node --import @oxc-node/core/register main.ts
     environment:
       DATABASE_URL: postgres://postgres:secret@db/postgres
       FIXED: ${FIXED:-false}

@@ -1,4 +1,4 @@
-/** Meeting rooms, with NestJS and pg. tsx compiles the decorators when the service starts. */
+/** Meeting rooms, with NestJS and pg. @oxc-node compiles the decorators when the service starts. */
 import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { BookingsController } from './bookings.controller.ts';
