@@ -11,6 +11,8 @@ import { nsPerSecond } from '../src/core/time.ts';
 export interface Cycle {
   readonly random: Random;
   readonly stability: Stability;
+  /** Replaces the length of the calm before the first fault. */
+  readonly firstCalmSeconds?: number;
   /** Draws a fault: the value of its `start`. */
   draw(random: Random, isFirst: boolean): unknown;
 }
@@ -28,7 +30,9 @@ function turn(options: Cycle, ordinal: number, part: Part, sinceNs: number | und
     step(context) {
       const beganNs = sinceNs ?? context.timeNs;
       const bounds = part === 'calm' ? stability.calmSeconds : stability.faultSeconds;
-      lengthNs ??= secondsBetween(bounds, random.fork(`${part}/${ordinal}`)) * nsPerSecond;
+      const given = part === 'calm' && ordinal === 0 ? options.firstCalmSeconds : undefined;
+      lengthNs ??=
+        (given ?? secondsBetween(bounds, random.fork(`${part}/${ordinal}`))) * nsPerSecond;
       const dueNs = beganNs + lengthNs;
       if (context.timeNs < dueNs || context.free.length === 0) {
         const next = sinceNs === undefined ? turn(options, ordinal, part, beganNs) : this;

@@ -57,7 +57,8 @@ export const lostReply: Nemesis = {
         ...(isUsual('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
       };
     };
-    return cycle({ random, stability, draw });
+    // Only a system that answers can lose replies, so the first fault precedes those of others.
+    return cycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
   },
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;

@@ -5,11 +5,10 @@
  * metrics cannot replace that: they count the bytes of a connection only when it ends, so members
  * that keep their connections open would seem silent.
  */
-import { createReadStream, statSync } from 'node:fs';
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { fields } from '../core/fields.ts';
 import { type HostPair, type Link, linkName } from '../core/ids.ts';
 import type { LinkProbe } from '../core/seams/runtime.ts';
-import { createMutex } from './mutex.ts';
 
 export interface Traffic {
   /** Runs a probe of the link, whose connection does not count. */
@@ -20,16 +19,16 @@ export interface Traffic {
 /** Ignores what the log contains already: it may be from an earlier server. */
 export function trafficIn(logFile: string): Traffic {
   let position = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
-  const inTurn = createMutex();
   const accepted = new Map<string, number>();
   /** Probes count from their start, because the log may show them before they end. */
   const probes = new Map<string, number>();
   const used = new Set<string>();
 
-  async function readLog(): Promise<void> {
+  /** Synchronous: on a busy host, each turn of the event loop would delay the start of a fault. */
+  function readLog(): void {
     let rest = Buffer.alloc(0);
-    for await (const chunk of createReadStream(logFile, { start: position })) {
-      const bytes = Buffer.concat([rest, chunk as Buffer]);
+    for (const chunk of chunksOf(logFile, position)) {
+      const bytes = Buffer.concat([rest, chunk]);
       const end = bytes.lastIndexOf('\n') + 1;
       for (const line of bytes.toString('utf8', 0, end).split('\n')) {
         const link = acceptingLink(line);
@@ -49,10 +48,28 @@ export function trafficIn(logFile: string): Traffic {
       return result;
     },
     async wasUsed(link) {
-      if (!used.has(linkName(link))) await inTurn(readLog);
+      if (!used.has(linkName(link))) readLog();
       return used.has(linkName(link));
     },
   };
+}
+
+const chunkBytes = 65_536;
+
+/** Each chunk is valid until the next is read. */
+function* chunksOf(file: string, start: number): Generator<Buffer> {
+  const buffer = Buffer.allocUnsafe(chunkBytes);
+  const descriptor = openSync(file, 'r');
+  try {
+    for (let at = start; ;) {
+      const length = readSync(descriptor, buffer, 0, chunkBytes, at);
+      if (length === 0) return;
+      at += length;
+      yield buffer.subarray(0, length);
+    }
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 const add = (counts: Map<string, number>, link: string, count: number): void =>

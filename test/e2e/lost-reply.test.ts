@@ -42,7 +42,7 @@ const booking = { from: 'api', to: 'ledger', request: expect.stringMatching(/^PO
 describe('in the simulator', () => {
   const simulated = '--runtime sim --time-limit 15 --rate 40';
 
-  test.each(['reset', 'hang'])('a retry after a %s is found, and replays', async (mode) => {
+  test.each(['reset', 'hang'])('a retry after a %s is found', async (mode) => {
     const flags = `${simulated} --nemesis lost-reply --option lost-reply.mode=${mode}`;
     const { stdout, lost } = await run(flags);
     expect(stdout).toMatch(/^invalid \(safety\): .* too high/);
@@ -50,6 +50,12 @@ describe('in the simulator', () => {
     expect(lost).toContainEqual(expect.objectContaining({ from: 'clients', to: 'api' }));
     const { faults } = makeReport(await readRun(join(folder, 'latest')));
     expect(faults[0]).toMatchObject({ family: 'lost-reply', outcome: 'installed' });
+  });
+
+  test('a seed loses the same replies each time', async () => {
+    const flags = '--runtime sim --time-limit 4 --rate 40 --nemesis lost-reply';
+    const { lost } = await run(flags);
+    expect(lost).not.toEqual([]);
     expect((await run(flags)).lost).toEqual(lost);
   });
 
@@ -60,6 +66,8 @@ describe('in the simulator', () => {
     );
     expect(exitCode, stdout).toBe(0);
     expect(lost).toContainEqual(expect.objectContaining(booking));
+    const { faults } = makeReport(await readRun(join(folder, 'latest')));
+    expect(faults[0]!.family).toBe('lost-reply');
   });
 
   test('clients that hang for longer than the service may stall are no stall', async () => {
