@@ -6,6 +6,7 @@
 import type { Injected } from '../simulated-record.ts';
 import type { Clock, MonotonicTimeMs, WallTimeMs } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
+import type { PowerLoss } from '../power-loss.ts';
 import type { LostReply } from '../lost-replies.ts';
 import type { Topology } from '../topology.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -362,16 +363,6 @@ export interface DiskActivity {
 }
 
 export type DiskHits = Readonly<Record<'error' | 'full' | 'slow', number>>;
-
-/** What a power failure did to one disk. */
-export interface PowerLoss {
-  /** Appended bytes that are gone, overwritten ones that changed back, and those of lost files. */
-  readonly bytesLost: number;
-  /** Names that no longer exist, without their folders; absent if there are none. */
-  readonly filesLost?: readonly string[];
-  /** Names of removed or replaced files that are back; absent if there are none. */
-  readonly filesRestored?: readonly string[];
-}
 
 /** Faults of the nodes' disks. */
 export interface Disks {

@@ -2,8 +2,9 @@
  * A simulated disk that tracks what has been synced. A killed process loses none of its writes; a
  * power failure loses some or all unsynced data.
  */
+import type { PowerLoss } from '../../../core/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
-import type { DiskErrors, DiskHits, PowerLoss } from '../../../core/seams/runtime.ts';
+import type { DiskErrors, DiskHits } from '../../../core/seams/runtime.ts';
 import { SimulatedFile } from './file.ts';
 import { FileTree } from './file-tree.ts';
 import type { FolderInode } from './inodes.ts';

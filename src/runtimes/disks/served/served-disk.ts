@@ -4,12 +4,8 @@
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import type {
-  DiskActivity,
-  DiskErrors,
-  DiskReading,
-  PowerLoss,
-} from '../../../core/seams/runtime.ts';
+import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/runtime.ts';
+import type { PowerLoss } from '../../../core/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
 import type { Served } from './fuse/operations.ts';
 import { OperationError } from './fuse/protocol.ts';

@@ -1,0 +1,10 @@
+/** What a power failure did to one disk. */
+
+export interface PowerLoss {
+  /** Appended bytes that are gone, overwritten ones that changed back, and those of lost files. */
+  readonly bytesLost: number;
+  /** Names that no longer exist, without their folders; absent if there are none. */
+  readonly filesLost?: readonly string[];
+  /** Names of removed or replaced files that are back; absent if there are none. */
+  readonly filesRestored?: readonly string[];
+}
