@@ -218,8 +218,8 @@ const banned: readonly {
     what: 'an HTTP server that web pages can drive: `src/core/http.ts` makes one that they cannot',
     pattern: /^import (?!type ).*'node:http'/,
     in: /^src\//,
-    // Its servers listen on simulated hosts only.
-    except: /\.(test|fixture)\.ts$|^src\/runtimes\/sim\/nodejs\/http\.ts$/,
+    // The simulator's servers listen on simulated hosts only, and actions have only a client.
+    except: /\.(test|fixture)\.ts$|^src\/(runtimes\/sim\/nodejs|definitions\/actions)\/http\.ts$/,
   },
 ];
 

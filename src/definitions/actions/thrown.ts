@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { FailedAssertion } from '../../core/action-marks.ts';
 import { fields } from '../../core/fields.ts';
-import { originOf } from '../../core/origin.ts';
+import { isOfDsp, originOf } from '../../core/origin.ts';
 import { present } from '../../core/present.ts';
 import { shown } from '../../core/shown.ts';
 import { shortened } from '../../core/visible-text.ts';
@@ -32,7 +32,8 @@ export function bugOf(thrown: unknown): string | undefined {
   if (!(thrown instanceof Error) || thrown.cause !== undefined) return undefined;
   if (!/^(Type|Reference|Range|Syntax)Error$/.test(thrown.name)) return undefined;
   const origin = originOf(thrown);
-  if (origin !== undefined && !/:\d+$/.test(origin)) return undefined;
+  const isOfPackage = origin !== undefined && !/:\d+$/.test(origin) && !isOfDsp(thrown);
+  if (isOfPackage) return undefined;
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
