@@ -16,7 +16,7 @@ app.post('/invoices', async ({ body: { id, customer } }, reply) => {
 });
 
 /** Stands for a call to a PDF renderer. */
-const render = ({ invoice, customer }) => sleep(25, `Invoice ${invoice} for customer ${customer}`);
+const render = ({ invoice, customer }) => sleep(20, `Invoice ${invoice} for customer ${customer}`);
 
 /** A claim expires, so the tasks of an instance that was killed go to another. */
 const claim = `UPDATE tasks SET claimed_until = now() + interval '3 seconds' WHERE invoice IN (

@@ -10,8 +10,8 @@ const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 500 });
 redis.on('error', (error) => console.error(`redis: ${error.message}`));
 const app = express().use(express.json());
 
-/** Ten times as long as the work takes. The lock must expire, because its holder may die. */
-const lockMs = 200;
+/** Fifteen times as long as the work takes. The lock must expire, because its holder may die. */
+const lockMs = 300;
 const unlock = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end`;
 
 /** Returns the result of `work`, or false if the lock stays taken. */
