@@ -2,7 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { settings } from '../examples/services/shared/settings.ts';
-import { commands, galleryFolder, readGallery, tally } from '../scripts/examples/gallery.ts';
+import {
+  commands,
+  galleryFolder,
+  readGallery,
+  tally,
+  verdictOf,
+} from '../scripts/examples/gallery.ts';
 import { selection } from '../scripts/examples/selection.ts';
 import { serviceSettings } from '../src/init/service-settings.ts';
 
@@ -48,6 +54,13 @@ test.each([
   ['a fix that is once unknown', ['invalid'], [...times(19, 'valid'), 'unknown'], false],
 ])('whether a service passes: %s', (_, bug, fix, passes) => {
   expect(tally({ bug, fix }).passes).toBe(passes);
+});
+
+test('only a violation of safety counts as the planted bug', () => {
+  const passes = (output: string): boolean =>
+    tally({ bug: [verdictOf('invalid', output)], fix: ['valid'] }).passes;
+  expect(passes('invalid (safety): deposit 17 took effect twice')).toBe(true);
+  expect(passes('invalid (liveness): node api-1 ended by itself')).toBe(false);
 });
 
 describe('the command line', () => {

@@ -14,7 +14,7 @@ export const galleryFolder = new URL('../../examples/services/', import.meta.url
 export const commands = { bug: 'npx dsp test', fix: 'npx dsp test --option fixed=true' } as const;
 
 /** CI runs these: their bugs show many times in every run. */
-const fastServices: ReadonlySet<string> = new Set(['lost-update', 'retried-commit']);
+const fastServices: ReadonlySet<string> = new Set(['lost-update', 'no-idempotency-key']);
 
 const programsOfImages = { postgres: 'initdb', redis: 'redis-server|valkey-server' };
 
@@ -31,12 +31,16 @@ export const readGallery = (): readonly Service[] =>
       return { name, folder, needs, fast: fastServices.has(name) };
     });
 
+/** Every planted bug breaks safety: a service that crashed or stalled has not shown its bug. */
+export const verdictOf = (seen: string, output: string): string =>
+  seen === 'invalid' && !/^invalid \(safety\)/m.test(output) ? 'invalid for another reason' : seen;
+
 /** The verdicts of a service's runs with its bug, and with its fix. */
 export type Verdicts = Readonly<Record<keyof typeof commands, readonly string[]>>;
 
 /**
  * Faults strike at random, so one run in ten may miss a bug. A fix must always be `valid`, and a
- * run that ends without a verdict is never accepted.
+ * run that ends without a verdict, or with another violation, is never accepted.
  */
 export function tally({ bug, fix }: Verdicts): { found: number; valid: number; passes: boolean } {
   const found = bug.filter((seen) => seen === 'invalid').length;

@@ -1,5 +1,5 @@
 /** Runs services of the gallery with their bugs and their fixes, and counts the verdicts. */
-import { commands, galleryFolder, tally, type Service } from './gallery.ts';
+import { commands, galleryFolder, tally, verdictOf, type Service } from './gallery.ts';
 import { install, runCommand } from './run-pair.ts';
 
 export interface Repeats {
@@ -32,7 +32,8 @@ export async function runGallery(
   const work = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const { service, verdicts, side } = next;
-      const { seen, seconds, output } = await runCommand(service.folder, commands[side]);
+      const { seconds, output, ...run } = await runCommand(service.folder, commands[side]);
+      const seen = verdictOf(run.seen, output);
       verdicts[side].push(seen);
       const surprise = seen === expected[side] ? '' : `, expected ${expected[side]}:\n${output}`;
       say(`${service.name}, ${side}: ${seen} after ${seconds} s${surprise}`);

@@ -7,7 +7,7 @@ import type { SettingsInput } from '../config/schema.ts';
  */
 export const serviceSettings = {
   nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
-  faultSeconds: [0.5, 1.5],
+  faultSeconds: [1, 1.5],
   calmSeconds: [2, 4],
   concurrency: 20,
   timeLimit: 15,

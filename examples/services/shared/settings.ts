@@ -3,7 +3,7 @@
 /** The settings that `dsp init` writes for a service. */
 export const settings = {
   nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
-  faultSeconds: [0.5, 1.5] as [number, number],
+  faultSeconds: [1, 1.5] as [number, number],
   calmSeconds: [2, 4] as [number, number],
   concurrency: 20,
   timeLimit: 15,
