@@ -3,19 +3,20 @@
  * It makes a simulated run with a planted bug, shrinks it, and photographs parts of the reports in
  * a headless Chromium. Seeds are fixed, so the pictures change only when runs or reports do.
  */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium } from 'playwright-core';
+import { installShop } from '../test/support/shop.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const scratch = await mkdtemp(join(tmpdir(), 'dsp-pictures-'));
 
 /** Runs dsp with these words, separated by spaces; its exit status says what it found. */
-const dsp = (words: string) =>
-  execa(process.execPath, ['bin/dsp.js', ...words.split(' ')], { cwd: root, reject: false });
+const dsp = (words: string, cwd = root) =>
+  execa(process.execPath, [join(root, 'bin/dsp.js'), ...words.split(' ')], { cwd, reject: false });
 
 const stale = '--nemesis partition --bug leader-and-followers/stale-leader-reads';
 const example = 'test/fixtures/histories/read-skew.jsonl --checker list-append';
@@ -24,12 +25,19 @@ await dsp(`shrink ${scratch}/run/latest --out ${scratch}/shrunk`);
 await dsp(`check ${example} --report ${scratch}/cycle.html`);
 const twoHolders = '--nemesis clock --bug lease/wall-clock-expiry';
 await dsp(`test --runtime sim ${twoHolders} --seed 2 --no-shrink --quiet --out ${scratch}/lease`);
+const shop = join(scratch, 'shop');
+installShop(shop);
+await symlink(root, join(shop, 'node_modules/dsp-harness'));
+await symlink(join(root, 'node_modules/express'), join(shop, 'node_modules/express'));
+const lostReply = '--nemesis lost-reply --option sim.conditions=calm --time-limit 5';
+await dsp(`test --runtime sim ${lostReply} --seed 2 --no-shrink --quiet`, shop);
 
 const pictures: readonly (readonly [name: string, report: string, part: string])[] = [
   ['stale-read', 'run/latest/report.html', '.counterexample'],
   ['stale-read-messages', 'shrunk/latest/report.html', '.space-time'],
   ['cycle', 'cycle.html', '.evidence'],
   ['two-holders', 'lease/latest/report.html', '.periods'],
+  ['retried-commit', 'shop/results/latest/report.html', '.sequence'],
 ];
 const browser = await chromium.launch({
   executablePath: process.env['DSP_CHROMIUM'] ?? '/usr/bin/chromium',

@@ -58,7 +58,7 @@ const roleName = (node: string): string => node.replace(/-\d+$/, '');
 
 const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
 
-/** Lines about trouble or with an action's id come first, then the nearest. */
+/** The nearest lines with an action's id or about trouble, or else any. */
 function linesOf(
   steps: readonly DrawnStep[],
   lanes: readonly string[],
@@ -84,8 +84,11 @@ function linesOf(
     (rank(line) > 0 && !lanes.map(roleName).includes(roleName(line.node)));
   const distance = ({ timeUs }: LogLine): number => Math.abs(timeUs - momentsUs[0]!);
   const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2]));
-  return [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()]
-    .filter((line) => isThen(line) && isNear(line))
+  const near = [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()].filter(
+    (line) => isThen(line) && isNear(line),
+  );
+  const notable = near.filter((line) => rank(line) > 0);
+  return (notable.length > 0 ? notable : near)
     .toSorted((a, b) => rank(b) - rank(a) || distance(a) - distance(b))
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs);
