@@ -76,10 +76,16 @@ function openingLines(
     ...failureLines(verdict, paint),
     ...sentences.flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
     ...(plan.nemeses.length === 0
-      ? [field('faults', 'none were injected: choose --nemesis', paint)]
+      ? [field('faults', `${noneText(sentences)}: choose --nemesis`, paint)]
       : []),
   ];
 }
+
+/** The simulator injects faults of its own, which a story then names. */
+const noneText = (sentences: readonly string[]): string =>
+  sentences.some((sentence) => /the simulator (had )?(reset|delayed)/i.test(sentence))
+    ? 'none by a nemesis'
+    : 'none were injected';
 
 /** `1 of 24 checks failed · 3,187 operations · 6 faults · seed 1` */
 function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {

@@ -56,9 +56,15 @@ const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => (
 
 const roleName = (node: string): string => node.replace(/-\d+$/, '');
 
+/** A line of JSON begins with fields that would leave no room for its message. */
+const withoutRoutine = (line: LogLine): LogLine => ({
+  ...line,
+  text: line.text.replace(/^\{("(level|time|timestamp|pid|hostname)":("[^"]*"|\d+),)+/, '{… '),
+});
+
 const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
 
-/** The nearest lines with an action's id or about trouble, or else any. */
+/** The nearest lines with an action's id or about trouble, or else any. Alike ones count once. */
 function linesOf(
   steps: readonly DrawnStep[],
   lanes: readonly string[],
@@ -83,13 +89,14 @@ function linesOf(
     hasId(line) ||
     (rank(line) > 0 && !lanes.map(roleName).includes(roleName(line.node)));
   const distance = ({ timeUs }: LogLine): number => Math.abs(timeUs - momentsUs[0]!);
-  const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2]));
-  const near = [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()].filter(
-    (line) => isThen(line) && isNear(line),
-  );
+  const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2])).map(withoutRoutine);
+  const near = lines.filter((line) => isThen(line) && isNear(line));
   const notable = near.filter((line) => rank(line) > 0);
-  return (notable.length > 0 ? notable : near)
-    .toSorted((a, b) => rank(b) - rank(a) || distance(a) - distance(b))
+  const best = (notable.length > 0 ? notable : near).toSorted(
+    (a, b) => rank(b) - rank(a) || distance(a) - distance(b),
+  );
+  const alike = Map.groupBy(best, ({ node, text }) => `${node} ${text.replaceAll(/\d+/g, '')}`);
+  return Array.from(alike.values(), ([first]) => first!)
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs);
 }

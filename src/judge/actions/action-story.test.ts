@@ -19,7 +19,15 @@ describe('without its calls', () => {
     ]);
   });
 
-  test('but no fault of another instance, of another client or of an earlier time', () => {
+  test('lost replies that are alike are named once', () => {
+    const lost = lostReplies(
+      ...[103, 105, 107, 120].map((ms) => [ms, 'api-1', 'db', 'COMMIT'] as const),
+    );
+    const { story } = told('took-effect-twice', [17], [own, lost, kill('db', 5000)])!;
+    expect(story![1]).toBe(`On its path while it ran: ${commit}, 3 times.`);
+  });
+
+  test('a duplicate names no fault of another instance, of another client or of an earlier time', () => {
     const lost = lostReplies(
       [90, 'api-1', 'db', 'COMMIT'],
       [105, 'api-2', 'db', 'COMMIT'],

@@ -17,7 +17,7 @@ import {
   outcomeWords,
 } from './action.ts';
 import { callStory, strikeAt } from './call-story.ts';
-import { pathStory } from './path-story.ts';
+import { type Outlook, pathStory } from './path-story.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
 
@@ -60,10 +60,7 @@ function told(
   const relevant = calls.every((each) => each.length > 0)
     ? strikes.filter((strike) => !isOfOthers(strike) || isBehind(strike, calls.flat()))
     : strikes;
-  // What a node or a worker does after the reply may be lost, or done twice.
-  const looksAhead =
-    type === 'acknowledged-but-lost' || (type === 'took-effect-twice' && copy === undefined);
-  const onPath = pathStory(actions, relevant, looksAhead, input);
+  const onPath = pathStory(actions, relevant, outlookOf(type, actions), input);
   const between = [...copied, ...(own?.sentences ?? [])].join(' ');
   const undrawn = onPath.strikes.filter(
     (strike) => strike.connection === undefined || !ofCalls.has(strike),
@@ -72,6 +69,13 @@ function told(
     story: [request, between, onPath.sentence].filter(Boolean),
     steps: [...steps, ...undrawn.map(stepOfStrike)],
   };
+}
+
+/** What a node or a worker does after the reply, or without one, may be lost or done twice. */
+function outlookOf(type: string, actions: readonly Action[]): Outlook {
+  if (type === 'acknowledged-but-lost') return 'all';
+  const isUnexplained = type === 'took-effect-twice' && actions[0]!.copy === undefined;
+  return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';
 }
 
 /** A worker has no action's context, so a connection of a node that made no call may matter. */

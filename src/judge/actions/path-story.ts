@@ -18,37 +18,41 @@ export interface PathStory {
 
 const namedMax = 3;
 
-/** A node may go on with a request that its client has given up. */
+/** How long a node or a worker usually goes on with a request after its client has left. */
 const lateNs = 2 * nsPerSecond;
 
-/** `looksAhead`: what happened after the action may matter, as for one that was lost. */
+/** Which faults after the actions may matter: any, or only the nearest ones that add something. */
+export type Outlook = 'all' | 'near' | 'none';
+
 export function pathStory(
   actions: readonly Action[],
   all: readonly Strike[],
-  looksAhead: boolean,
+  outlook: Outlook,
   input: StoryInput,
 ): PathStory {
   const path = new Set(actions.flatMap((action) => Array.from(pathOf(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
-  const isOpen = actions.some(({ outcome }) => outcome === 'info');
   const onPath = all.filter((strike) => isOn(strike, path) && mayBeOwn(strike, actions));
   const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
-  const later = onPath.filter((strike) => strike.fromNs > endNs);
-  const after = firstOf(
-    later.filter((each) => looksAhead || (isOpen && each.fromNs < endNs + lateNs)),
-  );
-  const named = during
+  const alike = Map.groupBy(during, ({ text }) => text);
+  const named = Array.from(alike.values(), ([first]) => first!)
     .toSorted((a, b) => weightOf(b) - weightOf(a))
     .slice(0, namedMax)
     .toSorted((a, b) => a.fromNs - b.fromNs);
+  const matters = (later: Strike): boolean =>
+    outlook === 'all' ||
+    (outlook === 'near' &&
+      (during.length === 0 || (later.fromNs < endNs + lateNs && !alike.has(later.text))));
+  const after = firstOf(onPath.filter((strike) => strike.fromNs > endNs && matters(strike)));
+  const texts = named.map((each) => timed(each, alike.get(each.text)!.length, fromNs));
   const [it, its] = actions.length === 1 ? ['it', 'its'] : ['they', 'their'];
-  const more = during.length > named.length ? `; ${during.length} faults in all` : '';
+  const more = alike.size > named.length ? `; ${during.length} faults in all` : '';
   const delays = input.injected === undefined ? [] : delayStory(input.injected);
   const sentences = [
     named.length === 0
       ? `No ${delays.length > 0 ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
-      : `On ${its} path while ${it} ran: ${named.map((each) => timed(each, fromNs)).join('; ')}${more}.`,
+      : `On ${its} path while ${it} ran: ${texts.join('; ')}${more}.`,
     ...doubtAbout(named, actions, input),
     ...(after.length === 0
       ? []
@@ -88,8 +92,12 @@ function firstOf(later: readonly Strike[]): Strike[] {
   return [...new Set([first, lasting])].filter((strike) => strike !== undefined);
 }
 
-const timed = ({ text, connection, fromNs }: Strike, sentNs: number): string =>
-  connection === undefined ? `${text}, begun ${offsetText(fromNs, sentNs)} the request` : text;
+function timed({ text, connection, fromNs }: Strike, count: number, sentNs: number): string {
+  if (count > 1) return `${text}, ${count === 2 ? 'twice' : `${count} times`}`;
+  return connection === undefined
+    ? `${text}, begun ${offsetText(fromNs, sentNs)} the request`
+    : text;
+}
 
 const afterwards = ({ text, fromNs }: Strike, endNs: number): string =>
   `${text}, ${durationText(fromNs - endNs)} later`;
