@@ -82,7 +82,7 @@ describe('without its calls', () => {
     expect(story).toEqual([
       request,
       'duplicate-request sent it again at once, to api-2: POST /deposits → 200.',
-      quiet,
+      'No other fault struck its path while it ran.',
     ]);
     expect(sequence!.map(({ to }) => to)).toEqual(['api-1', 'api-2', 'client 17', 'client 17']);
   });

@@ -43,9 +43,10 @@ function told(
   const [action, other] = actions as [Action, Action?];
   const calls = actions.map(({ id }) => (input.calls ?? []).filter((call) => call.action === id));
   const own = other === undefined ? callStory(calls[0]!, strikes) : undefined;
-  const copy = other === undefined ? action.copy : undefined;
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
-  const copied = copy === undefined ? [] : [copySentence(copy)];
+  const copied = actions.flatMap(({ name, copy }) =>
+    copy === undefined ? [] : [copySentence(other === undefined ? 'it' : name, copy)],
+  );
   const steps = actions.flatMap((each, i) =>
     calls[i]!.length === 0
       ? stepsOfHistory(each)

@@ -115,8 +115,8 @@ export function requestsText(requests: readonly Request[]): string {
   return [...(requests.length > requestsMax ? ['…'] : []), ...texts].join(', ');
 }
 
-export const copySentence = ({ when, node, requests }: Copy): string =>
-  `duplicate-request sent it again ${when}, to ${node}${requests.length === 0 ? '' : `: ${requestsText(requests)}`}.`;
+export const copySentence = (name: string, { when, node, requests }: Copy): string =>
+  `duplicate-request sent ${name} again ${when}, to ${node}${requests.length === 0 ? '' : `: ${requestsText(requests)}`}.`;
 
 /** How many other operations were open at the action's node at that time. */
 export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {

@@ -51,7 +51,7 @@ export function pathStory(
   const delays = input.injected === undefined ? [] : delayStory(input.injected);
   const sentences = [
     named.length === 0
-      ? `No ${delays.length > 0 ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
+      ? `No ${delays.length > 0 || actions.some(({ copy }) => copy !== undefined) ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
       : `On ${its} path while ${it} ran: ${texts.join('; ')}${more}.`,
     ...doubtAbout(named, actions, input),
     ...(after.length === 0
