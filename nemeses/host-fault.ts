@@ -24,6 +24,7 @@ import {
   targetNames,
   targetOption,
 } from './targets.ts';
+import { unlessUnused } from './unused-role.ts';
 
 export interface HostFault<Fault extends object, Reading> {
   readonly family: string;
@@ -84,10 +85,11 @@ export function hostFaultNemesis<Fault extends object, Reading>(
         change: (node) => host.install(cluster, node, fault),
         isChanged: (reading) => host.isInstalled(reading, fault),
       });
+      const effect = () => host.effect(within, { fault, targets, ...report.evidence });
       return {
         ...report,
         evidence: { ...evidence, ...report.evidence },
-        measure: () => host.effect(within, { fault, targets, ...report.evidence }),
+        measure: unlessUnused(cluster, targets, effect) ?? effect,
       };
     },
     heal: (cluster) =>

@@ -30,7 +30,9 @@ export function strikableLinks({ links, topology }: Cluster): readonly Link[] {
   const allowed: ReadonlySet<HostId> = new Set(faultNodes(topology));
   const isSender = ({ from, to }: Link): boolean =>
     from === clientsHost ? roleOf(topology, to)!.servesClients : allowed.has(from);
-  return links.all.filter((link) => allowed.has(link.to) && isSender(link));
+  const isReceiver = ({ to }: Link): boolean =>
+    allowed.has(to) || roleOf(topology, to)!.linkFaults === true;
+  return links.all.filter((link) => isReceiver(link) && isSender(link));
 }
 
 /**

@@ -28,7 +28,7 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
   if (role === undefined) return undefined;
   if (role.job || !role.faults)
     throw usageError(
-      `option ${option}: ${role.job ? `${name} is a job, which ends before the load` : `the role ${role.name} has faults: false`}`,
+      `option ${option}: ${role.job ? `${name} is a job, which ends before the load` : `the role ${role.name} has faults: ${role.linkFaults ? "'links'" : false}`}`,
       `valid: ${scopeNames(layout).join(', ') || 'none'}`,
     );
   return { role, nodes: named ? role.nodes : [node], isNode: named === undefined };

@@ -2,7 +2,7 @@
  * A service that is configured with another database, or falls back to memory, survives every kill
  * of the database that dsp started. Such a fault proves nothing.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import { clientsHost, type NodeId } from '../src/core/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { roleOf } from '../src/core/topology.ts';
@@ -20,7 +20,9 @@ export function unlessUnused(
     return measure;
   const isInside = (host: string) => roles.some(({ nodes }) => nodes.includes(host as NodeId));
   return async () => {
-    for (const link of links.all.filter(({ from, to }) => isInside(from) !== isInside(to)))
+    // The queries of checks come from the clients, and do not show that the service uses it.
+    const between = links.all.filter(({ from }) => from !== clientsHost);
+    for (const link of between.filter(({ from, to }) => isInside(from) !== isInside(to)))
       if (await links.wasUsed(link, 'blackhole')) return measure?.() ?? { hit: true };
     const names = roles.map(({ name }) => name).join(' or ');
     return {

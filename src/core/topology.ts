@@ -24,6 +24,8 @@ export interface PlannedRole {
   readonly servesClients: boolean;
   /** Whether nemeses may strike its nodes and their links. */
   readonly faults: boolean;
+  /** Without `faults`: the links from other roles to it may still be struck. */
+  readonly linkFaults?: true;
   /** Its nodes run once, to their end, before the load. */
   readonly job: boolean;
 }

@@ -73,8 +73,11 @@ export interface RoleDefinition<
   readonly dependsOn?: readonly string[];
   /** It runs once, to its end, before the load: a migration. It must exit with 0 [false]. */
   readonly job?: boolean;
-  /** False keeps nemeses away from its nodes and their links [true]. */
-  readonly faults?: boolean;
+  /**
+   * False keeps nemeses away from its nodes and their links [true]. With `'links'` its nodes are
+   * left alone and calls to them can still fail: for the mock of an outside service.
+   */
+  readonly faults?: boolean | 'links';
   /** A database or the like: `--nemesis restart` strikes it only if it is named [false]. */
   readonly readyMade?: boolean;
   /** More host names for its nodes. */

@@ -60,7 +60,8 @@ function plannedRole(name: string, role: RoleDefinition, servesClients: boolean)
     ...(isReplicated && { replicated: true }),
     ...(role.next !== undefined && { upgradable: true }),
     servesClients,
-    faults,
+    faults: faults === true,
+    ...(faults === 'links' && { linkFaults: true }),
     job,
   };
 }

@@ -174,7 +174,10 @@ const roleSchema = z.strictObject(
     ).optional(),
     dependsOn: is('a list of roles', isNames).optional(),
     job: flag,
-    faults: flag,
+    faults: is(
+      "true, false or 'links'",
+      (value) => typeof value === 'boolean' || value === 'links',
+    ).optional(),
     readyMade: flag,
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),

@@ -36,6 +36,7 @@ const role = object({
   upgradable: z.literal(true, 'true').exactOptional(),
   servesClients: flag,
   faults: flag,
+  linkFaults: z.literal(true, 'true').exactOptional(),
   job: flag,
 });
 

@@ -42,8 +42,8 @@ describe('in the simulator', () => {
     });
   });
 
-  test('kills of a database that the service does not use prove nothing', async () => {
-    const flags = `--runtime sim --nemesis kill --option kill.target=spare ${short}`;
+  test.each(['kill', 'clock'])('%s of a database that is not used proves nothing', async (f) => {
+    const flags = `--runtime sim --nemesis ${f} --option ${f}.target=spare ${short}`;
     expect(await verdictOf(flags)).toMatchObject({
       verdict: 'unknown',
       summary: expect.stringContaining('no other role exchanged traffic with spare') as string,
