@@ -86,7 +86,7 @@ describe('service-invariants', () => {
   const history = [...action(7, 'ok', 1), ...action(8, 'ok', 2), ...race, ...action(9, 'ok', 3)];
   const after = (...marks: ActionMarks['invariant'][]) =>
     checked('service-invariants', [...history, ...marks.map((each) => mark('invariant', each))]);
-  const broken = (...mentions: number[]) => ({ name: 'a', failure: { message: 'no', mentions } });
+  const broken = (...rows: number[][]) => ({ name: 'a', failure: { message: 'no', rows } });
 
   test('is valid only if an invariant was checked after healing', async () => {
     const underLoad = { name: 'a', underLoad: true, times: 3 } as const;
@@ -104,13 +104,13 @@ describe('service-invariants', () => {
   });
 
   test.each([
-    ['a key with a race', [2], [4, 5]],
-    ['the ids of a race', [1, 12, 11], [4, 5]],
-    ['a key without one', [3], [8]],
-    ['an id', [7], [0]],
-    ['neither', [500], []],
-  ])('shows the actions behind an assertion that names %s', async (_, mentions, entries) => {
-    expect((await after(broken(...mentions))).findings).toMatchObject([{ entries }]);
+    ['a key with a race', [[2]], [4, 5]],
+    ['the ids of a race', [[1, 12, 11]], [4, 5]],
+    ['a key without one', [[3]], [8]],
+    ['ids, one in each row', [[11], [12]], [4]],
+    ['neither', [[500]], []],
+  ])('shows the actions behind an assertion that names %s', async (_, rows, entries) => {
+    expect((await after(broken(...rows))).findings).toMatchObject([{ entries }]);
   });
 });
 

@@ -38,10 +38,14 @@ function judge(
   }
   if (unfinished !== undefined)
     return { verdict: unknown('undecided'), summary: `the run did not wait for "${name}" to hold` };
-  const { message, origin, mentions } = failure;
+  const { message, origin, rows } = failure;
   const summary = `the invariant "${name}" is broken${underLoad ? ' under load' : ''}: ${message}${origin === undefined ? '' : ` (${origin})`}`;
   const before = operations.filter((each) => each.index < index);
-  const suspects = suspectsOf(Array.isArray(mentions) ? mentions : [], before, underLoad === true);
+  const suspects = suspectsOf(
+    Array.isArray(rows) ? rows.filter(Array.isArray) : [],
+    before,
+    underLoad === true,
+  );
   const finding: Finding = {
     type: 'invariant-broken',
     title: name,

@@ -8,20 +8,24 @@ const suspectsMax = 4;
 
 /** `isRecent`: the invariant held a moment earlier, so the latest actions come first. */
 export function suspectsOf(
-  mentions: readonly unknown[],
+  rows: readonly (readonly unknown[])[],
   operations: readonly PerformedAction[],
   isRecent: boolean,
 ): readonly PerformedAction[] {
+  const [first = []] = rows;
   const writes = operations.filter(mayHaveWritten);
-  const byKey = Map.groupBy(writes, ({ key }) => String(key));
-  const ids = new Set(mentions);
-  const named = writes.filter(({ id }) => ids.has(id));
+  const named = writes.filter(({ id }) => first.includes(id));
   const namedTogether = [...Map.groupBy(named, ({ key }) => key).values()]
     .map((same) => overlapping(same, isRecent))
     .find((group) => group.length > 0);
   if (namedTogether !== undefined) return namedTogether;
-  const onKey = mentions.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
-  if (onKey === undefined) return named.slice(0, suspectsMax);
+  // A small number may be a key or an id. The other rows show what the column holds.
+  const byKey = Map.groupBy(writes, ({ key }) => String(key));
+  const isKeyFirst = rows.every(([value]) => byKey.has(String(value)));
+  const withId = named.find(({ id }) => id === first[0]);
+  if (!isKeyFirst && withId !== undefined) return [withId];
+  const onKey = first.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
+  if (onKey === undefined) return named.slice(0, 1);
   const succeeded = onKey.filter(({ outcome }) => outcome === 'ok');
   const race = [succeeded, onKey].map((each) => overlapping(each, isRecent));
   // The last writes of a key are those that its state should reflect.

@@ -31,8 +31,8 @@ export interface FailedAssertion {
   readonly message: string;
   /** `dsp.config.ts:12`. */
   readonly origin?: string;
-  /** The numbers and words in the value that it rejected, which may be keys and ids. */
-  readonly mentions?: readonly (number | string)[];
+  /** The numbers and words in the first rows that it rejected, which may be keys and ids. */
+  readonly rows?: readonly (readonly (number | string)[])[];
 }
 
 /**

@@ -190,7 +190,12 @@ describe('what an action throws', () => {
     [() => assert.ok(false, 'order 4\nis late'), 'order 4 is late'],
     [() => expect(4).toBe(5), 'expected 4 to be 5 // Object.is equality'],
   ])('is a violation if it is a failed assertion: %#', async (action, message) => {
-    const failure = { action: 'act', id: 17, message, mentions: expect.arrayContaining([4]) };
+    const failure = {
+      action: 'act',
+      id: 17,
+      message,
+      rows: expect.arrayContaining([expect.arrayContaining([4])]),
+    };
     expect(await performed(action)).toMatchObject({
       type: 'info',
       notes: [['assertion-failed', failure]],
@@ -199,6 +204,7 @@ describe('what an action throws', () => {
 
   test.each<[(context: ActionContext) => unknown, string]>([
     [async ({ http }) => (await http.get('/echo')).a.b, 'Cannot read properties of undefined'],
+    [({ nodes }) => nodes['apii']!.url, 'nodes.apii is not known: did you mean api?'],
     [({ http }) => http.get('echo'), 'http.get takes a path that begins with /'],
     [({ http }) => http.get('/echo', { a: 1 } as object), 'http.get has no option a'],
     [({ http }) => void http.get('/echo').catch(() => {}), 'is an await missing?'],

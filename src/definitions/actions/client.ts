@@ -8,7 +8,7 @@ import type { ClientContext, Perform } from '../../core/seams/workload.ts';
 import { shown } from '../../core/shown.ts';
 import type { ActionsDefinition } from './define-actions.ts';
 import { type Exchange, HttpConnections, HttpError } from './http.ts';
-import { withUrls } from './nodes.ts';
+import { serviceNodes } from './nodes.ts';
 import { bugOf, failedAssertionOf } from './thrown.ts';
 
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
@@ -21,8 +21,8 @@ export function actionsClient(
   surroundings: Surroundings,
 ): Perform {
   const { options, note } = context;
-  const nodes = withUrls(context.nodes);
-  const connections = new HttpConnections(nodes[context.node], surroundings);
+  const nodes = serviceNodes(context.nodes);
+  const connections = new HttpConnections(context.nodes[context.node], surroundings);
   const randoms = seededRandom(context.seed).fork('actions');
   let exchanges: Exchange[] = [];
   context.onClose(() => connections.close());

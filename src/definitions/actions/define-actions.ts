@@ -4,17 +4,18 @@ import type { Key } from '../../core/history/entry.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Random } from '../../core/random.ts';
 import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
-import type { NodeAddress, OptionValues } from '../../core/seams/system.ts';
+import type { OptionValues } from '../../core/seams/system.ts';
 import type { RolesDefinition } from '../define-role.ts';
 import type { Awaitable, SystemDefinition } from '../define-system.ts';
 import type { Http } from './http.ts';
+import type { ServiceNodes } from './nodes.ts';
 
 /** What actions, `once` and `invariants` all receive. */
 export interface ServiceContext {
   /** Requests to the client's node; in `once` and `invariants` to the first that serves clients. */
   readonly http: Http;
   /** Every node that listens. `url` is that of a ready-made role, or else `http://host:port`. */
-  readonly nodes: Readonly<Record<string, NodeAddress & { readonly url: string }>>;
+  readonly nodes: ServiceNodes;
   /** The values of `--option`. */
   readonly options: OptionValues;
   /** Aborts when dsp stops waiting. */

@@ -7,7 +7,7 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import { shown } from '../../core/shown.ts';
 import type { ActionsDefinition, CheckContext, ServiceInvariant } from './define-actions.ts';
 import { HttpConnections } from './http.ts';
-import { withUrls } from './nodes.ts';
+import { serviceNodes } from './nodes.ts';
 import { bugOf, failedAssertionOf } from './thrown.ts';
 
 type Check = (context: CheckContext<string, Key>) => unknown;
@@ -22,7 +22,7 @@ export function inspectionsOf(
     const connections = new HttpConnections(nodes[node], surroundings);
     try {
       const http = connections.http({ headers, signal });
-      return await check({ http, nodes: withUrls(nodes), options, operations, signal });
+      return await check({ http, nodes: serviceNodes(nodes), options, operations, signal });
     } finally {
       connections.close();
     }

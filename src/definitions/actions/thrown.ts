@@ -19,8 +19,11 @@ export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined 
     ? `expected ${shown(expected)}, got ${shown(actual)}`
     : oneLine(String(error['message']));
   const own = error['generatedMessage'] === true ? [] : numbersIn(message);
-  const mentions = [...new Set([...own, ...atomsIn(actual, 4)])].slice(0, mentionsMax);
-  return { message, ...present({ origin: originOf(thrown) }), mentions };
+  const rejected: readonly unknown[] = Array.isArray(actual) ? actual : [actual];
+  const rows = [own, ...rejected.slice(0, rowsMax).map((row) => atomsIn(row, 3))]
+    .filter((row) => row.length > 0)
+    .map((row) => row.slice(0, atomsMax));
+  return { message, ...present({ origin: originOf(thrown) }), rows };
 }
 
 /**
@@ -37,7 +40,8 @@ export function bugOf(thrown: unknown): string | undefined {
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
-const mentionsMax = 50;
+const rowsMax = 10;
+const atomsMax = 20;
 
 const oneLine = (text: string): string =>
   shortened(stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim(), 300);
@@ -51,7 +55,7 @@ function atomsIn(value: unknown, depth: number): (number | string)[] {
     return value.length > 100 ? [] : [value, ...numbersIn(value).slice(0, 3)];
   if (typeof value !== 'object' || value === null || depth === 0) return [];
   return Object.entries(value)
-    .slice(0, mentionsMax)
+    .slice(0, atomsMax)
     .filter(([name]) => !/^(n|count|total|sum|balance)$/i.test(name))
     .flatMap(([, inner]) => atomsIn(inner, depth - 1));
 }
