@@ -39,7 +39,10 @@ describe('a roll', () => {
 
   test('stops at a node that does not start, and tries again when it heals', async () => {
     await using simulated = await simulatedCluster();
-    const nodes = { ...simulated.nodes, restart: (_: NodeId): Promise<void> => Promise.reject(new Error('no')) };
+    const nodes = {
+      ...simulated.nodes,
+      restart: (() => Promise.reject(new Error('no'))) as Nodes['restart'],
+    };
     const cluster = { ...simulated, nodes };
     const { outcome, evidence } = await restart.apply(start, cluster);
     expect({ outcome, evidence }).toEqual({

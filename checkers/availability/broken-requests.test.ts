@@ -4,7 +4,13 @@ import { brokenRequestNotes } from './broken-requests.ts';
 
 type Timed = readonly [ms: number, entry: object];
 
-const shutdown = { atNs: 1100e6, listenedMs: 20, tookMs: 50, endedBy: 'itself', how: 'exit code 0' };
+const shutdown = {
+  atNs: 1100e6,
+  listenedMs: 20,
+  tookMs: 50,
+  endedBy: 'itself',
+  how: 'exit code 0',
+};
 const fault = (family: string, evidence: object): Timed[] => [
   [90, { process: `nemesis:${family}`, type: 'invoke', f: 'start' }],
   [200, { process: `nemesis:${family}`, type: 'ok', f: 'start', value: { evidence } }],
@@ -16,7 +22,10 @@ function summaryOf(fromMs: number, toMs: number, completion: object, more: Timed
     ...fault('restart', { shutdowns: { n1: shutdown } }),
     ...more,
     [fromMs, { process: 0, type: 'invoke', f: 'add' }],
-    [toMs, { process: 0, type: 'info', f: 'add', error: 'connection-lost', node: 'n1', ...completion }],
+    [
+      toMs,
+      { process: 0, type: 'info', f: 'add', error: 'connection-lost', node: 'n1', ...completion },
+    ],
   ];
   const entries = timed
     .toSorted(([a], [b]) => a - b)
@@ -48,5 +57,7 @@ test.each([
 });
 
 test('another fault at the same time is mentioned', () => {
-  expect(summaryOf(95, 150, {}, fault('partition', {}))).toContain('(1 of them during another fault)');
+  expect(summaryOf(95, 150, {}, fault('partition', {}))).toContain(
+    '(1 of them during another fault)',
+  );
 });

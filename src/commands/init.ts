@@ -13,7 +13,7 @@ import { summaries } from './summaries.ts';
 export class Init extends DspCommand {
   static override summary = summaries.init;
   static override description =
-    'Looks at package.json, Dockerfile and Compose file for name, command, image, ports and environment; asks nothing, runs nothing, ' +
+    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, and at the OpenAPI file for the actions of a service; asks nothing, runs nothing, ' +
     'and never writes over a file that is there. What it cannot find is marked FILL IN. Where there is only a stock database, such as ' +
     'PostgreSQL, Redis or Kafka, it copies an example that runs as it is. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = ['dsp init', 'dsp init ../my-kv', 'dsp init --server mongodb'];
@@ -24,6 +24,11 @@ export class Init extends DspCommand {
     server: Flags.string({
       summary: 'the stock database to test, whatever the folder has',
       helpValue: 'mongodb',
+    }),
+    openapi: Flags.string({
+      summary: 'the OpenAPI or Swagger file of the service [found by its name]',
+      helpValue: 'api.yaml',
+      exclusive: ['server'],
     }),
     ci: Flags.option({
       options: ['github', 'gitlab'] as const,
@@ -36,7 +41,13 @@ export class Init extends DspCommand {
     const { args, flags } = await this.parse(Init);
     const { systemNamesTaken } = await import('../run/definitions.ts');
     const { init, initWithCi } = await import('../init/init.ts');
-    const asked = [args.folder ?? '.', flags.server, systemNamesTaken, packageFolder] as const;
+    const asked = [
+      args.folder ?? '.',
+      flags.server,
+      systemNamesTaken,
+      packageFolder,
+      flags.openapi,
+    ] as const;
     const { written, rows } =
       flags.ci === undefined ? init(...asked) : initWithCi(flags.ci, ...asked);
     for (const path of written) print(`wrote ${path}`);

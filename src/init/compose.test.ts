@@ -20,6 +20,8 @@ test('a service and its database run as processes, without the admin console', (
   expect(text).toContain("clients: 'api',");
   expect(text).not.toContain('runtime');
   expect(rows).toContain('role | db | postgres');
+  expect(text).toContain('actions: {');
+  expect(rows).toContainEqual(expect.stringMatching(/^next \| fill in once or invariants/));
 });
 
 test('the members of a cluster are the system, and a helper before them is a job', () => {
@@ -36,7 +38,7 @@ test('the members of a cluster are the system, and a helper before them is a job
     'role | store (3 nodes) | my-store:3',
   ]);
   expect(text).toContain("compose: 'compose.yml',");
-  expect(text).toContain("clients: 'store',");
+  expect(text).toContain("clients: 'store',\n  offers: ");
   expect(text).toContain("runtime: 'docker',");
 });
 
@@ -45,6 +47,17 @@ test('a server that the Compose file lacks is added as a role', () => {
   expect(text).toMatch(/command: \['node', 'server\.js'\],[^]*dependsOn: \['db'\],/);
   expect(text).toContain('FILL IN: the variables that point it to db:5432');
   expect(text).toContain('ports: { client: 3000 }');
+});
+
+test('a service whose port only its .env has gets that', () => {
+  const files = { Dockerfile: 'FROM node\nCMD ["node", "a.js"]', '.env': 'PORT=4000' };
+  expect(initialized('  api: { build: . }\n', files).text).toContain('ports: { client: 4000 }');
+});
+
+test('an OpenAPI file shows that there is a service beside the database', () => {
+  const openapi = 'openapi: 3.0.3\npaths: { /orders: { post: {} } }';
+  const { text } = initialized('  db: { image: postgres }\n', { 'docs/openapi.yml': openapi });
+  expect(text).toMatch(/FILL IN: what starts the service[^]*postOrders: /);
 });
 
 test.each([

@@ -23,6 +23,8 @@ export interface ComposeSurvey {
 export interface ComposeRole {
   readonly name: string;
   readonly nodes: number;
+  /** Several services form it, such as `store1` to `store3`. */
+  readonly isCluster: boolean;
   /** Its image, or how it is built. */
   readonly origin: string;
   readonly port: number | undefined;
@@ -66,12 +68,14 @@ function surveyOf(project: Project, projectName: string): ComposeSurvey {
       group.name === projectName,
       port !== undefined,
       first.build?.context === project.folder,
+      stage !== undefined && /(^|[-_])(api|backend)$/.test(group.name),
       stage !== undefined,
       nodes > 1,
     ];
     return {
       name: group.name,
       nodes,
+      isCluster: group.members.length > 1,
       origin: stage === undefined ? first.image! : `built from ${stage.base}`,
       port,
       kind: kindOf(first),

@@ -74,10 +74,6 @@ describe('the program of a Node.js server', () => {
   test.each(['', 'listen(port)', 'const report = 3000', 'listen(99999)'])('or not: %j', (text) => {
     expect(found(text)).toEqual({});
   });
-
-  test('says whether it has a path for its status', () => {
-    expect(found("app.get('/status', send)").status?.value).toBe('/status');
-  });
 });
 
 describe('Dockerfile', () => {

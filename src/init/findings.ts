@@ -15,8 +15,6 @@ export interface Findings {
   readonly command?: Found<readonly string[]>;
   /** The file that the command starts, if it is one of Node.js. */
   readonly program?: Found<string>;
-  /** The path at which it says who leads. */
-  readonly status?: Found<string>;
   readonly image?: Found<string>;
   /** The client's port first. */
   readonly ports?: Found<readonly number[]>;

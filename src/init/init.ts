@@ -26,18 +26,22 @@ export interface Initialized {
   readonly rows: readonly Row[];
 }
 
-/** `server` is the stock database to test, `taken` are names that no system may have. */
+/**
+ * `server` is the stock database to test, `taken` are names that no system may have, and `openapi`
+ * is the path of the service's OpenAPI file.
+ */
 export function init(
   folder: string,
   server: string | undefined,
   taken: readonly string[],
   dspPackage: URL,
+  openapi?: string,
 ): Initialized {
   const examples = new URL('examples/', dspPackage);
-  const surveyed = survey(folder, taken);
+  const surveyed = survey(folder, taken, openapi);
   const { findings, stock, isModule } = surveyed;
   const system = composeSystemOf(surveyed);
-  const hasOwnServer = (system ?? findings.command ?? findings.image) !== undefined;
+  const hasOwnServer = (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
   const found = hasOwnServer ? undefined : stock[0];
   const name = server === undefined ? found?.value.example : exampleNamed(server, examples);
   if (name === undefined) {
@@ -58,11 +62,11 @@ export function init(
 
 /** Writes a CI job, and a configuration if the folder has none. */
 export function initWithCi(service: CiService, ...asked: Parameters<typeof init>): Initialized {
-  const [folder, server] = asked;
+  const [folder, server, , , openapi] = asked;
   const file = newWorkflowFile(folder, service);
   const hasConfig = configFileNames.some((name) => existsSync(join(folder, name)));
   const { written, rows } =
-    hasConfig && server === undefined ? { written: [], rows: [] } : init(...asked);
+    hasConfig && (server ?? openapi) === undefined ? { written: [], rows: [] } : init(...asked);
   const steps = writeWorkflow(folder, service, file);
   return { written: [...written, join(folder, file)], rows: [...rows, ...steps] };
 }

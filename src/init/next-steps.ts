@@ -3,6 +3,8 @@ import { fileURLToPath } from 'node:url';
 import type { ComposeSystem } from './compose-scaffold.ts';
 import { commandOf } from './examples.ts';
 import { missingPrograms } from './programs.ts';
+import { actionRows, serviceSteps } from './service-rows.ts';
+import { isService } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { Survey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
@@ -29,28 +31,30 @@ export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
   return rows.filter((row) => row !== undefined);
 }
 
-export function ownServerRows({ hasDsp, findings }: Survey, dspPackage: URL): readonly Row[] {
-  const isNodeJs = findings.command?.value[0] === 'node';
-  const simulated = 'npx dsp test --runtime sim --nemesis partition';
+export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[] {
+  const { hasDsp, findings } = surveyed;
+  const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
+  if (isService(surveyed))
+    return [...actionRows(surveyed), ...install, ...serviceSteps(surveyed), clusterRow];
   return [
-    ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
+    ...install,
     [
       'next',
       'edit what is marked FILL IN',
       'node_modules/dsp-harness/docs/your-own-system.md has a complete example',
     ],
     ['next', 'npx dsp test --dry-run', 'whether it can be read'],
-    ...(isNodeJs ? [['next', simulated, 'simulated: a seed repeats the run']] : []),
     ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
-    ...(findings.command === undefined && findings.image === undefined ? [stockServerRow] : []),
+    ...(findings.image === undefined ? [stockServerRow] : []),
   ];
 }
 
 export function composeRows(
-  { name, findings, hasDsp }: Survey,
-  { compose, clients, addsServer }: ComposeSystem,
+  surveyed: Survey,
+  { compose, clients, addsServer, ...system }: ComposeSystem,
   dspPackage: URL,
 ): readonly Row[] {
+  const { name, findings, hasDsp } = surveyed;
   const { file, roles, tools } = compose;
   return [
     ['system', name, file],
@@ -59,15 +63,26 @@ export function composeRows(
       role.nodes > 1 ? `${role.name} (${role.nodes} nodes)` : role.name,
       role.origin,
     ]),
-    ...(addsServer ? [['role', `${clients} (2 nodes)`, findings.command!.from]] : []),
+    ...(addsServer ? [['role', `${clients} (2 nodes)`, findings.command?.from ?? 'FILL IN']] : []),
     ...(tools.length > 0 ? [['excluded', tools.join(', '), 'no service depends on it']] : []),
     ['clients', clients, 'the role that clients connect to'],
+    ...(system.isService ? actionRows(surveyed) : []),
     ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
-    ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],
-    ['next', 'npx dsp test --dry-run', 'whether it can be read'],
-    ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
+    ...(system.isService ? serviceSteps(surveyed) : composeClusterSteps),
   ];
 }
+
+const composeClusterSteps: readonly Row[] = [
+  ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],
+  ['next', 'npx dsp test --dry-run', 'whether it can be read'],
+  ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
+];
+
+const clusterRow: Row = [
+  'or',
+  'if it is a replicated store',
+  'see node_modules/dsp-harness/docs/your-own-system.md',
+];
 
 const stockServerRow: Row = [
   'or',

@@ -1,25 +1,25 @@
 /**
- * The text of a new `dsp.config.ts`: what was found stands in it with its source, what was not is
- * marked FILL IN.
+ * The text of a new `dsp.config.ts` for a cluster: what was found stands in it with its source,
+ * what was not is marked FILL IN.
  */
-import type { Found, Findings } from './findings.ts';
+import type { Found } from './findings.ts';
 import type { Survey } from './survey.ts';
 import { quoted } from './typescript.ts';
 
 /** The text type-checks and loads as it is, but its author must adapt it to the server. */
 export function scaffold({ name, findings }: Survey): string {
-  const { command, image, ports, dataFolder } = findings;
+  const { image, ports, dataFolder } = findings;
   const [client = 8080, ...peers] = ports?.value ?? [];
-  const inContainersOnly = command === undefined && image !== undefined;
+  const inContainersOnly = image !== undefined;
   const said = ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
   return `// How dsp starts ${name} and speaks to it. What was not found is marked FILL IN;
 // docs/your-own-system.md of dsp-harness explains every field with a complete example.
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 
 const server = defineSystem({
-${imageLines(image)}${commandLines(command, inContainersOnly)}${environmentLines}  ${said}
+${imageLines(image)}${commandLines(inContainersOnly)}${environmentLines}  ${said}
   ports: { client: ${client}, peers: [${(peers.length === 0 ? [client] : peers).join(', ')}] },
-${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quoted(dataFolder.value)},\n`}${statusLines(findings)}${clientLines}});
+${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quoted(dataFolder.value)},\n`}${statusLines}${clientLines}});
 
 ${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : [])])}
 `;
@@ -34,12 +34,7 @@ export const exportLines = (name: string, settings: readonly string[]): string =
     '});',
   ].join('\n');
 
-/** A program that has been read and has no such path would answer every request with 404. */
-const statusLines = ({ program, status }: Findings): string =>
-  program !== undefined && status === undefined
-    ? `  // If one node leads, add \`status\`, which asks a node who it is: then faults can strike the leader.
-`
-    : `  // FILL IN: who leads, as this node sees it, by the name that dsp gave it ('n2'). Then faults can strike
+const statusLines = `  // FILL IN: who leads, as this node sees it, by the name that dsp gave it ('n2'). Then faults can strike
   // the leader, and a run begins when all nodes follow the same one. Without leaders, delete this.
   status: async ({ host, port }, { signal }) => {
     const answer = await fetch(\`http://\${host}:\${port}/status\`, { signal });
@@ -75,16 +70,10 @@ export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
 const imageLines = (image: Found<string> | undefined): string =>
   image === undefined ? '' : `  ${source(image)}\n  image: ${quoted(image.value)},\n`;
 
-function commandLines(
-  command: Found<readonly string[]> | undefined,
-  inContainersOnly: boolean,
-): string {
-  if (inContainersOnly)
-    return `  // The image has its own command. Add a command here to run the server on this host too.\n`;
-  const words = command?.value ?? ['./my-server'];
-  const said = command === undefined ? fillIn('what starts one member') : source(command);
-  return `  ${said}\n  command: [${words.map(quoted).join(', ')}],\n`;
-}
+const commandLines = (inContainersOnly: boolean): string =>
+  inContainersOnly
+    ? `  // The image has its own command. Add a command here to run the server on this host too.\n`
+    : `  ${fillIn('what starts one member')}\n  command: ['./my-server'],\n`;
 
 const environmentLines = `  // FILL IN: how a member gets its name, its address and its peers.
   environment: ({ id, members, listenHost, dataFolder }) => ({

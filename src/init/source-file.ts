@@ -1,21 +1,25 @@
-/**
- * What the first file of a Node.js server says about it: its port, and whether it has `/status`.
- */
+/** What the first file of a Node.js server says about its port. */
 import { found, portOf, type Findings } from './findings.ts';
 
 export function sourceFindings(text: string, file: string): Findings {
-  const code = text.replaceAll(/^\s*(\/\/|\*|\/\*).*$/gm, '');
+  const code = withoutComments(text);
   const port = ports.map((pattern) => portOf(pattern.exec(code)?.[1] ?? '')).find(Boolean);
-  const status = /['"`](\/status)\b/.exec(code)?.[1];
-  return {
-    ...found('ports', port === undefined ? [] : [port], file),
-    ...found('status', status, file),
-  };
+  return found('ports', port === undefined ? [] : [port], file);
 }
 
+/** Whether it listens at a port that no variable changes. */
+export function hasFixedPort(text: string): boolean {
+  const code = withoutComments(text);
+  return fixedPort.test(code) || (!/\benv\b/.test(code) && ports.some((each) => each.test(code)));
+}
+
+const withoutComments = (text: string): string => text.replaceAll(/^\s*(\/\/|\*|\/\*).*$/gm, '');
+
+/** `listen(3000`, `listen({ port: 3000` */
+const fixedPort = /\blisten\(\s*(?:\{[^}]*?\bport:\s*)?(\d+)/;
+
 const ports: readonly RegExp[] = [
-  // `listen(3000`, `listen({ port: 3000`
-  /\blisten\(\s*(?:\{[^}]*?\bport:\s*)?(\d+)/,
+  fixedPort,
   // `process.env.PORT ?? 3000`, `Number(process.env['PORT'] || '3000')`, `const port = 3000`
   /\bport\b['"\])]*\s*(?:\?\?|\|\||[:=])\s*['"]?(\d+)/i,
 ];

@@ -4,9 +4,11 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { surveyCompose, type ComposeSurvey } from './compose.ts';
+import { likeliest, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings } from './dockerfile.ts';
+import { portInEnvFiles } from './env-file.ts';
 import { firstOf, type Findings, type Found } from './findings.ts';
+import { type Api, surveyApi } from './openapi/api.ts';
 import {
   dependenciesIn,
   isModulePackage,
@@ -14,7 +16,7 @@ import {
   packageProblem,
 } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
-import { sourceFindings } from './source-file.ts';
+import { hasFixedPort, sourceFindings } from './source-file.ts';
 import { serversOfDrivers, type StockServer } from './stock-servers.ts';
 
 export interface Survey {
@@ -22,6 +24,10 @@ export interface Survey {
   readonly name: string;
   readonly findings: Findings;
   readonly compose: ComposeSurvey | undefined;
+  /** What its OpenAPI file describes. */
+  readonly api: Api | undefined;
+  /** `PORT` in its `.env`. */
+  readonly envPort: Found<number> | undefined;
   /** Why files could not be parsed. */
   readonly broken: readonly Found<string>[];
   /** Databases and brokers that are used here, each once. */
@@ -34,8 +40,8 @@ export interface Survey {
   readonly hasDsp: boolean;
 }
 
-/** `taken` are names that no system of a user's may have. */
-export function survey(folder: string, taken: readonly string[]): Survey {
+/** `taken` are names that no system of a user's may have. `openapi` is the path of that file. */
+export function survey(folder: string, taken: readonly string[], openapi?: string): Survey {
   const here = resolve(folder);
   const manifest = readProjectFile(join(here, 'package.json')) ?? '';
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(here, file)));
@@ -43,12 +49,15 @@ export function survey(folder: string, taken: readonly string[]): Survey {
   const dockerfile = readProjectFile(join(here, 'Dockerfile'));
   const { compose, problem } = surveyCompose(here, name);
   const program = fromPackage.program?.value;
+  const code = program === undefined ? '' : (readProjectFile(join(here, program)) ?? '');
+  const { port: envPort, problem: envProblem } = portInEnvFiles(here);
+  const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
+  const described = surveyApi(here, openapi, compose && likeliest(compose, 'own')?.name);
   const findings = firstOf([
+    envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
     dockerfile === undefined ? {} : dockerfileFindings(dockerfile, name),
     fromPackage,
-    program === undefined
-      ? {}
-      : sourceFindings(readProjectFile(join(here, program)) ?? '', program),
+    program === undefined ? {} : sourceFindings(code, program),
   ]);
   const dependencies = dependenciesIn(manifest);
   const manifests = foldersUpFrom(here).map((each) => readProjectFile(join(each, 'package.json')));
@@ -56,9 +65,14 @@ export function survey(folder: string, taken: readonly string[]): Survey {
     name,
     findings,
     compose,
-    broken: [{ from: 'package.json', value: packageProblem(manifest) }, problem].filter(
-      (each): each is Found<string> => each?.value !== undefined,
-    ),
+    api: described.api,
+    envPort,
+    broken: [
+      { from: 'package.json', value: packageProblem(manifest) },
+      problem,
+      envProblem,
+      described.problem,
+    ].filter((each): each is Found<string> => each?.value !== undefined),
     stock: onceEach([...(compose?.stock ?? []), ...serversOfDrivers(dependencies)]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),

@@ -1,12 +1,61 @@
-/** Text as it stands in a program. */
+/** Text and values as they stand in a program. Nothing in them can end its literal or comment. */
 
 /** A literal in single quotes. */
 export const quoted = (text: string): string =>
   `'${JSON.stringify(text)
     .slice(1, -1)
     .replaceAll(String.raw`\"`, '"')
-    .replaceAll("'", String.raw`\'`)}'`;
+    .replaceAll("'", String.raw`\'`)
+    .replaceAll(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, escaped)}'`;
 
-/** The name of a field, in quotes where it needs them. */
-export const fieldName = (text: string): string =>
-  /^[A-Za-z_]\w*$/.test(text) ? text : quoted(text);
+const escaped = (character: string): string =>
+  `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+
+/** The name of a field, in quotes where it needs them. A plain `__proto__` would not be a field. */
+export function fieldName(text: string): string {
+  if (text === '__proto__') return `[${quoted(text)}]`;
+  return /^[A-Za-z_]\w*$/.test(text) ? text : quoted(text);
+}
+
+/** Text for a `//` comment: one line of limited length. */
+export function commentText(text: string, lengthMax = 90): string {
+  const line = text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();
+  return (line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line).toWellFormed();
+}
+
+/** An expression that dsp wrote, as opposed to data. */
+export class Code {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
+export type Literal =
+  | null
+  | boolean
+  | number
+  | string
+  | Code
+  | readonly Literal[]
+  | ReadonlyMap<string, Literal>;
+
+/** On one line if that has at most `width` columns. Further lines begin with `indent`. */
+export function printed(value: Literal, indent = '', width = 96 - indent.length): string {
+  if (value instanceof Code) return value.text;
+  if (typeof value === 'string') return quoted(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  const isList = Array.isArray(value);
+  const inner = `${indent}  `;
+  const fieldOf = ([name, item]: readonly [string, Literal]): string =>
+    `${fieldName(name)}: ${printed(item, inner, 94 - inner.length - name.length)}`;
+  const items = isList
+    ? (value as readonly Literal[]).map((item) => printed(item, inner))
+    : Array.from(value as ReadonlyMap<string, Literal>, fieldOf);
+  const [open, close] = isList ? '[]' : '{}';
+  const space = isList || items.length === 0 ? '' : ' ';
+  const flat = `${open}${space}${items.join(', ')}${space}${close}`;
+  if (items.length === 0 || (flat.length <= width && !flat.includes('\n'))) return flat;
+  return `${open}\n${items.map((item) => `${inner}${item},\n`).join('')}${indent}${close}`;
+}

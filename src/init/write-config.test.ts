@@ -3,7 +3,9 @@ import { basename, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { configFileNames } from '../config/load.ts';
 import { folderWith } from './folder.fixture.ts';
+import { serviceSettings } from './service-settings.ts';
 import { survey } from './survey.ts';
+import { printed } from './typescript.ts';
 import { writeConfig } from './write-config.ts';
 
 const holders: string[] = [];
@@ -30,8 +32,8 @@ describe('what is written', () => {
       'package.json': '{"name":"@acme/kv","scripts":{"start":"node kv.js"}}',
       Dockerfile: 'EXPOSE 80 81\nVOLUME /var/kv',
     });
-    expect(text).toContain("// From package.json (start)\n  command: ['node', 'kv.js'],");
-    expect(text).toContain('// From Dockerfile (EXPOSE)\n  ports: { client: 80, peers: [81] },');
+    expect(text).toContain("// From package.json (start)\n      command: ['node', 'kv.js'],");
+    expect(text).toContain('// From Dockerfile (EXPOSE)\n      ports: { client: 80 },');
     expect(text).toContain("dataFolder: '/var/kv',");
     expect(text).toContain("systems: { 'kv': server }");
   });
@@ -48,11 +50,38 @@ describe('what is written', () => {
     expect(text).toContain("system: 'my-server'");
   });
 
-  test('has the port of the program, and asks it for its status only if it has that', () => {
+  test('a service gets the port of its program, example actions, and the usual faults', () => {
     const { text } = written({ 'server.js': 'app.listen(3000)' });
-    expect(text).toContain('// From server.js\n  ports: { client: 3000, peers: [3000] },');
-    expect(text).not.toContain('status: async');
-    expect(written({ 'server.js': "app.get('/status')" }).text).toContain('status: async');
+    expect(text).toContain('// From server.js\n      ports: { client: 3000 },');
+    expect(text).toMatch(/only examples[^]*actions: \{[^]*once: \{[^]*invariants: \{/);
+    expect(text).toContain(`nemesis: ${printed(serviceSettings.nemesis)},`);
+    expect(text).not.toContain('offers');
+    expect(text).not.toMatch(/^ *count: 2/m);
+  });
+
+  test('a service with the driver of a database gets that as a role, and two instances', () => {
+    const dependencies = { pg: '8', ioredis: '5', mongodb: '6' };
+    const { text } = written({ 'server.js': '', 'package.json': JSON.stringify({ dependencies }) });
+    expect(text).toMatch(/db: postgres\(\),[^]*cache: redis\(\),[^]*count: 2,/);
+    expect(text).toContain("DATABASE_URL: 'postgres://postgres@db/postgres'");
+    expect(text).toContain('FILL IN: a role for MongoDB');
+  });
+
+  test('an image with ports for peers gets a key-value client', () => {
+    const { text } = written({ Dockerfile: 'EXPOSE 80 81' });
+    expect(text).toMatch(/ports: \{ client: 80, peers: \[81\] \},[^]*offers: /);
+  });
+
+  test.each([
+    ['app.listen(process.env.PORT ?? 3000)', '.env (PORT)', 4000],
+    ['app.listen(3000)', 'server.js', 3000],
+    ['const port = 3000;', 'server.js', 3000],
+  ])('beside a .env, the port of %s is from %s', (code, from, port) => {
+    const { text } = written({ 'server.js': code, '.env': 'SECRET=hunter2\nPORT=4000\n' });
+    expect(text).toContain(
+      `{ PORT: '${port}' },\n      // From ${from}\n      ports: { client: ${port} },`,
+    );
+    expect(text).not.toContain('hunter2');
   });
 
   test('runs in containers only where there is an image and no command', () => {

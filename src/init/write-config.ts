@@ -5,13 +5,15 @@ import { configFileNames } from '../config/load.ts';
 import { environmentError, messageOf, usageError } from '../core/errors.ts';
 import { composeScaffold, composeSystemOf } from './compose-scaffold.ts';
 import { scaffold } from './scaffold.ts';
+import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { Survey } from './survey.ts';
 
 /** Returns its path. Throws a usage error where a configuration exists already. */
 export function writeConfig(folder: string, surveyed: Survey): string {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
-  const text = system ? composeScaffold(surveyed, system) : scaffold(surveyed);
+  const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;
+  const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
   try {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {

@@ -37,6 +37,16 @@ test('an existing configuration and pipeline are kept', () => {
   });
 });
 
+test('the job of a service leaves the nemeses to its configuration', () => {
+  for (const files of [{}, { 'server.js': '' }]) {
+    const { init, read } = project(files);
+    init('gitlab');
+    expect(JSON.stringify(read('.gitlab-ci.yml')).includes('--nemesis')).toBe(
+      !('server.js' in files),
+    );
+  }
+});
+
 test('nothing is written where the workflow exists', () => {
   const { init, folder } = project({});
   rmSync(join(folder, init('github')[0]!));

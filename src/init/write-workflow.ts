@@ -1,6 +1,7 @@
 /** Writes a CI job that runs dsp and keeps its report and JUnit file; never overwrites a file. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { configFileNames } from '../config/load.ts';
 import { environmentError, messageOf } from '../core/errors.ts';
 import type { Row } from './next-steps.ts';
 import { readProjectFile } from './project-files.ts';
@@ -27,7 +28,7 @@ export function writeWorkflow(folder: string, service: CiService, file: string):
   const install = existsSync(join(folder, 'package-lock.json')) ? 'npm ci' : 'npm install';
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, workflows[service](install), { flag: 'wx' });
+    writeFileSync(path, workflows[service](install, testCommand(folder)), { flag: 'wx' });
   } catch (cause) {
     throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
   }
@@ -39,13 +40,22 @@ export function writeWorkflow(folder: string, service: CiService, file: string):
   ];
 }
 
-// With --no, npx never fetches another package of that name.
-const test = 'npx --no -- dsp test --nemesis partition,kill,pause --time-limit 60 --out results';
+/** The configuration of a service names its own nemeses, and a flag would replace them. */
+function testCommand(folder: string): string {
+  const config = configFileNames
+    .map((name) => readProjectFile(join(folder, name)) ?? '')
+    .join('\n');
+  const hasOwn = /^\s*actions:/m.test(config) && /^\s*nemesis:/m.test(config);
+  const nemeses = hasOwn ? '' : ' --nemesis partition,kill,pause';
+  // With --no, npx never fetches another package of that name.
+  return `npx --no -- dsp test${nemeses} --time-limit 60 --out results`;
+}
+
 /** A run's folder is `results/<kind of run>/<time and seed>`. */
 const runs = 'results/*-*/*';
 
-const workflows: Readonly<Record<CiService, (install: string) => string>> = {
-  github: (install) => `name: dsp
+const workflows: Readonly<Record<CiService, (install: string, test: string) => string>> = {
+  github: (install, test) => `name: dsp
 on: [push, pull_request]
 permissions:
   contents: read
@@ -73,6 +83,7 @@ jobs:
 `,
   gitlab: (
     install,
+    test,
   ) => `# The runner must allow user namespaces; npx dsp doctor says whether it does.
 dsp:
   image: node:24

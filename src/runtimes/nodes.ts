@@ -100,9 +100,8 @@ export function launchedNodes(
   let closed = false;
   /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
-  const startingUp = new WeakSet<RunningNode>();
+  const [startingUp, killed] = [new WeakSet<RunningNode>(), new WeakSet<RunningNode>()];
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
-  const killed = new WeakSet<RunningNode>();
   const exits = exitLog();
   const inTurn = mutexPerNode(spec.topology.nodes);
 

@@ -13,11 +13,17 @@ const canRun =
   hasProgram('redis', 'redis-server') &&
   isAvailable('postgresql', globSync(initdb).length > 0 ? undefined : `${initdb} is missing`);
 
+const filledIn = `  actions: { put: ({ http, id }) => http.post('/put', { key: id, value: id }) },
+  once: { put: ({ http }) => http.post('/keys', {}),`;
+
 let project: OwnProject;
 beforeAll(async () => {
   project = await ownProject([]);
   cpSync(new URL('../fixtures/compose/shop', import.meta.url), project.folder, { recursive: true });
   await project.dsp('init');
+  const [config = ''] = globSync('dsp.config.*', { cwd: project.folder });
+  const written = readFileSync(join(project.folder, config), 'utf8');
+  project.write(config, written.replace(/ {2}actions: \{[^]*?once: \{/, filledIn));
 });
 afterAll(() => project[Symbol.dispose]());
 

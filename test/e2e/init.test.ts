@@ -1,7 +1,8 @@
 /** `dsp init` as its user meets it: what it writes type-checks, loads, and makes a plan. */
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { awkwardApi } from '../../src/init/openapi/awkward.fixture.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 let project: OwnProject;
@@ -10,7 +11,14 @@ afterAll(() => project[Symbol.dispose]());
 
 const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] = [
   ['nothing', {}],
-  ['a-package', { 'package.json': '{"name":"kv","type":"module","main":"kv.js"}', 'kv.js': '' }],
+  [
+    'a-package',
+    {
+      'package.json': '{"type":"module","main":"kv.js","dependencies":{"mysql2":"3"}}',
+      'kv.js': '',
+    },
+  ],
+  ['awkward-text', { 'server.js': '', 'openapi.json': JSON.stringify(awkwardApi) }],
   ['a-dockerfile', { Dockerfile: 'FROM scratch\nEXPOSE 2379 2380\nVOLUME /var/kv\n' }],
   ['a-database', { 'server.js': '', 'compose.yaml': 'services:\n  cache: { image: redis }\n' }],
   [
@@ -55,9 +63,39 @@ test.each(servers)(
       expect(JSON.parse(planned.stdout)).toMatchObject({
         roles: [{ name: 'cache' }, { name: system, count: 2, servesClients: true }],
       });
-    else expect(JSON.parse(planned.stdout)).toMatchObject({ system, nodes: 3 });
+    else if (name === 'nothing')
+      expect(JSON.parse(planned.stdout)).toMatchObject({ system, nodes: 3 });
+    else expect(JSON.parse(planned.stdout)).toMatchObject({ system, workload: 'actions' });
   },
 );
+
+test('what it writes from an OpenAPI file checks nothing, until its example is filled in', async () => {
+  const folder = join(project.folder, 'orders');
+  cpSync(new URL('../fixtures/openapi/orders', import.meta.url), folder, { recursive: true });
+  const { stdout } = await project.dsp('init', 'orders', '--openapi', 'orders/description.yaml');
+  expect(stdout).toMatch(/actions +2 of 3 operations[^]*fill in once or invariants/);
+  const config = 'orders/dsp.config.mts';
+  const written = readFileSync(join(project.folder, config), 'utf8').replace(
+    "'server.mjs'",
+    "'orders/server.mjs'",
+  );
+  const run = (text: string, nemesis: string) => {
+    project.write(config, text);
+    const flags = `--runtime sim --seed 1 --time-limit 6 --no-shrink --nemesis ${nemesis}`;
+    return project.dsp('test', '--config', config, ...flags.split(' '));
+  };
+  const unchecked = await run(written, 'none');
+  expect(unchecked.stdout).toMatch(/^unknown \(vacuous\)/m);
+  expect(unchecked.exitCode).not.toBe(0);
+  const filled = written.replace(/(?<=once: \{\n)[^]*?\n {2}\},/, (lines) =>
+    lines.replaceAll('// ', ''),
+  );
+  // The server ignores the idempotency key that its description promises.
+  expect((await run(filled, 'duplicate-request')).stdout).toMatch(
+    /createOrder \d+ took effect twice/,
+  );
+  expect(await project.typeErrors(config)).toBe('');
+});
 
 test('a second time it writes nothing, says so, and exits with 64', async () => {
   mkdirSync(join(project.folder, 'twice'));

@@ -25,7 +25,8 @@ async function run(flags: string) {
   return { stdout, verdict, shutdowns };
 }
 
-const simulated = (mode: string) => run(`--runtime sim --time-limit 10 --option at-sigterm=${mode}`);
+const simulated = (mode: string) =>
+  run(`--runtime sim --time-limit 10 --option at-sigterm=${mode}`);
 
 test('a server that drains ends by itself, breaks no request and loses nothing', async () => {
   const { stdout, verdict } = await simulated('drain');

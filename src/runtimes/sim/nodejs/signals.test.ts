@@ -11,7 +11,11 @@ test.each([
   ['no handler', server, 'SIGTERM'],
   ['a handler that exits', server + handler('process.exit(3)'), 'exit code 3'],
   ['a handler that throws', server + handler('throw new Error()'), 'exit code 1'],
-  ['a handler that signals again', server + handler('process.kill(process.pid, signal)'), 'SIGTERM'],
+  [
+    'a handler that signals again',
+    server + handler('process.kill(process.pid, signal)'),
+    'SIGTERM',
+  ],
   ['a closed server', server + handler('process.exitCode = 2; server.close()'), 'exit code 2'],
   ['a timer after unref', `setInterval(() => {}, 5).unref();${handler('')}`, 'exit code 0'],
   ['a pending AbortSignal.timeout', handler('AbortSignal.timeout(9000)'), 'exit code 0'],

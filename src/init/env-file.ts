@@ -1,0 +1,42 @@
+/**
+ * The `PORT` of a project's `.env`. Such files are written for dotenv, Compose or a shell, so a
+ * line that cannot be read is passed over. No other value is taken: many are secrets.
+ */
+import { join } from 'node:path';
+import { type Found, portOf } from './findings.ts';
+import { readProjectFile } from './project-files.ts';
+
+/** A fresh checkout has only a sample. */
+const files = ['.env', '.env.local', '.env.development', '.env.example', '.env.sample'];
+
+/** Of the first file that sets `PORT`. A value that is not a port is a `problem`. */
+export function portInEnvFiles(folder: string): {
+  readonly port?: Found<number>;
+  readonly problem?: Found<string>;
+} {
+  for (const from of files) {
+    const text = portText(readProjectFile(join(folder, from)) ?? '');
+    if (text === '') continue;
+    const value = portOf(text);
+    if (value !== undefined) return { port: { value, from: `${from} (PORT)` } };
+    return { problem: { from, value: 'PORT is not a number from 1 to 65535' } };
+  }
+  return {};
+}
+
+/** A quoted value may span lines, and may contain what looks like an assignment. */
+const assignment =
+  /^[^\S\n]*(?:(?:export|set)[^\S\n]+)?([\w.-]+)[^\S\n]*[=:][^\S\n]*(?:"([^"]*)"(?!\w)|'([^']*)'(?!\w)|(.*))/gim;
+
+/** Empty if it is not set. The last assignment counts. */
+export function portText(text: string): string {
+  const values = new Map<string, string>();
+  for (const [, name, double, single, bare] of text.matchAll(assignment)) {
+    const value = (double ?? single ?? bare!.replace(/(#|\/\/).*/, '')).trim();
+    const [, other, fallback = ''] = /^\$\{?(\w+)(?::?[-=](\d+))?\}?$/.exec(value) ?? [];
+    values.set(name!, other === undefined ? value : values.get(other) || fallback || value);
+  }
+  const port = values.get('PORT') ?? values.get('port') ?? values.get('Port') ?? '';
+  // Go servers write `:8080`. Word processors curl quotes, and habit adds a semicolon.
+  return port.replace(/^[:`“”‘’]?(\d+)[`“”‘’]?\s*[;,]?$/, '$1');
+}

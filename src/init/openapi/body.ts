@@ -1,0 +1,60 @@
+/** The body of an action's request, with the action's `id` in a field where `once` can find it. */
+import type { Literal } from '../typescript.ts';
+import type { ApiDocument } from './document.ts';
+import type { Body } from './operations.ts';
+import { isReference, Sampler } from './sample.ts';
+import { flattened } from './schema.ts';
+import { isIdempotencyKey } from './selection.ts';
+import { fromVariable, type VariableCode } from './variables.ts';
+
+export interface SampleBody {
+  readonly value: Literal;
+  /** The field that holds the `id`. */
+  readonly marked?: { readonly name: string; readonly code: VariableCode };
+  readonly hasIdempotencyKey: boolean;
+}
+
+/** A second request with the same value would be refused. */
+const mustBeUnique = /^(e-?mail|user_?name|login|slug|sku)$/i;
+
+/** Fields that are stored as they come, the likeliest first. */
+const markers = [
+  /^(id|uuid|(external|request|client|merchant|order)?_?(ref|reference)|(external|request)_?id)$/i,
+  mustBeUnique,
+  /^(name|title|label|description|note|memo|text|message|content|comment|body|value)$/i,
+  /^(amount|price)(_?(in_?)?(cents|minor))?$/i,
+  /name$/i,
+];
+
+export function sampleBody(document: ApiDocument, body: Body): SampleBody {
+  const schema = flattened(document, body.schema);
+  const isEmpty = schema.type === undefined && body.example === undefined;
+  const sample = isEmpty ? new Map() : new Sampler(document).value(schema, '', body.example);
+  if (!(sample instanceof Map)) return { value: sample, hasIdempotencyKey: false };
+  const value = new Map<string, Literal>(sample as ReadonlyMap<string, Literal>);
+  const candidates = [...schema.properties].flatMap(([name, written]) => {
+    const field = flattened(document, written);
+    const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
+    // The server assigns an `id` that is optional.
+    return code === undefined || (name === 'id' && !value.has(name)) ? [] : [{ name, code }];
+  });
+  const sent = candidates.filter(({ name }) => value.has(name));
+  const firstOf = (fields: typeof candidates, patterns: readonly RegExp[]) =>
+    patterns.map((pattern) => fields.find(({ name }) => pattern.test(name))).find(Boolean);
+  const key = candidates.find(({ name }) => isIdempotencyKey(name));
+  const marked =
+    firstOf(sent, markers) ??
+    firstOf(
+      candidates,
+      markers.filter((pattern) => pattern !== mustBeUnique),
+    ) ??
+    key ??
+    sent.find(({ name, code }) => code.form !== 'number' && !isReference(name) && isFreeText(name));
+  const unique = sent.filter(({ name }) => mustBeUnique.test(name));
+  for (const field of [key, marked, ...unique]) if (field) value.set(field.name, field.code);
+  return { value, ...(marked && { marked }), hasIdempotencyKey: key !== undefined };
+}
+
+/** Servers check such fields, also where the file does not say so. */
+const isFreeText = (name: string): boolean =>
+  !/currency|country|status|state|type|kind|date|time|password|url|phone|role/i.test(name);

@@ -1,0 +1,73 @@
+/** A JSON Schema without references and combinations, as far as a sample value needs it. */
+import { fieldsOf } from '../project-files.ts';
+import { type ApiDocument, type Fields, listOf, textOf } from './document.ts';
+
+export interface Schema {
+  readonly type: string | undefined;
+  readonly properties: ReadonlyMap<string, unknown>;
+  readonly required: ReadonlySet<string>;
+  /** All keywords. */
+  readonly fields: Fields;
+}
+
+/** Schemas may refer to themselves, also many times over. */
+const partsMax = 50;
+
+/** Merges the parts of `allOf`, and the first of `oneOf` or `anyOf` that is not null. */
+export function flattened({ resolved }: ApiDocument, written: unknown): Schema {
+  const parts = [resolved(written)];
+  const seen = new Set<unknown>();
+  for (const part of parts) {
+    if (parts.length > partsMax) break;
+    const alternatives = listOf(part['oneOf'] ?? part['anyOf']);
+    const first = alternatives.find((each) => resolved(each)['type'] !== 'null');
+    const inner = [...listOf(part['allOf']).slice(0, partsMax), ...(first ? [first] : [])];
+    const fresh = inner.filter((each) => !seen.has(each) && seen.add(each));
+    parts.push(...fresh.map(resolved), ...discriminated(part, first));
+  }
+  const entries = parts.toReversed().flatMap((part) => Object.entries(part));
+  const fields = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+  const properties = new Map<string, unknown>();
+  for (const [name, schema] of parts.flatMap((part) =>
+    Object.entries(resolved(part['properties'])),
+  ))
+    properties.set(
+      name,
+      (properties.get(name) ?? schema) !== schema
+        ? { allOf: [properties.get(name), schema] }
+        : schema,
+    );
+  const declared = [fields['type']]
+    .flat()
+    .map(textOf)
+    .find((type) => type !== 'null');
+  const implied = properties.size > 0 ? 'object' : 'items' in fields ? 'array' : undefined;
+  const required = parts.flatMap((part) =>
+    listOf(part['required']).flatMap((n) => textOf(n) ?? []),
+  );
+  return { type: declared ?? implied, properties, required: new Set(required), fields };
+}
+
+/** The property that tells the server which alternative it gets. */
+function discriminated(part: Fields, alternative: unknown): Fields[] {
+  const { propertyName, mapping } = fieldsOf(part['discriminator']);
+  const reference = fieldsOf(alternative)['$ref'];
+  if (typeof propertyName !== 'string' || typeof reference !== 'string') return [];
+  const name = reference.split('/').at(-1);
+  const mapped = Object.entries(fieldsOf(mapping)).find(
+    ([, to]) => to === reference || to === name,
+  );
+  const properties = { [propertyName]: { example: mapped?.[0] ?? name } };
+  return [{ required: [propertyName], properties }];
+}
+
+export function numberIn({ fields }: Schema, keyword: string): number | undefined {
+  const value = fields[keyword];
+  return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
+}
+
+export const isNumeric = ({ type }: Schema): boolean => type === 'integer' || type === 'number';
+
+/** The values of `const` or `enum`; none if any value is allowed. */
+export const choicesOf = ({ fields }: Schema): readonly unknown[] =>
+  'const' in fields ? [fields['const']] : listOf(fields['enum']).filter((each) => each !== null);

@@ -1,0 +1,38 @@
+/** Where the requests of an API carry credentials. The user fills them in. */
+import { fieldsOf } from '../project-files.ts';
+import { type ApiDocument, textOf } from './document.ts';
+
+export interface Credential {
+  /** The name of the security scheme. */
+  readonly scheme: string;
+  readonly place: 'header' | 'query';
+  readonly name: string;
+  readonly value: string;
+}
+
+export const placeholder = 'FILL-IN';
+
+export const headerName = (name: string): string =>
+  name.replaceAll(/[^\w!#$%&'*+.^`|~-]/g, '') || 'x-unnamed';
+
+/** Anything but an API key and basic authentication is taken to be a bearer token. */
+export function credentialOf({ root, resolved }: ApiDocument, scheme: string): Credential {
+  const schemes = root['securitydefinitions'] ?? resolved(root['components'])['securitySchemes'];
+  const written = resolved(fieldsOf(resolved(schemes))[scheme]);
+  const [type, place, name = '', kind] = ['type', 'in', 'name', 'scheme'].map((key) =>
+    textOf(written[key]),
+  );
+  const header = (field: string, value: string): Credential => ({
+    scheme,
+    place: 'header',
+    name: field,
+    value,
+  });
+  if (type?.toLowerCase() !== 'apikey') {
+    const isBasic = type === 'basic' || kind?.toLowerCase() === 'basic';
+    return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${placeholder}`);
+  }
+  if (place === 'query') return { scheme, place, name, value: placeholder };
+  if (place === 'cookie') return header('cookie', `${headerName(name)}=${placeholder}`);
+  return header(headerName(name).toLowerCase(), placeholder);
+}

@@ -1,0 +1,77 @@
+/** Chooses the operations of an API that are worth being actions. */
+import type { Operation, Parameter } from './operations.ts';
+
+export interface Selection {
+  /** In the order of the file. */
+  readonly chosen: readonly Operation[];
+  /** The others, by the reason for leaving them out. */
+  readonly leftOut: ReadonlyMap<string, readonly Operation[]>;
+}
+
+/** With more, each action is rare in a short run, and the file is too long to review. */
+const actionsMax = 12;
+const writesMax = 8;
+
+export function select(operations: readonly Operation[]): Selection {
+  const suitable = operations.filter((operation) => whyNot(operation) === undefined);
+  const reads = suitable.filter(({ method }) => method === 'get');
+  const writes = suitable
+    .filter(({ method }) => method !== 'get')
+    .toSorted((a, b) => rankOf(b) - rankOf(a))
+    .slice(0, Math.max(writesMax, actionsMax - reads.length));
+  const written = new Set(writes.map(resourceOf));
+  const isRelated = (read: Operation): number => Number(written.has(resourceOf(read)));
+  const ranked = [...writes, ...reads.toSorted((a, b) => isRelated(b) - isRelated(a))];
+  const chosen = new Set(ranked.slice(0, actionsMax));
+  return {
+    chosen: operations.filter((operation) => chosen.has(operation)),
+    leftOut: Map.groupBy(
+      operations.filter((operation) => !chosen.has(operation)),
+      (operation) => whyNot(operation) ?? `more than ${actionsMax} actions; writes come first`,
+    ),
+  };
+}
+
+/** `Idempotency-Key`, `X-Idempotency-Key`, `idempotencyKey`; not a flag such as `idempotent`. */
+export const isIdempotencyKey = (name: string): boolean =>
+  /^(x[-_]?)?idempoten(cy|ce|t)[-_]?(key|token|id)$/i.test(name);
+
+export const carriesKey = ({ name, place }: Parameter): boolean =>
+  (place === 'header' || place === 'query') && isIdempotencyKey(name);
+
+const rankOf = ({ method, parameters }: Operation): number =>
+  Number(method === 'post') + 2 * Number(parameters.some(carriesKey));
+
+/** The steps of the path, without parameters and without `/api/v1`. */
+const stepsOf = ({ path }: Operation): string[] =>
+  path.split('/').filter((step) => !/^(|api|rest|v[\d.]+|\{.*\})$/i.test(step));
+
+const resourceOf = (operation: Operation): string => stepsOf(operation)[0] ?? '';
+
+const operational =
+  /^[_.]*(health\w*|health-check|ready|readyz|readiness|live|livez|liveness|ping|status|metrics|version|info|actuator|debug|docs|api-docs|swagger|openapi|well-known|shutdown|reset)(\.\w+|-ui)?$/i;
+const aboutLogin =
+  /\b(log ?(in|out|on|off)|sign ?(in|out|up)|auth|authenticate|authentication|oauth2?|sso|token|password|otp|mfa|2fa)\b/;
+
+export const wordsOf = (text: string): string[] =>
+  text
+    .replaceAll(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/g, ' ')
+    .toLowerCase()
+    .split(/[^a-z\d]+/)
+    .filter((word) => word !== '');
+
+function whyNot(operation: Operation): string | undefined {
+  const { method, path, body, isDeprecated, isStream } = operation;
+  const steps = stepsOf(operation);
+  const isRoot = method === 'get' && path === '/';
+  if (
+    isRoot ||
+    operational.test(steps[0] ?? '') ||
+    steps.some((step) => /^health/i.test(step) && operational.test(step))
+  )
+    return 'health checks and the like';
+  if (aboutLogin.test(wordsOf(steps.join(' ')).join(' '))) return 'logins and the like';
+  if (method === 'delete') return 'they would delete what the other actions use';
+  if (isDeprecated) return 'deprecated';
+  return isStream || body?.kind === 'other' ? 'uploads, streams and other formats' : undefined;
+}

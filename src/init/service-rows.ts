@@ -1,0 +1,45 @@
+/** What `dsp init` prints about a service: its actions, and what must be filled in. */
+import type { Row } from './next-steps.ts';
+import type { Api } from './openapi/api.ts';
+import type { Survey } from './survey.ts';
+import { commentText } from './typescript.ts';
+
+export function actionRows({ api }: Survey): readonly Row[] {
+  const examples = (why: string): Row => ['actions', 'two examples, to be replaced', why];
+  if (api === undefined) return [examples('no OpenAPI file was found; --openapi FILE names one')];
+  const { file, actions, leftOut, unresolved } = api;
+  const total = actions.length + [...leftOut.values()].flat().length;
+  return [
+    actions.length === 0
+      ? examples(`no operation of ${file} is suitable`)
+      : ['actions', `${actions.length} of ${total} operations`, file],
+    ...Array.from(leftOut, ([why, operations]) => [
+      'left out',
+      firstOf(operations.map(({ method, path }) => `${method.toUpperCase()} ${path}`)),
+      why,
+    ]),
+    ...(unresolved.length === 0 ? [] : [['not read', firstOf(unresolved), `$ref in ${file}`]]),
+  ];
+}
+
+const firstOf = ([first = '', ...others]: readonly string[]): string =>
+  commentText(first, 36) + (others.length === 0 ? '' : ` and ${others.length} more`);
+
+export const serviceSteps = ({ api }: Survey): readonly Row[] => [
+  ...credentialRows(api),
+  ['next', 'fill in once or invariants', 'until then nothing is checked, and no run is valid'],
+  ['next', 'edit what else is marked FILL IN', 'see node_modules/dsp-harness/docs/actions.md'],
+  ['next', 'npx dsp test --nemesis none', 'whether every action can succeed'],
+  ['next', 'npx dsp test', 'whether it keeps its promises under faults'],
+];
+
+const credentialRows = (api: Api | undefined): readonly Row[] =>
+  api === undefined || api.credentials.length === 0
+    ? []
+    : [
+        [
+          'next',
+          'fill in the credentials',
+          `${api.file} asks for ${firstOf(api.credentials.map(({ scheme }) => scheme))}`,
+        ],
+      ];
