@@ -8,6 +8,7 @@
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
 import { closingText } from '../gate/terminal.ts';
+import { timestampOrigin } from '../core/timestamps.ts';
 import { storyOf } from '../gate/story.ts';
 import { readJudgedRun } from '../gate/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
@@ -123,7 +124,9 @@ async function write(
       test,
     };
     print(closingText(run, paint, more, terminalColumns()));
-    print(['', ...storyOf([...readHistory(folder).entries])]);
+    const { header, entries } = readHistory(folder);
+    const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);
+    print(['', ...storyOf([...entries], originUs)]);
   }
   if (!fails)
     say(`${from} failed when it was made this small, but not when that was run once more`);

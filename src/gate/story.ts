@@ -4,12 +4,16 @@
 import { type Entry, isClient, isNemesis, phaseProcess } from '../core/history/entry.ts';
 import { pair, type Operation } from '../core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../core/time.ts';
+import { withRunTimes } from '../core/timestamps.ts';
 
 /** Operations listed for each phase. */
 const listedMax = 40;
 
-/** Operations and faults from the start of the load, by their start times. */
-export function storyOf(entries: readonly Entry[]): string[] {
+/**
+ * Operations and faults from the start of the load, by their start times. With `originUs`,
+ * timestamps in their values are shown as times of the run.
+ */
+export function storyOf(entries: readonly Entry[], originUs?: number): string[] {
   const load = entries.find(isMarkOf('load'));
   if (load === undefined) return [];
   const marks = entries.filter(
@@ -22,7 +26,11 @@ export function storyOf(entries: readonly Entry[]): string[] {
     const within = operations.filter(
       ({ invokeIndex }) => invokeIndex > mark.index && invokeIndex < endIndex,
     );
-    return { mark, rows: within.map((operation) => rowOf(operation, entries, load.timeNs)) };
+    const rows = within.map((operation): Row => {
+      const [time, who, what, became] = rowOf(operation, entries, load.timeNs);
+      return [time, who, withRunTimes(what, originUs), withRunTimes(became, originUs)];
+    });
+    return { mark, rows };
   });
   const all = phases.flatMap(({ rows }) => rows);
   const widths = [0, 1, 2].map((column) => Math.max(...all.map((row) => row[column]!.length)));

@@ -2,7 +2,7 @@
 import type { Disturbance } from '../../checkers/availability/disturbances.ts';
 import { offsetText } from '../core/duration.ts';
 import { effectsIn, effectText, lossText } from '../core/fault-effect.ts';
-import { eachEntry } from '../core/history/entry-columns.ts';
+import { eachEntry, marksIn } from '../core/history/entry-columns.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { answerTo, faultInWords } from './circumstances.ts';
 import type { Call, Occurrence } from './occurrence.ts';
@@ -24,15 +24,15 @@ export function faultStory(
   } = occurrence;
   const name = (fault: Disturbance) => faultName(fault, nodes, input);
   const begun = all.filter((fault) => fault.fromNs < toNs);
-  if (begun.length === 0) return ['It happened before the first fault.'];
+  if (begun.length === 0)
+    return all.some(({ what }) => what !== 'exit') ? ['It happened before the first fault.'] : [];
   if (seen === undefined) {
     // Damage to a node's state outlasts its fault, so earlier faults of these nodes count too.
     const own = begun.filter(
       (fault) => fault.toNs > fromNs || nodes.some((node) => fault.touched?.has(node)),
     );
     const named = (own.length > 0 ? own.slice(-faultsMax) : begun.slice(-1)).map(
-      (fault) =>
-        `${name(fault)}, ${fault.toNs < toNs ? `ended ${offsetText(fault.toNs, toNs)}` : `begun ${offsetText(fault.fromNs, toNs)}`}`,
+      (fault) => `${name(fault)}, ${progressAt(toNs, fault, input)}`,
     );
     return [`Faults until then: ${named.join('; ')}.`];
   }
@@ -58,6 +58,19 @@ export function faultStory(
   return [
     `Faults ${when}: ${named.join('; ')}${more > 0 ? `; ${inForce.length} faults in all` : ''}.`,
   ];
+}
+
+/** Healing is a change too, such as the jump of a clock, and is confirmed only later. */
+function progressAt(timeNs: number, fault: Disturbance, { history }: CheckInput): string {
+  if (fault.toNs < timeNs) return `ended ${offsetText(fault.toNs, timeNs)}`;
+  const begun = `begun ${offsetText(fault.fromNs, timeNs)}`;
+  const { process } = eachEntry(history, fault.index).next().value!;
+  const stop = marksIn(history).find(
+    (mark) => mark.index > fault.index && mark.process === process && mark.f === 'stop',
+  );
+  if (stop === undefined || stop.timeNs > timeNs) return begun;
+  const healing = familyOf(fault) === 'clock' ? 'the clocks were set right' : 'its healing began';
+  return `${begun}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
 }
 
 /** The first of each family: otherwise many partitions would hide the one power loss. */
@@ -97,7 +110,10 @@ function faultName(
     .replaceAll('-', ' ')
     .replace(/^clock$/, 'wrong clock');
   const loss = lossText(targets.map((target) => effects[target]));
-  if (loss !== undefined) return `${family} of ${targets.join(' ')} (${loss})`;
+  if (loss !== undefined) {
+    const own = targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
+    return `${family} of ${targets.join(' ')} (${loss}${own ? `; ${node} ${effect}` : ''})`;
+  }
   const detail = effect === undefined ? '' : ` (${targets.length > 1 ? `${node}: ` : ''}${effect})`;
   return `${family} of ${targets.join(' ')}${detail}`;
 }

@@ -86,14 +86,24 @@ test('a lost write names the power loss, as far as that is confirmed', () => {
 test.each([
   [{ bytesLost: 0 }, { bytesLost: 2200 }, '(lost 2,200 unsynced bytes in all)'],
   [
-    { bytesLost: 5, filesLost: ['log-7'] },
     { bytesLost: 2 },
+    { bytesLost: 5, filesLost: ['log-7'] },
     '(lost 7 unsynced bytes in all and the file log-7)',
   ],
   [{ bytesLost: 0 }, { bytesLost: 0, filesRestored: ['state'] }, '(brought back the file state)'],
   [{ bytesLost: 0 }, { bytesLost: 0 }, '(lost 0 unsynced bytes)'],
 ])('a power loss counts the losses of all its nodes: %j, %j', (n1, n2, words) => {
   expect(storyWith(traceOf([]), 'ok', stale, { n1, n2 })[1]).toContain(`of n1 n2 ${words}`);
+});
+
+test('the files that a node of the finding lost are named beside the sum', () => {
+  const [n1, n2] = [
+    { bytesLost: 5, filesLost: ['log-7'] },
+    { bytesLost: 2, filesLost: ['a', 'b'] },
+  ];
+  expect(storyWith(traceOf([]), 'ok', stale, { n1, n2 })[1]).toContain(
+    '(lost 7 unsynced bytes in all and 3 files; n1 lost 5 unsynced bytes and the file log-7)',
+  );
 });
 
 test.each(['duplicated-element', 'duplicated-record', 'duplicate-id'])(
@@ -145,6 +155,17 @@ test('a broken invariant names the restart and the faults of its node', () => {
     'n1 had restarted in between.',
     'Faults until then: power loss of n1 n2, ended 1 s before.',
   ]);
+});
+
+test('a fault whose healing has begun says so', () => {
+  const until = (seconds: number) => ({
+    ...early,
+    details: { events: [at(seconds, 'n1', 'x', 0)] },
+  });
+  expect(storyWith(traceOf([]), 'ok', until(4.5))).toEqual([
+    'Faults until then: power loss of n1 n2, begun 2.5 s before; its healing began 0.5 s before.',
+  ]);
+  expect(storyWith(traceOf([]), 'ok', until(3.5))[0]).not.toContain('healing');
 });
 
 test('a stall names the leader that stayed', () => {

@@ -36,9 +36,9 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     const named = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
     const [seen] = occurrence.calls;
     const story = [
+      ...lastLines(finding, input),
       ...clues.map(({ sentence }) => sentence),
       ...(finding.story ?? []),
-      ...lastLines(finding, input),
       ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
       ...withInjected(
         faultStory({ ...occurrence, nodes: [...occurrence.nodes, ...named] }, faults, input),

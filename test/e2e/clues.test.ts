@@ -32,6 +32,7 @@ test.each([
   ['request-batch/answers-shifted-on-partial-failure', /gave result \d+ of a batch/],
   ['leaderless-quorum/r-plus-w-equals-n', /need not overlap/],
   ['two-phase-commit/early-lock-release', /neither committed nor aborted/],
+  ['clock-bound-wait/no-commit-wait', /a transaction of time \d+\.\d{6} s,/],
   ['clock-bound-wait/no-read-wait', / 0 commits and [1-9]\d* reads/],
 ])('the story of %s tells the mistake', async (bug, words) => {
   expect(await storyOf(bug)).toMatch(words);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leadersMatter, partIn } from './finding-parts.ts';
+import { leadersMatter, partIn, partOfTransaction } from './finding-parts.ts';
 
 test.each([
   ['set-full', 'lost-element', ['wrong', 'culprit', undefined]],
@@ -20,4 +20,12 @@ test.each([
 ])('under "%s", %i leaders are drawn: %s', (sentence, leaderships, isDrawn) => {
   const finding = { kind: 'safety', summary: 'stale', story: [sentence] } as const;
   expect(leadersMatter(finding, leaderships)).toBe(isDrawn);
+});
+
+test('a lost append marks its reader and its writer, and another cycle none', () => {
+  const lost = 'lost append: T14 read key "a" without 6, which T9 had appended 6.3 s before';
+  const kinds = (summary: string) =>
+    ['T14', 'T9', 'T1'].map((name) => partOfTransaction(summary, name)?.kind);
+  expect(kinds(lost)).toEqual(['wrong', 'culprit', undefined]);
+  expect(kinds('write skew: T14 and T9')).toEqual([undefined, undefined, undefined]);
 });

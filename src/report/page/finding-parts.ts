@@ -14,7 +14,7 @@ const culprit = (words: string): Part => ({ kind: 'culprit', words: ` ← ${word
 const partsByType = new Map<string, readonly Part[]>([
   ['lost-element', [wrong('missing'), culprit('lost')]],
   ['stale-read', [wrong('stale'), culprit('not seen')]],
-  ['lost-value', [culprit('lost'), wrong('missing')]],
+  ['lost-value', [culprit('lost'), wrong('missing'), culprit('kept instead')]],
   ['lost-record', [culprit('lost'), wrong('missing')]],
   ['counter-too-low', [wrong('too low'), culprit('not counted once')]],
   ['counter-too-high', [wrong('too high'), culprit('counted too often')]],
@@ -41,6 +41,17 @@ export function partIn(
     return rank === 0 ? wrong('empty') : culprit('never came out');
   return partsByType.get(type)?.[rank];
 }
+
+/** The part of a transaction such as `T6` in an anomaly whose summary names a read and an append. */
+export function partOfTransaction(summary: string, name: string): Part | undefined {
+  const [, how, reader, writer] =
+    /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
+  if (name === reader) return wrong('missing');
+  return name === writer ? culprit(how!) : undefined;
+}
+
+/** Of two operations that contradict each other, the checker blames the later one. */
+export const contradiction = { blocked: wrong('impossible'), other: culprit('contradicted') };
 
 /**
  * A bar illustrates what the sentences say. That a leader answered matters only if leaders changed

@@ -2,7 +2,7 @@
 import { withRunTimes } from '../../core/timestamps.ts';
 import type { Report, ReportFault, ReportFinding, TimeRange } from '../model.ts';
 import type { Context } from './context.ts';
-import { type Part, partIn } from './finding-parts.ts';
+import { contradiction, type Part, partIn, partOfTransaction } from './finding-parts.ts';
 import { counted } from './format.ts';
 import { faultLegend } from './glossary.ts';
 import { outcomeNames, textOf } from './operations.ts';
@@ -19,30 +19,37 @@ export interface SceneRow extends TimeRange {
 export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
   const parts = new Map(callsOf(context, finding).map(({ operation, part }) => [operation, part]));
-  const calls = finding.operations
-    .filter((place) => parts.get(place) !== 'supporting')
-    .map((place): SceneRow => {
-      const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
-      const rank = finding.operations.indexOf(place);
-      const part = parts.get(place) === 'blocked' ? impossible : partIn(finding, rank);
-      const lacks = rank === 0;
-      const whole = withRunTimes(
-        stepsOf(finding, place) ?? textOf(operations, place),
-        finding.timestampOriginUs,
-      );
-      const isSetRead = isLoss(finding) && whole.startsWith('read');
-      const text = isSetRead ? `read ${lacks ? 'without' : 'with'} the element` : whole;
-      const node = operations.text(place, 'nodes');
-      const number =
-        finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
-      return {
-        name: `client ${operations.process[place]}${number}`,
-        text: `${text}${node && `, asked ${node}`}${endings[outcome]}${part?.words ?? ''}`,
-        kind: part?.kind ?? outcome,
-        startUs: operations.callUs[place]!,
-        endUs: operations.endUs[place]!,
-      };
-    });
+  const places = finding.operations.filter((place) => parts.get(place) !== 'supporting');
+  const partOf = (place: number, rank: number): Part | undefined => {
+    if (parts.get(place) === 'blocked') return contradiction.blocked;
+    if (finding.evidence.shape === 'counterexample')
+      return places.length === 2 ? contradiction.other : undefined;
+    return finding.evidence.shape === 'transactions'
+      ? partOfTransaction(finding.summary, `T${operations.invokeIndex[place]}`)
+      : partIn(finding, rank);
+  };
+  const calls = places.map((place): SceneRow => {
+    const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
+    const rank = finding.operations.indexOf(place);
+    const part = partOf(place, rank);
+    const lacks = rank === 0;
+    const whole = withRunTimes(
+      stepsOf(finding, place) ?? textOf(operations, place),
+      finding.timestampOriginUs,
+    );
+    const isSetRead = isLoss(finding) && whole.startsWith('read');
+    const text = isSetRead ? `read ${lacks ? 'without' : 'with'} the element` : whole;
+    const node = operations.text(place, 'nodes');
+    const number =
+      finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
+    return {
+      name: `client ${operations.process[place]}${number}`,
+      text: `${text}${node && `, asked ${node}`}${endings[outcome]}${part?.words ?? ''}`,
+      kind: part?.kind ?? outcome,
+      startUs: operations.callUs[place]!,
+      endUs: operations.endUs[place]!,
+    };
+  });
   const events = (finding.evidence.shape === 'events' ? finding.evidence.events : []).map(
     ({ node, event, description, timeUs }): SceneRow => ({
       name: node,
@@ -54,8 +61,6 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
   );
   return [...events, ...calls].toSorted((a, b) => Number(hasPart(b)) - Number(hasPart(a)));
 }
-
-const impossible: Part = { kind: 'wrong', words: ' ✕ impossible' };
 
 const hasPart = ({ kind }: SceneRow): boolean => kind === 'wrong' || kind === 'culprit';
 
