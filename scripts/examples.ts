@@ -97,7 +97,9 @@ function rowOf({ server, finding, source }: ExampleFinding, version: string, run
 
 /** The first number with a dot of what `--version` prints, or `version` for ZooKeeper. */
 async function versionOf(program: string): Promise<string> {
-  for (const question of ['--version', 'version']) {
+  // Other servers would take `-v` for verbose, and start.
+  const questions = program.endsWith('/beanstalkd') ? ['-v'] : ['--version', 'version'];
+  for (const question of questions) {
     const { all } = await execa(program, [question], { all: true, reject: false });
     const [version] = /\d+(\.\d+)+/.exec(all) ?? [];
     if (version !== undefined) return version;
