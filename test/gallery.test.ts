@@ -1,4 +1,4 @@
-/** The gallery of services: what its folders promise, and how `npm run examples` judges its runs. */
+/** The gallery of services: what its folders promise, and how its runs are judged. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { settings } from '../examples/services/shared/settings.ts';

@@ -1,4 +1,4 @@
-/** The settings that `dsp init` writes for a service. The gallery of examples runs with the same. */
+/** The settings that `dsp init` writes for a service. The gallery runs with the same. */
 import type { SettingsInput } from '../config/schema.ts';
 
 /**
