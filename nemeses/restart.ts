@@ -123,13 +123,15 @@ async function watch(
     () => 'ended' as const,
     () => 'ended' as const,
   );
+  const isOpen = async () =>
+    link !== undefined && (await links.closedPorts(link, portTimeoutMs)).length === 0;
   let openNs = sent.atNs;
-  let closedNs = link === undefined ? sent.atNs : Number.POSITIVE_INFINITY;
-  while (!Number.isFinite(closedNs)) {
-    if ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) === 'ended') break;
+  let closedNs = Number.POSITIVE_INFINITY;
+  // It goes on after a port seems closed: on a busy host, that may have been a timeout.
+  while ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) !== 'ended') {
     const askedNs = clock.now();
-    if ((await links.closedPorts(link!, portTimeoutMs)).length === 0) openNs = askedNs;
-    else closedNs = clock.now();
+    if (await isOpen()) [openNs, closedNs] = [askedNs, Number.POSITIVE_INFINITY];
+    else closedNs = Math.min(closedNs, clock.now());
   }
   const { by, atNs, ...how } = await ended;
   const sinceSignal = (ns: number): number => Math.ceil((ns - sent.atNs) / nsPerMs);
@@ -139,7 +141,7 @@ async function watch(
     endedBy: by,
     ...how,
     tookMs: sinceSignal(atNs),
-    listenedMs: sinceSignal(wasOpenToTheEnd ? atNs : openNs),
+    listenedMs: sinceSignal(wasOpenToTheEnd ? Math.max(atNs, openNs) : openNs),
   };
 }
 

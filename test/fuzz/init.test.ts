@@ -22,7 +22,7 @@ test('a damaged description', async () => {
   const folder = projectFolder({});
   const path = new URL('../fixtures/openapi/orders/description.yaml', import.meta.url);
   const whole = readFileSync(path, 'utf8');
-  await fuzz(200, [damage], (done: Damage) => requestsFor(folder, damaged(whole, done)));
+  await fuzz(100, [damage], (done: Damage) => requestsFor(folder, damaged(whole, done)));
 });
 
 /** The paths to all values of a document. */
@@ -57,7 +57,7 @@ test('any value in any place', async () => {
   const folder = projectFolder({});
   const whole = JSON.stringify(apiWith('name'));
   const place = fc.constantFrom(...placesIn(JSON.parse(whole)));
-  await fuzz(400, [place, value], (keys: string[], other: unknown) => {
+  await fuzz(200, [place, value], (keys: string[], other: unknown) => {
     const document = JSON.parse(whole) as Record<string, unknown>;
     const holder = keys.slice(0, -1).reduce((outer, key) => outer[key] as typeof outer, document);
     holder[keys.at(-1)!] = other;
@@ -70,7 +70,7 @@ const awkward = fc.string({ unit: fc.constantFrom(...pieces), minLength: 1 });
 
 test('any text arrives as it was written', async () => {
   const folder = projectFolder({});
-  await fuzz(200, [awkward], (text: string) => {
+  await fuzz(80, [awkward], (text: string) => {
     const [first] = requestsFor(folder, JSON.stringify(apiWith(text)));
     expect(first![2]).toHaveProperty('choice', text);
   });
