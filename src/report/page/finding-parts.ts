@@ -42,7 +42,7 @@ export function partIn(
   return partsByType.get(type)?.[rank];
 }
 
-/** The part of a transaction such as `T6` in an anomaly whose summary names a read and an append. */
+/** The part of a transaction, such as `T6`, in a lost or a missed append. */
 export function partOfTransaction(summary: string, name: string): Part | undefined {
   const [, how, reader, writer] =
     /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
