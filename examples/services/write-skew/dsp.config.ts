@@ -10,7 +10,7 @@ const bookings = defineWorkload({
   keys: 'fresh', // Requests race only while a room is free.
   actions: {
     book: ({ http, key, id }) => {
-      const from = 9 + (id % 4);
+      const from = 9 + (id % 8);
       return http.post(`/rooms/${key}/bookings`, { from, to: from + 3 });
     },
   },
