@@ -5,6 +5,7 @@
 import { fields } from '../core/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/timestamps.ts';
+import type { Injected } from '../core/simulated-record.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -13,6 +14,7 @@ import { drawnPeriods } from './drawn-periods.ts';
 import { drawnSequence } from './drawn-sequence.ts';
 import { drawnTransactions } from './drawn-transactions.ts';
 import type { FindingEvidence } from './evidence-model.ts';
+import { injectedMoments } from './injected-moments.ts';
 import type { LogsAround } from './logs.ts';
 import { markOf, runMarkOf } from './marks.ts';
 import { toUs } from './micros.ts';
@@ -41,6 +43,7 @@ export interface FindingContext {
   readonly startedAt?: string | undefined;
   /** Absent without recorded messages. */
   readonly spaceTime: SpaceTimeSources | undefined;
+  readonly injected?: Injected | undefined;
   readonly logs?: LogsAround | undefined;
 }
 
@@ -98,7 +101,10 @@ function toReportFinding(
     kind: finding.kind,
     summary: textOfLine(finding.summary, 2000),
     story: (finding.story ?? []).slice(0, sentencesMax).map((sentence) => textOfLine(sentence)),
-    moments: storyMoments(finding),
+    moments: [
+      ...storyMoments(finding),
+      ...injectedMoments(context.injected, moments.momentsUs.slice(0, operationsMax)),
+    ],
     timestampOriginUs: timestampOrigin(finding.type, context.startedAt),
     logs: context.logs?.(moments.momentsUs) ?? [],
     operations: [...places].slice(0, operationsMax),

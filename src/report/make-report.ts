@@ -73,6 +73,7 @@ export function makeReport(run: RunOnDisk): Report {
       originNs,
       spaceTime: spaceTimeSources(run, survey.marks, faults),
       startedAt: history?.header.startedAt,
+      injected: run.injected,
       logs: run.logs,
     }),
     leaders: leadersOf(elections, survey.marks, originNs, range.endUs),

@@ -8,11 +8,13 @@ import { join } from 'node:path';
 import { messageOf } from '../core/errors.ts';
 import type { RecordedHistory } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import type { Injected } from '../core/simulated-record.ts';
 import type { Trace } from '../core/trace.ts';
 import { type Message, readMessages } from '../store/messages.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readPlan, readVerdict } from '../store/read-run.ts';
 import { runFiles } from '../store/run-folder.ts';
+import { readSimulatedRecord } from '../store/simulated-record.ts';
 import { readTraces } from '../store/traces.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { type LogsAround, logsOf } from './logs.ts';
@@ -30,6 +32,7 @@ export interface RunOnDisk {
   readonly trace: Trace;
   /** Absent if the runtime does not see messages. */
   readonly messages: readonly Message[] | undefined;
+  readonly injected?: Injected | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
   /** What could not be read. Iterating over history and traces may add notices. */
@@ -46,7 +49,8 @@ export async function readRun(folder: string): Promise<RunOnDisk> {
   const messages = readSent(folder, notices);
   const files = await filesOf(folder);
   const logs = logsOf(folder, files, history?.header.originNs ?? 0, notices);
-  return { folder, plan, verdict, history, trace, messages, logs, files, notices };
+  const { injected } = readSimulatedRecord(folder);
+  return { folder, plan, verdict, history, trace, messages, injected, logs, files, notices };
 }
 
 function historyOf(folder: string, notices: string[]): RecordedHistory | undefined {
