@@ -21,14 +21,15 @@ test('lanes are in the order in which a request passes them', () => {
 test('log lines are those of its time and its nodes, with its id or about trouble', () => {
   const { logs } = drawnWith(
     [900, 'api-1', 'error: too early'],
-    [1001, 'api-1', 'served 170'],
+    [1001, 'api-1', '12:17:03 served 170 from 10.0.0.17'],
     [1006, 'api-2', 'error: another instance'],
     [1007, 'api-1', '{"level":40,"time":1798257737838,"pid":17,"msg":"retrying"}'],
     [1008, 'api-1', '{"level":40,"time":1798257737839,"pid":17,"msg":"retrying"}'],
-    [1030, 'worker', 'booked {"id":17}'],
+    [1020, 'worker', 'job refund-16 failed'],
+    [1030, 'worker', 'job refund-17 failed'],
     [2000, 'db', 'error: too late'],
   );
-  expect(logs.map(({ text }) => text)).toEqual(['{… "msg":"retrying"}', 'booked {"id":17}']);
+  expect(logs.map(({ text }) => text)).toEqual(['{… "msg":"retrying"}', 'job refund-17 failed']);
 });
 
 test('without such lines, any of its nodes at that time are shown', () => {

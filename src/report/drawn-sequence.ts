@@ -62,6 +62,9 @@ const withoutRoutine = (line: LogLine): LogLine => ({
   text: line.text.replace(/^\{("(level|time|timestamp|pid|hostname)":("[^"]*"|\d+),)+/, '{… '),
 });
 
+/** Not the parts of a date, a time, an address or a word. */
+const wholeNumbers = /(?<!\w|\d[.:-])\d+(?!\w|[.:-]\d)/g;
+
 const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
 
 /** The nearest lines with an action's id or about trouble, or else any. Alike ones count once. */
@@ -81,7 +84,7 @@ function linesOf(
     momentsUs.some((us) => timeUs >= us && timeUs <= us + lateUs);
   const ids = new Set(own.map(({ action }) => action.split(' ').at(-1)));
   const hasId = ({ text }: LogLine): boolean =>
-    text.split(/[^\w.:-]+|:(?<!\d:)/).some((word) => ids.has(word));
+    (text.match(wholeNumbers) ?? []).some((number) => ids.has(number));
   const rank = (line: LogLine): number => 2 * Number(hasId(line)) + Number(trouble.test(line.text));
   // The trouble of a worker may matter, but not that of another instance of a drawn role.
   const isNear = (line: LogLine): boolean =>

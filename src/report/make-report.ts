@@ -29,12 +29,8 @@ export function makeReport(run: RunOnDisk): Report {
   const survey = surveyOf(history?.entries ?? [], expected, namedEntries(verdict));
   const { operations } = survey;
   const roles = rolesOf(plan);
-  const faults = faultsOf(
-    survey.marks,
-    phases,
-    range.endUs,
-    roles?.flatMap(({ nodes }) => nodes),
-  );
+  const roleNodes = roles?.flatMap(({ nodes }) => nodes);
+  const faults = faultsOf(survey.marks, phases, range.endUs, roleNodes);
   const originNs = history?.header.originNs ?? 0;
   const { columns, lanes } = operationColumns(operations.shown, plan.concurrency);
   const { marks, count: markCount } = marksOf(run.trace, survey.marks, originNs);
