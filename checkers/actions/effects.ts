@@ -1,4 +1,4 @@
-/** Compares the ids that took effect with what clients were told. */
+/** Compares the ids that took effect with the outcomes that clients saw. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 
 export interface Effects {

@@ -80,7 +80,7 @@ function operationOf(
     summary: textOf(own['summary']) ?? '',
     parameters,
     body: method === 'get' || method === 'delete' ? undefined : body,
-    // The requirements are alternatives, and an empty one allows anybody.
+    // The requirements are alternatives, and an empty one allows every client.
     security: requirements.some(({ length }) => length === 0) ? [] : (requirements[0] ?? []),
     isDeprecated: own['deprecated'] === true,
     isStream: responseTypes.includes('text/event-stream'),

@@ -1,4 +1,4 @@
-/** The faults of a run that may concern an action, whoever injected them, in one list. */
+/** The faults of a run that may concern an action, from nemeses and the simulator. */
 import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { marksIn } from '../../core/history/entry-columns.ts';
 import { clientsHost } from '../../core/ids.ts';
