@@ -23,6 +23,18 @@ const claim = `UPDATE tasks SET claimed_until = now() + interval '3 seconds' WHE
   SELECT invoice FROM tasks WHERE claimed_until < now() ORDER BY invoice LIMIT 50
   FOR UPDATE SKIP LOCKED) RETURNING invoice, customer`;
 
+/** Waits out an outage of the database. Only for statements that are safe to repeat. */
+async function persist(statement, values) {
+  for (;;) {
+    try {
+      return await pool.query(statement, values);
+    } catch (error) {
+      console.error(`will retry: ${error.message}`);
+      await sleep(200);
+    }
+  }
+}
+
 async function workOnBatch() {
   const { rows: batch } = await pool.query(claim);
   if (batch.length === 0) return sleep(200);
@@ -30,12 +42,12 @@ async function workOnBatch() {
   for (const task of batch) {
     if (stopping) break;
     const store = 'INSERT INTO invoices VALUES ($1, $2) ON CONFLICT DO NOTHING';
-    await pool.query(store, [task.invoice, await render(task)]);
+    await persist(store, [task.invoice, await render(task)]);
     done.push(task);
   }
   // The bug: after SIGTERM the loop ends early, and the rest of the batch is deleted with it.
   const finished = (fixed ? done : batch).map((task) => task.invoice);
-  await pool.query('DELETE FROM tasks WHERE invoice = ANY($1)', [finished]);
+  await persist('DELETE FROM tasks WHERE invoice = ANY($1)', [finished]);
 }
 
 process.once('SIGTERM', () => {
@@ -47,7 +59,7 @@ await app.listen({ host: '0.0.0.0', port: 3000 });
 for (;;) {
   if (stopping) break;
   await workOnBatch().catch((error) => {
-    console.error(`batch failed: ${error.message}`);
+    console.error(`claim failed: ${error.message}`);
     return sleep(200);
   });
 }

@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { pool } from '../shared/db.js';
 
 const fixed = process.env.FIXED === 'true';
-const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 500 });
+const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 1000 });
 redis.on('error', (error) => console.error(`redis: ${error.message}`));
 const app = express().use(express.json());
 
@@ -17,8 +17,11 @@ const unlock = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call(
 /** Returns the result of `work`, or false if the lock stays taken. */
 async function withLock(name, work) {
   const owner = randomUUID();
-  for (let attempt = 0; !(await redis.set(name, owner, 'PX', lockMs, 'NX')); attempt++) {
-    if (attempt === 30) return false;
+  for (let attempt = 0; ; attempt++) {
+    // ioredis sends a command again if its reply was lost, so the holder may be this request.
+    const holder = await redis.set(name, owner, 'PX', lockMs, 'NX', 'GET');
+    if (holder === null || holder === owner) break;
+    if (attempt === 40) return false;
     await sleep(20);
   }
   try {
