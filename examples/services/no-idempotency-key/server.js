@@ -11,7 +11,7 @@ async function charge(order, amount) {
     method: 'POST',
     headers: { 'content-type': 'application/json', ...key },
     body: JSON.stringify({ order, amount }),
-    signal: AbortSignal.timeout(500),
+    signal: AbortSignal.timeout(2000),
   });
   if (!response.ok) throw new Error(`the provider answered ${response.status}`);
   return response.json();
