@@ -6,12 +6,12 @@ import { Redis } from 'ioredis';
 import { pool } from '../shared/db.js';
 
 const fixed = process.env.FIXED === 'true';
-const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 1000 });
+const redis = new Redis(process.env.REDIS_URL);
 redis.on('error', (error) => console.error(`redis: ${error.message}`));
 const app = express().use(express.json());
 
-/** Fifteen times as long as the work takes. The lock must expire, because its holder may die. */
-const lockMs = 300;
+/** Over ten times as long as the work takes. The lock must expire, because its holder may die. */
+const lockMs = 400;
 const unlock = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end`;
 
 /** Returns the result of `work`, or false if the lock stays taken. */
@@ -32,15 +32,26 @@ async function withLock(name, work) {
   }
 }
 
-/** Stands for a call to a pricing service. */
-const priceOf = (items) => sleep(15, items.length * 100);
+async function totalOf(cart, items) {
+  const price = await sleep(30, items.length * 100); // Stands for a call to a pricing service.
+  return price - Number(await redis.get(`discount:cart:${cart}`));
+}
 
-/** The bug: a holder that was paused writes although its lock has expired. */
+/** Tries a write once more if the connection fails. Storing the same cart twice looks harmless. */
+function save(statement, values) {
+  return pool.query(statement, values).catch(async (error) => {
+    console.error(`will retry the write to cart ${values[0]}: ${error.message}`);
+    await sleep(500);
+    return pool.query(statement, values);
+  });
+}
+
+/** The bug: a holder that was held up writes although its lock has expired. */
 async function addItem(cart, item) {
   const { rows } = await pool.query('SELECT items FROM carts WHERE id = $1', [cart]);
   const items = [...rows[0].items, item];
   const write = 'UPDATE carts SET items = $2, total = $3 WHERE id = $1';
-  await pool.query(write, [cart, items, await priceOf(items)]);
+  await save(write, [cart, items, await totalOf(cart, items)]);
   return true;
 }
 
@@ -50,8 +61,11 @@ async function addItemWithFence(cart, item) {
   const { rows } = await pool.query(read, [cart]);
   const items = [...rows[0].items, item];
   const write = 'UPDATE carts SET items = $2, total = $3 WHERE id = $1 AND fence = $4';
-  const { rowCount } = await pool.query(write, [cart, items, await priceOf(items), rows[0].fence]);
-  return rowCount === 1;
+  const total = await totalOf(cart, items);
+  const { rowCount } = await save(write, [cart, items, total, rows[0].fence]);
+  // Not a refusal: an earlier attempt may have been stored.
+  if (rowCount === 0) throw new Error(`cart ${cart} has a newer holder`);
+  return true;
 }
 
 app.post('/carts/:cart/items', async (request, response) => {
