@@ -10,7 +10,7 @@ import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts
 import { shownList } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareEffects, type Effects } from './effects.ts';
-import { andOthers, type Part, resultOf } from './parts.ts';
+import { type Part, resultOf } from './parts.ts';
 
 export const once: NamedChecker = {
   name: 'once',
@@ -38,13 +38,11 @@ function judge(
       verdict: unknown('check-failed'),
       summary: `once.${action} returned ${shownList(foreign)}, and no action had such an id`,
     };
-  const groups = violationsIn(effects, unfinished === undefined).filter((each) => each.length > 0);
-  const [first] = groups;
+  const findings = violationsIn(effects, unfinished === undefined);
+  const [first] = findings;
   if (first !== undefined) {
-    const verb =
-      first[0]!.type === 'acknowledged-but-lost' ? (first.length > 2 ? 'are' : 'is') : 'did';
-    const summary = first[0]!.summary + andOthers(first.length - 1, verb);
-    return { verdict: invalid('safety'), summary, findings: groups.flat() };
+    const all = findings.length > 1 ? `; ${grouped(findings.length)} violations in all` : '';
+    return { verdict: invalid('safety'), summary: first.summary + all, findings };
   }
   if (missing.length > 0) {
     const why =
@@ -61,20 +59,26 @@ function judge(
   };
 }
 
-function violationsIn({ repeated, refused, missing }: Effects, isFinal: boolean): Finding[][] {
+/** The quickest duplicate comes first, because the fewest unrelated faults overlap it. */
+function violationsIn({ repeated, refused, missing }: Effects, isFinal: boolean): Finding[] {
   const times = (count: number) => (count === 2 ? 'twice' : `${grouped(count)} times`);
   return [
-    repeated.map((each) =>
-      finding('took-effect-twice', each, each.count, `took effect ${times(each.count)}`),
-    ),
-    (isFinal ? missing : []).map((each) =>
+    ...repeated
+      .toSorted((a, b) => durationOf(a) - durationOf(b))
+      .map((each) =>
+        finding('took-effect-twice', each, each.count, `took effect ${times(each.count)}`),
+      ),
+    ...(isFinal ? missing : []).map((each) =>
       finding('acknowledged-but-lost', each, 0, 'was acknowledged and is lost'),
     ),
-    refused.map((each) =>
+    ...refused.map((each) =>
       finding('refused-but-took-effect', each, 1, `failed (${each.error}) and yet took effect`),
     ),
   ];
 }
+
+const durationOf = ({ callNs, returnNs }: PerformedAction): number =>
+  Math.min(returnNs - callNs, Number.MAX_SAFE_INTEGER);
 
 const finding = (
   type: string,

@@ -35,7 +35,3 @@ export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
     ),
   };
 }
-
-/** `, and so did 3 others`. */
-export const andOthers = (count: number, verb: string): string =>
-  count === 0 ? '' : `, and so ${verb} ${count === 1 ? '1 other' : `${count} others`}`;

@@ -12,7 +12,9 @@ export function explanationOf({
   if (verdict === 'invalid') return findings[0]?.story ?? [];
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
-    return ['Next: fix the workload and run again (more in docs/actions.md).'];
+    return [
+      'Next: fix the workload, or the service if it fails even for one client (more in docs/actions.md).',
+    ];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
   return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];
 }
