@@ -32,7 +32,7 @@ export function compareEffects(
   return {
     repeated: own
       .filter(({ id }) => (counts.get(id) ?? 0) > 1)
-      .map((each) => ({ ...each, count: counts.get(each.id)! })),
+      .map((each) => Object.assign({ count: counts.get(each.id)! }, each)),
     refused: ended('fail').filter(isThere),
     missing: ended('ok').filter((each) => !isThere(each)),
     foreign: [...counts.keys()].filter((id) => !known.has(id)),

@@ -53,4 +53,4 @@ export const actionMarks = <Name extends keyof ActionMarks>(
 ): (Partial<ActionMarks[Name]> & { readonly index: number })[] =>
   marks
     .filter(({ process, f }) => process === phaseProcess && f === name)
-    .map(({ index, value }) => ({ ...(value as Partial<ActionMarks[Name]>), index }));
+    .map(({ index, value }) => Object.assign({}, value as Partial<ActionMarks[Name]>, { index }));

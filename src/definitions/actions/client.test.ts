@@ -218,7 +218,10 @@ describe('what an action throws', () => {
   test.each([
     new Error('Connection terminated'),
     new TypeError('fetch failed', { cause: 'reset' }),
-  ])('is only an unknown outcome if it may come from a fault: %s', async (error) => {
-    expect(await performed(() => Promise.reject(error))).toMatchObject({ type: 'info', notes: [] });
+  ])('is only an unknown outcome if it may come from a fault: %s', async (thrown) => {
+    expect(await performed(() => Promise.reject(thrown))).toMatchObject({
+      type: 'info',
+      notes: [],
+    });
   });
 });
