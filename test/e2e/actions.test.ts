@@ -44,7 +44,7 @@ describe('in the simulator', () => {
     ['--option mode=refuses', /^deposit \d*7 failed \(HTTP 409\) and yet took effect/],
     ['--option mode=local-keys --nemesis duplicate-request', /^deposit \d+ took effect twice/],
     ['--option mode=drops --workload read-back', /failed an assertion: .* is not in its wallet/],
-    ['--option mode=drops --workload as-a-set', /elements are lost/],
+    ['--option mode=drops --workload as-a-set', /known to be in the set are lost/],
     ['--workload seats', /^the invariant "noDoubleBooking" is broken: expected \[\], got/],
     ['--workload seats-during', /^the invariant "noDoubleBooking" is broken under load/],
   ])('a bug is found: %s', async (flags, words) => {
@@ -76,7 +76,7 @@ describe('in the simulator', () => {
   test('a failure is judged again without the configuration, and shrinks to one action', async () => {
     const { folder, summary } = await simulated('--option mode=twice');
     const checked = await dsp(`check ${folder} --json`);
-    expect(JSON.parse(checked.stdout)).toMatchObject({ verdict: 'invalid', summary });
+    expect(JSON.parse(checked.stdout)).toMatchObject([{ verdict: 'invalid', summary }]);
     expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('["POST /wallets/');
     const shrunk = await dsp(`shrink ${folder} ${config}`);
     expect(shrunk.stdout + shrunk.stderr).toMatch(/\b1 operation\b/);

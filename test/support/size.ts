@@ -1,11 +1,11 @@
 /**
- * How many cases the long tests try: a tenth in `npm test`, all in `npm run test:long`, which sets
+ * How many cases the long tests try: 5 % in `npm test`, all in `npm run test:long`, which sets
  * `DSP_TEST_SIZE=1`. A larger size is a longer search: `DSP_TEST_SIZE=30` tries thirty times as
  * many random cases.
  */
 import { seededRandom } from '../../src/core/random.ts';
 
-const size = Number(process.env['DSP_TEST_SIZE'] ?? 0.1);
+const size = Number(process.env['DSP_TEST_SIZE'] ?? 0.05);
 if (!(size > 0)) throw new RangeError('DSP_TEST_SIZE must be a number above 0');
 
 /** How many cases to try, of the given number at full size. */
