@@ -43,7 +43,10 @@ function refusal(nemesis: Nemesis, options: Options, roles?: readonly PlannedRol
   return 'accepted';
 }
 
-const all: readonly Nemesis[] = Object.values(nemeses);
+/** duplicate-request strikes actions, not nodes. */
+const all: readonly Nemesis[] = Object.values(nemeses).filter(
+  ({ family }) => family !== 'duplicate-request',
+);
 const aimingAtNodes = all.filter((nemesis) => nemesis !== succession);
 
 describe('without a target', () => {

@@ -18,6 +18,8 @@ const drawn = (nemesis: Nemesis, options: Readonly<Record<string, string>> = {})
 describe.each(all)('%s', (family, nemesis) => {
   test('draws the same faults from the same seed, and others from another', () => {
     expect(firstFaults(nemesis, 'a')).toEqual(firstFaults(nemesis, 'a'));
+    // Its faults are all alike: the seed decides for each action whether it is repeated.
+    if (family === 'duplicate-request') return;
     expect(firstFaults(nemesis, 'a')).not.toEqual(firstFaults(nemesis, 'b'));
   });
 
@@ -30,7 +32,9 @@ describe.each(all)('%s', (family, nemesis) => {
 describe.each(aimed)('the targets of %s', (family, nemesis) => {
   test('are all drawn where nothing is said', () => {
     const seen = new Set(drawn(nemesis).map(({ target }) => target));
-    const names: readonly string[] = family.endsWith('-link') ? linkTargetNames : targetNames;
+    const names: readonly string[] = /-link$|^lost-reply$/.test(family)
+      ? linkTargetNames
+      : targetNames;
     expect([...seen].toSorted()).toEqual(names.toSorted());
   });
 

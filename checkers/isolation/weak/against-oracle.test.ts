@@ -10,7 +10,7 @@ import { anomaliesOf, checkSteps, judged, overlapping } from '../check.fixture.t
 import { shuffledHistories } from '../shuffled.fixture.ts';
 import { type WeakLevel, weakLevels } from './levels.ts';
 
-const runs = scaled(400);
+const runs = Math.max(40, scaled(400));
 
 const all = shuffledHistories('weak', runs);
 
