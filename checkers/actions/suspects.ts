@@ -12,19 +12,36 @@ export function suspectsOf(
   operations: readonly PerformedAction[],
   isRecent: boolean,
 ): readonly PerformedAction[] {
-  const [first = []] = rows;
   const writes = operations.filter(mayHaveWritten);
-  const named = writes.filter(({ id }) => first.includes(id));
+  const byKey = Map.groupBy(writes, ({ key }) => String(key));
+  // A small number may be a key or an id. All rows together show what their first column holds.
+  const isKeyFirst = rows.every(([value]) => byKey.has(String(value)));
+  const groups = rows
+    .map((row) => suspectsIn(row, { writes, byKey, isKeyFirst, isRecent }))
+    .filter((group) => group.length > 0);
+  // Queries return rows in any order, and the fewest faults precede the earliest.
+  return groups.toSorted((a, b) => a[0]!.index - b[0]!.index)[0] ?? [];
+}
+
+interface Candidates {
+  readonly writes: readonly PerformedAction[];
+  readonly byKey: ReadonlyMap<string, readonly PerformedAction[]>;
+  readonly isKeyFirst: boolean;
+  readonly isRecent: boolean;
+}
+
+function suspectsIn(
+  row: readonly unknown[],
+  { writes, byKey, isKeyFirst, isRecent }: Candidates,
+): readonly PerformedAction[] {
+  const named = writes.filter(({ id }) => row.includes(id));
   const namedTogether = [...Map.groupBy(named, ({ key }) => key).values()]
     .map((same) => overlapping(same, isRecent))
     .find((group) => group.length > 0);
   if (namedTogether !== undefined) return namedTogether;
-  // A small number may be a key or an id. The other rows show what the column holds.
-  const byKey = Map.groupBy(writes, ({ key }) => String(key));
-  const isKeyFirst = rows.every(([value]) => byKey.has(String(value)));
-  const withId = named.find(({ id }) => id === first[0]);
+  const withId = named.find(({ id }) => id === row[0]);
   if (!isKeyFirst && withId !== undefined) return [withId];
-  const onKey = first.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
+  const onKey = row.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
   if (onKey === undefined) return named.slice(0, 1);
   const succeeded = onKey.filter(({ outcome }) => outcome === 'ok');
   const race = [succeeded, onKey].map((each) => overlapping(each, isRecent));

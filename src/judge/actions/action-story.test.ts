@@ -98,6 +98,41 @@ describe('without its calls', () => {
     ]);
   });
 
+  describe('among many actions', () => {
+    const ids = [17, 18, 19, 20, 21, 22, 23, 24];
+    const all = ids.map((id, at) => deposit(id, 'api-1', [100 + 1000 * at, 112 + 1000 * at]));
+    const lost = (request: string, count: number) =>
+      ids.slice(0, count).map((_, at) => [105 + 1000 * at, 'api-1', 'db', request] as const);
+    const story = (type: string, found: number[], ...faults: (typeof all)[number][]) => {
+      const value = { action: 'deposit', ids: found };
+      const mark = { timeNs: 10e9, process: 'phase', type: 'info', f: 'once', value } as const;
+      return told(type, [17], [...all, ...faults, [mark]])!.story![1];
+    };
+
+    test('the fault that only the failed ones met is named alone', () => {
+      const faults = lostReplies(...lost('INSERT', 8), ...lost('COMMIT', 3));
+      expect(story('took-effect-twice', [...ids, 17, 18, 19], faults)).toBe(
+        `While it ran: ${commit}. Of 3 actions with this violation, 100 % met such a fault; of the others, 0 %.`,
+      );
+    });
+
+    test('a fault that all met, or too few failures, allow no such claim', () => {
+      const [always, twice] = [
+        lostReplies(...lost('COMMIT', 8)),
+        lostReplies(...lost('COMMIT', 2)),
+      ];
+      expect(story('took-effect-twice', [...ids, 17, 18, 19], always)).toMatch(/^On its path/);
+      expect(story('took-effect-twice', [...ids, 17, 18], twice)).toMatch(/^On its path/);
+    });
+
+    test('a later fault of another instance counts, beside one that coincides', () => {
+      const paused = fault('pause', 2300, 2350, { after: { db: 'paused' } });
+      expect(story('acknowledged-but-lost', ids.slice(3), kill('api-2', 2200), paused)).toMatch(
+        /^2.1 s later: kill of api-2\. .* within 2.5 s; .* 2.2 s later: pause of db \(100 % and 0 %/,
+      );
+    });
+  });
+
   test('other findings, and invariants that name no action, are left alone', () => {
     expect(told('lost-element', [17], [own])).toBeUndefined();
     expect(told('invariant-broken', [], [own])).toBeUndefined();

@@ -17,6 +17,7 @@ import {
   outcomeWords,
 } from './action.ts';
 import { callStory, strikeAt } from './call-story.ts';
+import { commonFault } from './common-fault.ts';
 import { type Outlook, pathStory } from './path-story.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
@@ -24,22 +25,34 @@ import { type Strike, strikesIn } from './strikes.ts';
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
   let strikes: readonly Strike[] | undefined;
+  // The comparison reads the whole history, so only the first finding of each type gets it.
+  const firsts = new Map<string, number | undefined>();
   return (finding) => {
     const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
     strikes ??= strikesIn(input);
-    const { story, steps } = told(finding, actions, strikes, input);
+    const { type, entries } = finding;
+    if (!firsts.has(type)) firsts.set(type, entries[0]);
+    const { story, steps } = told(
+      finding,
+      actions,
+      strikes,
+      input,
+      firsts.get(type) === entries[0],
+    );
     return { ...finding, story, sequence: arranged(steps) };
   };
 }
 
 /** The terminal shows three sentences, so there are no more. */
 function told(
-  { type }: Finding,
+  finding: Finding,
   actions: readonly Action[],
   strikes: readonly Strike[],
   input: StoryInput,
+  isFirst: boolean,
 ): { story: string[]; steps: SequenceStep[] } {
+  const { type } = finding;
   const [action, other] = actions as [Action, Action?];
   const calls = actions.map(({ id }) => (input.calls ?? []).filter((call) => call.action === id));
   const own = other === undefined ? callStory(calls[0]!, strikes) : undefined;
@@ -61,7 +74,10 @@ function told(
   const relevant = calls.every((each) => each.length > 0)
     ? strikes.filter((strike) => !isOfOthers(strike) || isBehind(strike, calls.flat()))
     : strikes;
-  const onPath = pathStory(actions, relevant, outlookOf(type, actions), input);
+  const isCompared = isFirst && other === undefined && own === undefined && copied.length === 0;
+  const onPath =
+    (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
+    pathStory(actions, relevant, outlookOf(type, actions), input);
   const between = [...copied, ...(own?.sentences ?? [])].join(' ');
   const undrawn = onPath.strikes.filter(
     (strike) => strike.connection === undefined || !ofCalls.has(strike),

@@ -16,7 +16,7 @@ export interface PathStory {
   readonly strikes: readonly Strike[];
 }
 
-const namedMax = 3;
+const namedMax = 2;
 
 /** How long a node or a worker usually goes on with a request after its client has left. */
 const lateNs = 2 * nsPerSecond;

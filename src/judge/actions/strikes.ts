@@ -84,7 +84,10 @@ function nameOf(fault: Disturbance, nodes: readonly string[]): string {
 }
 
 /** The action's node and the roles behind it. Without roles, any node may work for any other. */
-export function pathOf({ node, copy }: Action, { topology, nodes }: StoryInput): Set<string> {
+export function pathOf(
+  { node, copy }: Pick<Action, 'node' | 'copy'>,
+  { topology, nodes }: StoryInput,
+): Set<string> {
   const own = topology?.roles.find((role) => role.nodes.some((each) => each === node));
   if (own === undefined || own.replicated === true) return new Set(nodes);
   return new Set(

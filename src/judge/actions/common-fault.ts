@@ -1,0 +1,177 @@
+/**
+ * The kind of fault that sets the failed actions apart from those that went well. With several
+ * nemeses a single action meets many faults, and only the comparison shows which one matters.
+ */
+import { compareEffects } from '../../../checkers/actions/effects.ts';
+import { actionMarks } from '../../core/action-marks.ts';
+import { durationText } from '../../core/duration.ts';
+import { fields } from '../../core/fields.ts';
+import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
+import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
+import { clientsHost } from '../../core/ids.ts';
+import { grouped } from '../../core/numbers.ts';
+import { nsPerMs } from '../../core/time.ts';
+import type { Finding } from '../../core/verdict.ts';
+import type { StoryInput } from '../story-input.ts';
+import type { Action } from './action.ts';
+import type { PathStory } from './path-story.ts';
+import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
+
+/** How long after an action a fault may still reach its work. */
+const windowsNs = [0, 50, 250, 1000, 2500, 5000].map((ms) => ms * nsPerMs);
+/** Fewer failures, or a smaller difference between the shares, may be chance. */
+const failuresMin = 3;
+const differenceMin = 0.4;
+/** Faults that coincide cannot be told apart, so one that explains almost as much is named too. */
+const runnerUpGapMax = 0.2;
+/** Replies are lost all over at once, so those that the action's node waited for are preferred. */
+const ownLinkBonus = 0.15;
+/** Over a longer time, a lost reply only shows that the nemesis was active. */
+const lostReplyLagNsMax = 250 * nsPerMs;
+const sampleMax = 300;
+
+interface Met {
+  readonly strike: Strike;
+  /** From the end of the action; 0 while it ran. */
+  readonly lagNs: number;
+}
+
+/** The shares of failed and of other actions that met a kind of fault within the window. */
+interface Comparison extends Met {
+  readonly windowNs: number;
+  readonly failed: number;
+  readonly others: number;
+}
+
+type Timed = Pick<PerformedAction, 'node' | 'callNs' | 'returnNs'>;
+
+/** Undefined if no kind stands out, or if `action` did not meet it. */
+export function commonFault(
+  finding: Finding,
+  action: Action,
+  strikes: readonly Strike[],
+  input: StoryInput,
+): PathStory | undefined {
+  const operations = actionsIn(eachEntry(input.history));
+  const failedIds = new Set(failedIdsOf(finding, action, operations, input));
+  const alike = operations.filter((each) => each.action === action.invoke.f && each.node);
+  const failed = alike.filter(({ id }) => failedIds.has(id));
+  const others = alike.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
+  if (failed.length < failuresMin || others.length < failuresMin) return undefined;
+  const metBy = (each: Timed) => faultsMet(each, strikes, input);
+  const [ofFailed, ofOthers] = [sample(failed).map(metBy), sample(others).map(metBy)];
+  const own = metBy({ node: action.node, callNs: action.fromNs, returnNs: action.toNs });
+  const ranked = [...own]
+    .flatMap(([kind, met]) =>
+      windowsOf(met).map((windowNs): Comparison => {
+        const share = (all: readonly Map<string, Met>[]): number =>
+          all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
+        return { ...met, windowNs, failed: share(ofFailed), others: share(ofOthers) };
+      }),
+    )
+    .filter((each) => each.failed - each.others >= differenceMin)
+    .toSorted((a, b) => scoreOf(b, action) - scoreOf(a, action));
+  const [best] = ranked;
+  if (best === undefined) return undefined;
+  const named = [best, ...ranked.filter((each) => isRunnerUp(each, best, action)).slice(0, 1)];
+  return {
+    sentence: named
+      .map((each, at) => sentenceOf(each, at === 0 ? failed.length : undefined))
+      .join(' '),
+    strikes: named.map(({ strike }) => strike),
+  };
+}
+
+const windowsOf = ({ strike, lagNs }: Met): number[] =>
+  windowsNs.filter((ns) => ns >= lagNs && (!strike.connection || ns <= lostReplyLagNsMax));
+
+const scoreOf = ({ failed, others, strike }: Comparison, { node }: Action): number =>
+  failed - others + (strike.connection?.from === node ? ownLinkBonus : 0);
+
+const isRunnerUp = (other: Comparison, best: Comparison, action: Action): boolean =>
+  other.strike.connection === undefined &&
+  familyOf(other.strike) !== familyOf(best.strike) &&
+  scoreOf(best, action) - scoreOf(other, action) <= runnerUpGapMax;
+
+const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;
+
+/** `count` is the number of failed actions, which is given once. */
+function sentenceOf(
+  { strike, lagNs, windowNs, failed, others }: Comparison,
+  count?: number,
+): string {
+  const when = lagNs === 0 ? 'While it ran' : `${durationText(lagNs)} later`;
+  const within = windowNs === 0 ? '' : ` within ${durationText(windowNs)}`;
+  const shares =
+    count === undefined
+      ? ` (${percent(failed)} and ${percent(others)}${within})`
+      : `. Of ${grouped(count)} actions with this violation, ${percent(failed)} met such a fault${within}; of the others, ${percent(others)}`;
+  return `${when}: ${strike.text}${shares}.`;
+}
+
+const percent = (share: number): string => `${Math.round(100 * share)} %`;
+
+const sample = <T>(all: readonly T[]): T[] =>
+  all.filter((_, at) => at % Math.ceil(all.length / sampleMax) === 0);
+
+/** Findings are cut to a few, so the marks are read again. */
+function failedIdsOf(
+  { type, details }: Finding,
+  { invoke, id }: Action,
+  operations: readonly PerformedAction[],
+  { history }: StoryInput,
+): readonly unknown[] {
+  const marks = marksIn(history);
+  if (type === 'invariant-broken') {
+    const { markIndex } = fields(details);
+    const mark = actionMarks(marks, 'invariant').find(({ index }) => index === markIndex);
+    const leading = mark?.failure?.rows?.map(([first]) => first) ?? [];
+    return leading.includes(id) ? leading : [];
+  }
+  const ids = actionMarks(marks, 'once').find((mark) => mark.action === invoke.f)?.ids ?? [];
+  const { repeated, missing, refused } = compareEffects(invoke.f, ids, operations);
+  const failed = {
+    'took-effect-twice': repeated,
+    'acknowledged-but-lost': missing,
+    'refused-but-took-effect': refused,
+  }[type];
+  return ids.length === 0 ? [] : (failed ?? []).map((each) => each.id);
+}
+
+/** The first fault of each kind, from the action's start on. */
+function faultsMet(
+  { node, callNs, returnNs }: Timed,
+  strikes: readonly Strike[],
+  input: StoryInput,
+): Map<string, Met> {
+  const path = pathOf({ node, copy: undefined }, input);
+  const met = new Map<string, Met>();
+  for (const strike of strikes) {
+    if (!overlaps(strike, callNs, returnNs + windowsNs.at(-1)!)) continue;
+    for (const kind of kindsOf(strike, path, input))
+      if (!met.has(kind)) met.set(kind, { strike, lagNs: Math.max(0, strike.fromNs - returnNs) });
+  }
+  return met;
+}
+
+/** Instances of a role count as one. A lost reply is of its request's kind, and of its link's. */
+function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryInput): string[] {
+  const roleOf = (host: string): string =>
+    topology?.roles.find(({ nodes }) => nodes.some((node) => node === host))?.name ?? host;
+  if (strike.connection !== undefined) {
+    const { from, to, request = '' } = strike.connection;
+    if (from === clientsHost || !isOn(strike, path)) return [];
+    const link = `${roleOf(from)} ${roleOf(to)}`;
+    return [...(isHandshake(request) ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
+  }
+  // Another instance may have taken the action's work from a queue, so its faults count too.
+  return [...(strike.touched ?? [])].flatMap((touched) => {
+    const hosts = touched.split('→');
+    const kind = `${familyOf(strike)} ${hosts.map(roleOf).join(' ')}`;
+    return hosts.every((host) => path.has(host)) ? [`own ${kind}`, kind] : [kind];
+  });
+}
+
+/** A new connection follows a lost reply, and loses some of its own. */
+const isHandshake = (request: string): boolean =>
+  /^(a request|login|AUTH|HELLO|INFO|CLIENT|PING)\b/.test(request);
