@@ -115,7 +115,7 @@ test('a lost action names the kill of its node', async () => {
     `--workload orders --nemesis kill --option kill.target=api ${calm}`,
   );
   const [, node] = /at (api-\d): POST \/orders → 202/.exec(finding.story![0]!)!;
-  expect(finding.story!.at(-1)).toMatch(new RegExp(`afterwards: kill of .*${node}`));
+  expect(finding.story!.at(-1)).toMatch(new RegExp(`later: kill of .*${node}`));
 });
 
 test('a run that passes is not repeated for its calls', async () => {

@@ -66,7 +66,8 @@ export function commonFault(
       windowsOf(met).map((windowNs): Comparison => {
         const share = (all: readonly Map<string, Met>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
-        return { ...met, windowNs, failed: share(ofFailed), others: share(ofOthers) };
+        const { strike, lagNs } = met;
+        return { strike, lagNs, windowNs, failed: share(ofFailed), others: share(ofOthers) };
       }),
     )
     .filter((each) => each.failed - each.others >= differenceMin)
