@@ -51,6 +51,16 @@ describe('bank', () => {
     );
   });
 
+  test('a wrong total names the transfer of its difference, since the last right total', async () => {
+    const other = ['0 invoke transfer {"from":1,"to":0,"amount":2}', '0 ok transfer null'];
+    const lines = [...moved, ...read('[5,15]'), ...moved, ...other, ...read('[2,13]')];
+    const [finding] = (await judged('bank', lines, { total: 20 })).findings;
+    expect(finding!.entries).toEqual([8, 4]);
+    expect(finding!.story![0]).toMatch(
+      /The difference, 5, is the amount of a transfer by client 0 /,
+    );
+  });
+
   test('an overdrawn account is a violation, unless it may be', async () => {
     const lines = [...moved, ...read('{"0":-5,"1":25}')];
     expect(await judged('bank', lines)).toMatchObject({
@@ -104,7 +114,7 @@ test('a correct bank never fails, and money that is made in any read is found th
       const value = { ...balances, [account]: balances[account]! + 1 };
       const planted = historyOf(entries.with(one.index, { ...one, value }));
       const { findings } = await judged('bank', planted, { total: 30 });
-      expect(findings.map(({ entries }) => entries)).toEqual([[operationOf(entries, one)]]);
+      expect(findings.map(({ entries }) => entries[0])).toEqual([operationOf(entries, one)]);
       // Without a known total the reads must agree, so a wrong read shows if there is another one.
       if (reads.length > 1) expect(await verdictOf('bank', planted)).toMatch(/^invalid/);
     }),

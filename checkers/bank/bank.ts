@@ -21,6 +21,7 @@ import { decidedLevels, excludedBy } from '../isolation/levels/levels.ts';
 import { levelOf } from '../isolation/options.ts';
 import { accountFindings, firstTransfers } from './accounts.ts';
 import { type Balances, balancesIn } from './balances.ts';
+import { suspectsOf } from './suspect.ts';
 
 /**
  * `total`: the sum of all accounts; if absent, all reads must agree on one. `negativeBalances`:
@@ -79,7 +80,9 @@ function judge(
     ...(negativeBalances ? [] : overdrawnFindings(read)),
   ]);
   return {
-    findings: findings.map((each, place) => (place === 0 ? withTransfers(each, reads, ok) : each)),
+    findings: findings.map((each, place) =>
+      place === 0 ? withTransfers(each, reads, operations, total ?? first!.total) : each,
+    ),
     figures: { reads: reads.length, transfersOk },
     ...vacuityOf(ok, total),
   };
@@ -89,19 +92,26 @@ function judge(
 function withTransfers(
   finding: Finding,
   reads: readonly Balances[],
-  ok: readonly Operation[],
+  operations: readonly Operation[],
+  due: number,
 ): Finding {
   if (finding.type !== 'wrong-total') return finding;
-  const { operation } = reads.find((read) => read.operation.invokeIndex === finding.entries[0])!;
-  const during = ok.filter(
-    ({ f, invokeIndex, completeIndex }) =>
+  const wrong = reads.find((read) => read.operation.invokeIndex === finding.entries[0])!;
+  const { operation } = wrong;
+  const during = operations.filter(
+    ({ f, outcome, invokeIndex, completeIndex }) =>
       f === 'transfer' &&
+      outcome === 'ok' &&
       invokeIndex < operation.completeIndex! &&
       completeIndex! > operation.invokeIndex,
   );
+  const overlap = `${counted(during.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`;
+  const [suspect, ...others] = suspectsOf(wrong, reads, operations, due);
+  if (suspect === undefined) return withStory(finding, overlap);
+  const alike = others.length === 0 ? '' : `, and of ${counted(others.length, 'earlier one')}`;
   return withStory(
-    finding,
-    `${counted(during.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`,
+    { ...finding, entries: [...finding.entries, suspect.invokeIndex] },
+    `${overlap} The difference, ${Math.abs(wrong.total - due)}, is the amount of a transfer by client ${suspect.process}${alike} since the last right total.`,
   );
 }
 

@@ -30,11 +30,14 @@ const partsByType = new Map<string, readonly Part[]>([
   ['repeated-event', [wrong('has an event twice')]],
 ]);
 
-/** `rank` is the operation's position in the evidence. */
+/** `rank` is the operation's position in the evidence, and `f` its function. */
 export function partIn(
   { type, checker }: Pick<ReportFinding, 'type' | 'checker'>,
   rank: number,
+  f?: string,
 ): Part | undefined {
+  if (type === 'wrong-total' && f === 'transfer')
+    return culprit('has the amount of the difference');
   if (checker === 'total-queue' && type === 'duplicated-element')
     return [culprit('first time'), wrong('again')][rank];
   if (checker === 'total-queue' && type === 'lost-element')

@@ -26,7 +26,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
       return places.length === 2 ? contradiction.other : undefined;
     return finding.evidence.shape === 'transactions'
       ? partOfTransaction(finding.summary, `T${operations.invokeIndex[place]}`)
-      : partIn(finding, rank);
+      : partIn(finding, rank, operations.text(place, 'functions'));
   };
   const calls = places.map((place): SceneRow => {
     const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
