@@ -13,6 +13,8 @@ export interface LostReply {
   readonly mode: 'reset' | 'hang';
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
+  /** Whole numbers in the request, or in its transaction. Not recorded in the simulator. */
+  readonly numbers?: readonly number[];
 }
 
 /** The evidence of each `stop` lists the replies that its fault dropped, up to a limit. */
@@ -28,7 +30,8 @@ export function lostRepliesIn(entries: Iterable<Entry>): LostReply[] {
 
 /** A history is data, and may have any shape. */
 function isLostReply(value: unknown): value is LostReply {
-  const { atNs, from, to, mode, request = '' } = fields(value);
+  const { atNs, from, to, mode, request = '', numbers = [] } = fields(value);
   const areNames = [from, to, request].every((each) => typeof each === 'string');
+  if (!Array.isArray(numbers)) return false;
   return typeof atNs === 'number' && areNames && (mode === 'reset' || mode === 'hang');
 }

@@ -3,6 +3,8 @@
  * on the check that noticed. They state recorded facts, and never claim a cause.
  */
 import { durationText } from '../../core/duration.ts';
+import { eachEntry } from '../../core/history/entry-columns.ts';
+import { actionsIn } from '../../core/history/performed-actions.ts';
 import type { SequenceStep } from '../../core/sequence.ts';
 import type { ActionCall } from '../../core/simulated-record.ts';
 import type { Finding } from '../../core/verdict.ts';
@@ -19,6 +21,7 @@ import {
 import { callStory, strikeAt } from './call-story.ts';
 import { commonFault } from './common-fault.ts';
 import { type Outlook, pathStory } from './path-story.ts';
+import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
 
@@ -30,7 +33,7 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
   return (finding) => {
     const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
-    strikes ??= strikesIn(input);
+    strikes ??= withOwners(strikesIn(input), actionsIn(eachEntry(input.history)));
     const { type, entries } = finding;
     if (!firsts.has(type)) firsts.set(type, entries[0]);
     const { story, steps } = told(

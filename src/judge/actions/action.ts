@@ -1,7 +1,7 @@
 /** The actions that a finding is about, as the history records them. */
 import { durationText } from '../../core/duration.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
-import { type Entry, type History, isClient } from '../../core/history/entry.ts';
+import { type Entry, type History, isClient, type Key } from '../../core/history/entry.ts';
 import { actionFindings } from '../../core/sequence.ts';
 import type { Finding } from '../../core/verdict.ts';
 import { answerTo } from '../circumstances.ts';
@@ -9,6 +9,7 @@ import { answerTo } from '../circumstances.ts';
 export interface Action {
   readonly invoke: Entry;
   readonly id: number;
+  readonly key: Key;
   /** `deposit 17`. */
   readonly name: string;
   /** `client 3`. */
@@ -65,6 +66,7 @@ function actionAt(invoke: Entry | void, history: History): Action | undefined {
   return {
     invoke,
     id: invoke.value,
+    key: invoke.key ?? '',
     name: `${invoke.f} ${invoke.value}`,
     client: `client ${invoke.process}`,
     node: answer?.node ?? invoke.node,

@@ -15,6 +15,7 @@ import type { Finding } from '../../core/verdict.ts';
 import type { StoryInput } from '../story-input.ts';
 import type { Action } from './action.ts';
 import type { PathStory } from './path-story.ts';
+import { asMetBy } from './reply-owners.ts';
 import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
 
 /** How long after an action a fault may still reach its work. */
@@ -26,7 +27,7 @@ const differenceMin = 0.4;
 const runnerUpGapMax = 0.2;
 /** Replies are lost all over at once, so those that the action's node waited for are preferred. */
 const ownLinkBonus = 0.15;
-/** Over a longer time, a lost reply only shows that the nemesis was active. */
+/** Over a longer time, a lost reply of an unknown action only shows that the nemesis was active. */
 const lostReplyLagNsMax = 250 * nsPerMs;
 const sampleMax = 300;
 
@@ -43,7 +44,7 @@ interface Comparison extends Met {
   readonly others: number;
 }
 
-type Timed = Pick<PerformedAction, 'node' | 'callNs' | 'returnNs'>;
+type Timed = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'returnNs'>;
 
 /** Undefined if no kind stands out, or if `action` did not meet it. */
 export function commonFault(
@@ -60,7 +61,7 @@ export function commonFault(
   if (failed.length < failuresMin || others.length < failuresMin) return undefined;
   const metBy = (each: Timed) => faultsMet(each, strikes, input);
   const [ofFailed, ofOthers] = [sample(failed).map(metBy), sample(others).map(metBy)];
-  const own = metBy({ node: action.node, callNs: action.fromNs, returnNs: action.toNs });
+  const own = metBy({ ...action, callNs: action.fromNs, returnNs: action.toNs });
   const ranked = [...own]
     .flatMap(([kind, met]) =>
       windowsOf(met).map((windowNs): Comparison => {
@@ -84,7 +85,10 @@ export function commonFault(
 }
 
 const windowsOf = ({ strike, lagNs }: Met): number[] =>
-  windowsNs.filter((ns) => ns >= lagNs && (!strike.connection || ns <= lostReplyLagNsMax));
+  windowsNs.filter(
+    (ns) =>
+      ns >= lagNs && (!strike.connection || strike.whose !== undefined || ns <= lostReplyLagNsMax),
+  );
 
 const scoreOf = ({ failed, others, strike }: Comparison, { node }: Action): number =>
   failed - others + (strike.connection?.from === node ? ownLinkBonus : 0);
@@ -141,14 +145,16 @@ function failedIdsOf(
 
 /** The first fault of each kind, from the action's start on. */
 function faultsMet(
-  { node, callNs, returnNs }: Timed,
+  { id, key, node, callNs, returnNs }: Timed,
   strikes: readonly Strike[],
   input: StoryInput,
 ): Map<string, Met> {
   const path = pathOf({ node, copy: undefined }, input);
   const met = new Map<string, Met>();
-  for (const strike of strikes) {
-    if (!overlaps(strike, callNs, returnNs + windowsNs.at(-1)!)) continue;
+  for (const any of strikes) {
+    const strike =
+      overlaps(any, callNs, returnNs + windowsNs.at(-1)!) && asMetBy(any, [{ id, key }]);
+    if (!strike) continue;
     for (const kind of kindsOf(strike, path, input))
       if (!met.has(kind)) met.set(kind, { strike, lagNs: Math.max(0, strike.fromNs - returnNs) });
   }
@@ -162,7 +168,7 @@ function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryI
   if (strike.connection !== undefined) {
     const { from, to, request = '' } = strike.connection;
     if (from === clientsHost || !isOn(strike, path)) return [];
-    const link = `${roleOf(from)} ${roleOf(to)}`;
+    const link = `${strike.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
     return [...(isHandshake(request) ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
   }
   // Another instance may have taken the action's work from a queue, so its faults count too.

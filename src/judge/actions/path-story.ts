@@ -1,6 +1,6 @@
 /**
  * The faults on the path of actions, where their calls are not known. Several requests may use a
- * link at once, so a lost reply is never said to be the action's own.
+ * link at once, so a lost reply is in doubt unless its request contains an action's id.
  */
 import { durationText, offsetText } from '../../core/duration.ts';
 import { clientsHost } from '../../core/ids.ts';
@@ -8,6 +8,7 @@ import { nsPerSecond } from '../../core/time.ts';
 import { delayStory, isRead } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
+import { asMetBy } from './reply-owners.ts';
 import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
 
 export interface PathStory {
@@ -33,7 +34,9 @@ export function pathStory(
   const path = new Set(actions.flatMap((action) => Array.from(pathOf(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
-  const onPath = all.filter((strike) => isOn(strike, path) && mayBeOwn(strike, actions));
+  const onPath = all
+    .filter((strike) => isOn(strike, path) && mayBeOwn(strike, actions))
+    .flatMap((strike) => asMetBy(strike, actions) ?? []);
   const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
   const alike = Map.groupBy(during, ({ text }) => text);
   const named = Array.from(alike.values(), ([first]) => first!)
@@ -108,7 +111,7 @@ function doubtAbout(
   input: StoryInput,
 ): string[] {
   const [action] = actions as [Action];
-  const shared = named.find(({ connection }) => connection?.request !== undefined);
+  const shared = named.find(({ connection, whose }) => connection?.request !== undefined && !whose);
   if (shared === undefined || actions.length > 1) return [];
   const others = othersInFlight(action, shared.fromNs, input.history);
   if (others === 0) return [];

@@ -1,6 +1,7 @@
 /** The faults of a run that may concern an action, from nemeses and the simulator. */
 import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { marksIn } from '../../core/history/entry-columns.ts';
+import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import { clientsHost } from '../../core/ids.ts';
 import { lostRepliesIn, type LostReply } from '../../core/lost-replies.ts';
 import { present } from '../../core/present.ts';
@@ -22,7 +23,16 @@ export interface Strike {
   /** Nodes and links, as in `Disturbance`. */
   readonly touched: ReadonlySet<string> | undefined;
   /** For a fault of one connection. `request` is known to have lost its reply. */
-  readonly connection?: { readonly from: string; readonly to: string; readonly request?: string };
+  readonly connection?: Connection;
+  /** How a lost reply is related to the action whose story is told, if that is known. */
+  readonly whose?: 'own' | 'same key';
+}
+
+interface Connection extends Pick<LostReply, 'from' | 'to' | 'request' | 'numbers'> {
+  /** The running actions whose ids the request contains. */
+  readonly owners?: readonly PerformedAction[];
+  /** These ids, and those of actions that had ended, as in the requests of a worker. */
+  readonly ids?: readonly number[];
 }
 
 /** In the order of their starts. */
@@ -41,12 +51,17 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
 }
 
 function ofLostReply(
-  { atNs, from, to, request = 'a request' }: LostReply,
+  { atNs, from, to, request = 'a request', numbers }: LostReply,
   originNs: number,
 ): Strike {
   const name = `lost-reply ${from} → ${to}`;
   const text = `the reply to ${request} was lost (${name})`;
-  return { ...moment(atNs - originNs), name, text, connection: { from, to, request } };
+  return {
+    ...moment(atNs - originNs),
+    name,
+    text,
+    connection: { from, to, request, ...present({ numbers }) },
+  };
 }
 
 function ofReset(reset: InjectedReset): Strike {

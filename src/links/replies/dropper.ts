@@ -8,6 +8,7 @@ import { type Link, linkName } from '../../core/ids.ts';
 import type { LostReply } from '../../core/lost-replies.ts';
 import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
 import { bytesDescribedMax, requestDescriber } from './describe-request.ts';
+import { RequestNumbers } from './request-numbers.ts';
 
 /** The most replies that one fault lists. */
 export const listedMax = 1000;
@@ -23,6 +24,8 @@ export interface DropperWorld {
   nowNs(): number;
   /** A random number from 0 up to 1, for a reply that arrives on the link now. */
   fraction(link: Link): number;
+  /** Whether to record the numbers of requests. The simulator knows whose each request is. */
+  readonly recordsNumbers?: boolean;
 }
 
 /** One connection, as the dropper follows it. */
@@ -70,6 +73,7 @@ export class ReplyDropper {
   /** Follows a connection from its start. `spares` says whether the current reply must pass. */
   follow(link: Link, reset: () => void, spares: () => boolean = () => false): Conversation {
     const describe = requestDescriber();
+    const values = this.#world.recordsNumbers === true ? new RequestNumbers() : undefined;
     let request: Uint8Array | string | undefined;
     const conversation = {
       isBroken: false,
@@ -82,8 +86,9 @@ export class ReplyDropper {
         if (conversation.isBroken) return false;
         if (request === undefined) return true;
         const words = typeof request === 'string' ? request : describe(request);
+        if (typeof request !== 'string') values?.note(request, words);
         request = undefined;
-        const mode = spares() ? undefined : this.#lose(link, words);
+        const mode = spares() ? undefined : this.#lose(link, words, values);
         conversation.isBroken = mode !== undefined;
         if (mode === 'reset') reset();
         if (mode === 'hang') this.#hanging.push(reset);
@@ -94,14 +99,20 @@ export class ReplyDropper {
   }
 
   /** Undefined if the reply passes. */
-  #lose(link: Link, request: string | undefined): LostReply['mode'] | undefined {
+  #lose(
+    link: Link,
+    request: string | undefined,
+    values?: RequestNumbers,
+  ): LostReply['mode'] | undefined {
     if (this.#fault === undefined || !this.#links.has(linkName(link))) return undefined;
     const { mode, share } = this.#fault;
     const chance = commit.test(request ?? '') ? share * commitFactor : share;
     if (this.#world.fraction(link) >= chance) return undefined;
     const { from, to } = link;
-    if (++this.#count <= listedMax)
-      this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
+    if (++this.#count > listedMax) return mode;
+    const numbers = values?.numbers ?? [];
+    const what = { ...(request && { request }), ...(numbers.length > 0 && { numbers }) };
+    this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...what });
     return mode;
   }
 }

@@ -43,7 +43,11 @@ export interface Relay extends Disposable {
 /** A relay in this process, without routes. */
 export function createRelay(): Relay {
   let random = seededRandom('');
-  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction: () => random.fraction() });
+  const dropper = new ReplyDropper({
+    nowNs: trueTimeNow,
+    fraction: () => random.fraction(),
+    recordsNumbers: true,
+  });
   const servers = new Map<Route, Server>();
 
   async function setListening(route: Route, isWanted: boolean): Promise<void> {
