@@ -46,7 +46,13 @@ export const kill = (node: string, fromMs: number): Row[] =>
 
 export const clockNs = (ms: number): number => originNs + ms * 1e6;
 
-type Lost = readonly [atMs: number, from: string, to: string, request: string, numbers?: number[]];
+type Lost = readonly [
+  atMs: number,
+  from: string,
+  to: string,
+  request: string,
+  numbers?: readonly number[],
+];
 
 export function lostReplies(...lost: readonly Lost[]): Row[] {
   const replies = lost.map(([ms, from, to, request, numbers]) => {

@@ -149,11 +149,25 @@ describe('without its calls', () => {
       expect(story('took-effect-twice', [...ids, 17, 18], twice)).toMatch(/^On its path/);
     });
 
+    const paused = fault('pause', 2100, 2150, { after: { db: 'paused' } });
+
     test('a later fault of another instance counts, beside one that coincides', () => {
-      const paused = fault('pause', 2300, 2350, { after: { db: 'paused' } });
-      expect(story('acknowledged-but-lost', ids.slice(3), kill('api-2', 2200), paused)).toMatch(
-        /^2.1 s later: kill of api-2\. .* within 2.5 s; .* 2.2 s later: pause of db \(100 % and 0 %/,
+      expect(story('took-effect-twice', [...ids, 17, 18, 19], kill('api-2', 2200), paused)).toMatch(
+        /^2 s later: pause of db\. .* within 2.5 s; .* 2.1 s later: kill of api-2 \(100 % and 0 %/,
       );
+    });
+
+    test('for a loss, the end of a process comes first', () => {
+      expect(story('acknowledged-but-lost', ids.slice(3), kill('api-2', 2200), paused)).toMatch(
+        /^2.1 s later: kill of api-2\. /,
+      );
+    });
+
+    test("a worker's lost reply belongs to the ended action whose id it has", () => {
+      const late = ids.map((id, at) => [900 + 1000 * at, 'worker', 'db', 'INSERT', [id]] as const);
+      expect(
+        story('took-effect-twice', [...ids, 17, 18, 19], lostReplies(...late.slice(0, 3))),
+      ).toMatch(/^0.79 s later: the reply to INSERT was lost .* 100 % .* 0 %/);
     });
   });
 

@@ -16,10 +16,10 @@ import type { StoryInput } from '../story-input.ts';
 import type { Action } from './action.ts';
 import type { PathStory } from './path-story.ts';
 import { asMetBy } from './reply-owners.ts';
-import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
+import { endsProcess, isHandshake, isOn, overlaps, pathOf, type Strike } from './strikes.ts';
 
 /** How long after an action a fault may still reach its work. */
-const windowsNs = [0, 50, 250, 1000, 2500, 5000].map((ms) => ms * nsPerMs);
+const windowsNs = [0, 50, 250, 1000, 2500, 5000, 10_000].map((ms) => ms * nsPerMs);
 /** Fewer failures, or a smaller difference between the shares, may be chance. */
 const failuresMin = 3;
 const differenceMin = 0.4;
@@ -29,6 +29,8 @@ const runnerUpGapMax = 0.2;
 const ownLinkBonus = 0.15;
 /** Over a longer time, a lost reply of an unknown action only shows that the nemesis was active. */
 const lostReplyLagNsMax = 250 * nsPerMs;
+/** Work that is lost after its reply was most often in a process that ended. */
+const processEndBonus = 0.25;
 const sampleMax = 300;
 
 interface Met {
@@ -42,6 +44,7 @@ interface Comparison extends Met {
   readonly windowNs: number;
   readonly failed: number;
   readonly others: number;
+  readonly score: number;
 }
 
 type Timed = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'returnNs'>;
@@ -62,20 +65,25 @@ export function commonFault(
   const metBy = (each: Timed) => faultsMet(each, strikes, input);
   const [ofFailed, ofOthers] = [sample(failed).map(metBy), sample(others).map(metBy)];
   const own = metBy({ ...action, callNs: action.fromNs, returnNs: action.toNs });
+  const isLost = finding.type === 'acknowledged-but-lost';
   const ranked = [...own]
     .flatMap(([kind, met]) =>
       windowsOf(met).map((windowNs): Comparison => {
         const share = (all: readonly Map<string, Met>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
         const { strike, lagNs } = met;
-        return { strike, lagNs, windowNs, failed: share(ofFailed), others: share(ofOthers) };
+        const shares = { failed: share(ofFailed), others: share(ofOthers) };
+        const bonus =
+          (strike.connection?.from === action.node ? ownLinkBonus : 0) +
+          (isLost && endsProcess(strike) ? processEndBonus : 0);
+        return { strike, lagNs, windowNs, ...shares, score: shares.failed - shares.others + bonus };
       }),
     )
     .filter((each) => each.failed - each.others >= differenceMin)
-    .toSorted((a, b) => scoreOf(b, action) - scoreOf(a, action));
+    .toSorted((a, b) => b.score - a.score);
   const [best] = ranked;
   if (best === undefined) return undefined;
-  const named = [best, ...ranked.filter((each) => isRunnerUp(each, best, action)).slice(0, 1)];
+  const named = [best, ...ranked.filter((each) => isRunnerUp(each, best)).slice(0, 1)];
   return {
     sentence: named
       .map((each, at) => sentenceOf(each, at === 0 ? failed.length : undefined))
@@ -90,13 +98,11 @@ const windowsOf = ({ strike, lagNs }: Met): number[] =>
       ns >= lagNs && (!strike.connection || strike.whose !== undefined || ns <= lostReplyLagNsMax),
   );
 
-const scoreOf = ({ failed, others, strike }: Comparison, { node }: Action): number =>
-  failed - others + (strike.connection?.from === node ? ownLinkBonus : 0);
-
-const isRunnerUp = (other: Comparison, best: Comparison, action: Action): boolean =>
+const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   other.strike.connection === undefined &&
   familyOf(other.strike) !== familyOf(best.strike) &&
-  scoreOf(best, action) - scoreOf(other, action) <= runnerUpGapMax;
+  (best.score - other.score <= runnerUpGapMax ||
+    [best, other].every(({ strike }) => endsProcess(strike)));
 
 const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;
 
@@ -178,7 +184,3 @@ function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryI
     return hosts.every((host) => path.has(host)) ? [`own ${kind}`, kind] : [kind];
   });
 }
-
-/** A new connection follows a lost reply, and loses some of its own. */
-const isHandshake = (request: string): boolean =>
-  /^(a request|login|AUTH|HELLO|INFO|CLIENT|PING)\b/.test(request);

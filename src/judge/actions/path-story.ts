@@ -9,7 +9,7 @@ import { delayStory, isRead } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
 import { asMetBy } from './reply-owners.ts';
-import { isOn, overlaps, pathOf, type Strike } from './strikes.ts';
+import { isHandshake, isOn, overlaps, pathOf, type Strike } from './strikes.ts';
 
 export interface PathStory {
   readonly sentence: string;
@@ -82,9 +82,10 @@ function mayBeOwn({ connection, fromNs }: Strike, actions: readonly Action[]): b
 }
 
 /** A lost reply to a write says more than one to a read, and a commit is the write that counts. */
-function weightOf({ connection }: Strike): number {
+function weightOf({ connection, whose }: Strike): number {
   if (connection === undefined) return 2;
   if (connection.request === undefined || isRead(connection.request)) return 0;
+  if (isHandshake(connection.request) || whose === 'same key') return 0;
   return /^COMMIT/i.test(connection.request) ? 3 : 1;
 }
 

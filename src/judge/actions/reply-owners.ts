@@ -1,10 +1,14 @@
 /**
  * Whose reply was lost, where calls are not traced. A request belongs to an action if it contains
- * the action's id, and that action was running at one end of the connection.
+ * the action's id, and that action was running at one end of the connection or has ended lately.
  */
 import type { Key } from '../../core/history/entry.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
+import { nsPerSecond } from '../../core/time.ts';
 import type { Strike } from './strikes.ts';
+
+/** How long a worker may take to get to an action. Older ids may be other numbers. */
+const backlogNs = 10 * nsPerSecond;
 
 export function withOwners(
   strikes: readonly Strike[],
@@ -17,12 +21,14 @@ export function withOwners(
     if (connection?.numbers === undefined) return strike;
     const { from, to, numbers } = connection;
     const named = numbers.flatMap((number) => byId.get(number) ?? []);
-    const owners = named.filter(
+    const running = named.filter(
       ({ node, callNs, returnNs }) =>
         (node === from || node === to) && callNs <= fromNs && fromNs <= returnNs,
     );
-    const ids = named.filter((each) => owners.includes(each) || !keys.has(each.id));
-    return { ...strike, connection: { ...connection, owners, ids: ids.map(({ id }) => id) } };
+    const ended = named.filter(
+      ({ id, returnNs }) => !keys.has(id) && returnNs < fromNs && fromNs < returnNs + backlogNs,
+    );
+    return { ...strike, connection: { ...connection, owners: [...running, ...ended] } };
   };
   return strikes.map(owned);
 }
@@ -33,16 +39,19 @@ export interface Identified {
 }
 
 /**
- * The strike as these actions met it. The lost reply of another action concerns them only if it has
- * the same key, because its retry may overwrite what they wrote.
+ * The strike as these actions met it. The lost reply of another action concerns them only if that is
+ * running on the same key, because its retry may overwrite what they wrote.
  */
 export function asMetBy(strike: Strike, actions: readonly Identified[]): Strike | undefined {
   const { connection, name } = strike;
   if (connection?.owners === undefined) return strike;
-  const { owners, ids = [], request } = connection;
-  if (actions.some(({ id }) => ids.includes(id))) return { ...strike, whose: 'own' };
+  const { owners, request } = connection;
+  if (owners.some((owner) => actions.some(({ id }) => id === owner.id)))
+    return { ...strike, whose: 'own' };
   if (owners.length === 0) return strike;
-  const rival = owners.find((owner) => actions.some(({ key }) => key === owner.key));
+  const rival = owners.find(
+    (owner) => strike.fromNs <= owner.returnNs && actions.some(({ key }) => key === owner.key),
+  );
   if (rival === undefined) return undefined;
   const text = `${rival.action} ${rival.id}, on the same key, lost the reply to ${request} (${name})`;
   return { ...strike, text, whose: 'same key' };

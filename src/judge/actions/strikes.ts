@@ -29,10 +29,8 @@ export interface Strike {
 }
 
 interface Connection extends Pick<LostReply, 'from' | 'to' | 'request' | 'numbers'> {
-  /** The running actions whose ids the request contains. */
+  /** The actions whose ids the request contains. */
   readonly owners?: readonly PerformedAction[];
-  /** These ids, and those of actions that had ended, as in the requests of a worker. */
-  readonly ids?: readonly number[];
 }
 
 /** In the order of their starts. */
@@ -119,3 +117,10 @@ export function isOn({ connection, touched }: Strike, path: ReadonlySet<string>)
 
 export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean =>
   strike.fromNs <= toNs && strike.toNs >= fromNs;
+
+/** What a process held in memory, or had not finished, is gone after these. */
+export const endsProcess = ({ name }: Strike): boolean => /^(kill|restart|power-loss) /.test(name);
+
+/** A new connection follows a lost reply, and loses some of its own. */
+export const isHandshake = (request: string): boolean =>
+  /^(a request|login|AUTH|HELLO|INFO|CLIENT|PING)\b/.test(request);

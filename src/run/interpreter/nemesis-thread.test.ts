@@ -100,7 +100,7 @@ describe('progress', () => {
     const fault = { value: { shape: 'halves', evidence: 1 }, sinceNs: 0, certain: true };
     expect(interpreter.progress().faults).toEqual({ partition: fault });
     await apply(stop);
-    expect(interpreter.progress().faults).toEqual({ partition: fault });
+    expect(interpreter.progress().faults).toEqual({ partition: { ...fault, certain: false } });
     await apply(stop);
     expect(interpreter.progress().faults).toEqual({});
   });

@@ -51,7 +51,9 @@ export class ProgressCounter {
   /** Any operation other than `start` ends the fault, once it is known to have happened. */
   #countFault(family: string, { type, f, value, timeNs }: Entry): void {
     if (type === 'invoke' || type === 'fail') return;
+    const inForce = this.#faults.get(family);
     if (f === 'start') this.#faults.set(family, { value, sinceNs: timeNs, certain: type === 'ok' });
     else if (type === 'ok') this.#faults.delete(family);
+    else if (inForce !== undefined) this.#faults.set(family, { ...inForce, certain: false });
   }
 }
