@@ -7,7 +7,8 @@
  * 2. The load starts when writes work, recovery needs a success of every kind of operation, and a
  *    fault counts when it hit something.
  * 3. A power loss records all lost bytes and files, not only by how much the disk's content shrank.
+ * 4. After a duplicate, `once` still waits for the actions that are missing.
  */
-export const currentRules = 3;
+export const currentRules = 4;
 
 export const rulesOf = ({ rules = 1 }: { readonly rules?: number | undefined }): number => rules;

@@ -8,6 +8,7 @@ import type { PerformedAction } from '../core/history/performed-actions.ts';
 import { originOf } from '../core/origin.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Inspection, InspectionContext, Look } from '../core/seams/inspection.ts';
+import { rulesOf } from '../core/rules.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../core/time.ts';
 import { clientNodes } from '../core/topology.ts';
@@ -31,6 +32,8 @@ const pauseSeconds = 0.25;
 const callSeconds = 10;
 /** Before the load nothing is broken, so an error that lasts this long will not go away. */
 const unreadSecondsMax = 3;
+
+const cutShort: Ending = { unfinished: 'cut-short' };
 
 export class Inspector {
   readonly #options: InspectorOptions;
@@ -89,7 +92,7 @@ export class Inspector {
   /**
    * Looks until something is certainly broken, or until everything holds twice with the quiet
    * period between: a queue may still deliver a duplicate. A backlog that keeps shrinking gets up
-   * to twice the bound.
+   * to twice the bound. It is waited for beside a duplicate too, or it would count as lost.
    */
   async afterHealing(): Promise<void> {
     const { plan, inspections, signal } = this.#options;
@@ -97,6 +100,7 @@ export class Inspector {
     const began = this.#seconds();
     let progress = { missing: Infinity, at: -Infinity };
     let hasHeld = false;
+    let withBacklog: readonly Result[] | undefined;
     for (let round = 1; inspections.length > 0; round++) {
       const waited = this.#seconds() - began;
       const results: Result[] = [];
@@ -109,8 +113,12 @@ export class Inspector {
       const isRead = results.every(({ state }) => state !== 'unread');
       if (isRead && missing < progress.missing) progress = { missing, at: waited };
       const isCatchingUp = progress.at > 0 && waited - progress.at < bound / 4;
-      if (signal.aborted || results.some(({ state }) => state === 'broken' || state === 'mistaken'))
-        return this.#record(results, { unfinished: 'cut-short' });
+      const isBroken = results.some(({ state }) => state === 'broken');
+      // A duplicate counts even if it is no longer visible.
+      if (withBacklog !== undefined && !isBroken) return this.#record(withBacklog, cutShort);
+      if (signal.aborted || results.some((result) => this.#endsWaiting(result)))
+        return this.#record(results, cutShort);
+      if (isBroken) withBacklog = results;
       if (holds ? hasHeld : waited >= bound && !isCatchingUp) return this.#record(results, {});
       if (!holds && waited >= 2 * bound)
         return this.#record(results, { unfinished: 'catching-up' });
@@ -119,11 +127,20 @@ export class Inspector {
     }
   }
 
+  #hasBacklog(result: Result): boolean {
+    const missing = ('missing' in result && result.missing) || 0;
+    return result.state === 'late' || (missing > 0 && rulesOf(this.#options.plan) >= 4);
+  }
+
+  #endsWaiting(result: Result): boolean {
+    return result.state === 'mistaken' || (result.state === 'broken' && !this.#hasBacklog(result));
+  }
+
   #record(results: readonly Result[], ending: Ending): void {
     const { inspections, note, signal } = this.#options;
     for (const [at, result] of results.entries()) {
       if (this.#brokenUnderLoad.has(inspections[at]!)) continue;
-      if ('record' in result) result.record(note, result.state === 'late' ? ending : {});
+      if ('record' in result) result.record(note, this.#hasBacklog(result) ? ending : {});
       else if (!signal.aborted) this.#noteError(inspections[at]!, result.problem);
     }
   }

@@ -53,6 +53,14 @@ describe('in the simulator', () => {
   });
 
   test.each([
+    ['twice-and-late', ['took-effect-twice']],
+    ['twice-and-drops', ['took-effect-twice', 'acknowledged-but-lost']],
+  ])('beside a duplicate, a backlog is not lost, and a loss is: %s', async (mode, types) => {
+    const { findings } = await simulated(`--option mode=${mode}`);
+    expect([...new Set(findings.map(({ type }) => type))]).toEqual(types);
+  });
+
+  test.each([
     ['checks-nothing', 'the workload checks nothing'],
     ['type-error', 'the action other threw TypeError: Cannot read properties of undefined'],
     ['late-type-error', 'the action other threw TypeError: Cannot read properties of null'],

@@ -62,10 +62,11 @@ function lookAtEffects(action: string, ids: number[], { operations }: Inspection
   const record: Extract<Look, { state: 'holds' }>['record'] = (note, circumstances) =>
     note('once', { action, ids, ...circumstances });
   const list = (actions: readonly { id: number }[]) => shownList(actions.map(({ id }) => id));
+  const broken = { state: 'broken', missing: missing.length, record } as const;
   if (repeated.length > 0)
-    return { state: 'broken', problem: `returns ${list(repeated)} more than once`, record };
+    return { ...broken, problem: `returns ${list(repeated)} more than once` };
   if (refused.length > 0)
-    return { state: 'broken', problem: `returns ${list(refused)}, which had failed`, record };
+    return { ...broken, problem: `returns ${list(refused)}, which had failed` };
   if (foreign.length > 0) {
     const problem = `returns ${shownList(foreign)}, and no action had such an id`;
     return { state: 'broken', problem, record };
