@@ -163,6 +163,13 @@ describe('without its calls', () => {
       );
     });
 
+    test('among three kinds of fault, the comparison asks for a run with one', () => {
+      const faults = [kill('api-2', 2200), paused, lostReplies(...lost('INSERT', 8))];
+      expect(story('acknowledged-but-lost', ids.slice(3), ...faults)).toMatch(
+        /one nemesis at a time\.$/,
+      );
+    });
+
     test("a worker's lost reply belongs to the ended action whose id it has", () => {
       const late = ids.map((id, at) => [900 + 1000 * at, 'worker', 'db', 'INSERT', [id]] as const);
       expect(

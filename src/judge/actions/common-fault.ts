@@ -16,7 +16,15 @@ import type { StoryInput } from '../story-input.ts';
 import type { Action } from './action.ts';
 import type { PathStory } from './path-story.ts';
 import { asMetBy } from './reply-owners.ts';
-import { endsProcess, isHandshake, isOn, overlaps, pathOf, type Strike } from './strikes.ts';
+import {
+  endsProcess,
+  familyOf,
+  isHandshake,
+  isOn,
+  overlaps,
+  pathOf,
+  type Strike,
+} from './strikes.ts';
 
 /** How long after an action a fault may still reach its work. */
 const windowsNs = [0, 50, 250, 1000, 2500, 5000, 10_000].map((ms) => ms * nsPerMs);
@@ -84,18 +92,31 @@ export function commonFault(
   const [best] = ranked;
   if (best === undefined) return undefined;
   const named = [best, ...ranked.filter((each) => isRunnerUp(each, best)).slice(0, 1)];
+  const sentences = named.map((each, at) => sentenceOf(each, at === 0 ? failed.length : undefined));
+  const endings = isLost ? otherEndings([...own.values()], named) : [];
+  const also = endings.map(({ lagNs, strike }) => `${whenOf(lagNs)}: ${strike.text}.`);
+  const isInDoubt = best.strike.whose !== 'own' && new Set(strikes.map(familyOf)).size > 2;
   return {
-    sentence: named
-      .map((each, at) => sentenceOf(each, at === 0 ? failed.length : undefined))
-      .join(' '),
-    strikes: named.map(({ strike }) => strike),
+    sentence: [...sentences, ...also, ...(isInDoubt ? [doubt] : [])].join(' '),
+    strikes: [...named, ...endings].map(({ strike }) => strike),
   };
 }
+
+/** A backlog may be lost so much later that the comparison does not set its failures apart. */
+function otherEndings(met: readonly Met[], named: readonly Met[]): Met[] {
+  const families = new Set(named.map(({ strike }) => familyOf(strike)));
+  return met
+    .filter(({ strike }) => endsProcess(strike) && !families.has(familyOf(strike)))
+    .slice(0, 1);
+}
+
+/** Failures come in clusters, which meet the same faults, so a high share may be a coincidence. */
+const doubt = 'To be sure, run one nemesis at a time.';
 
 const windowsOf = ({ strike, lagNs }: Met): number[] =>
   windowsNs.filter(
     (ns) =>
-      ns >= lagNs && (!strike.connection || strike.whose !== undefined || ns <= lostReplyLagNsMax),
+      ns >= lagNs && (!strike.connection || strike.whose === 'own' || ns <= lostReplyLagNsMax),
   );
 
 const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
@@ -104,21 +125,21 @@ const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   (best.score - other.score <= runnerUpGapMax ||
     [best, other].every(({ strike }) => endsProcess(strike)));
 
-const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;
-
 /** `count` is the number of failed actions, which is given once. */
 function sentenceOf(
   { strike, lagNs, windowNs, failed, others }: Comparison,
   count?: number,
 ): string {
-  const when = lagNs === 0 ? 'While it ran' : `${durationText(lagNs)} later`;
   const within = windowNs === 0 ? '' : ` within ${durationText(windowNs)}`;
   const shares =
     count === undefined
       ? ` (${percent(failed)} and ${percent(others)}${within})`
       : `. Of ${grouped(count)} actions with this violation, ${percent(failed)} met such a fault${within}; of the others, ${percent(others)}`;
-  return `${when}: ${strike.text}${shares}.`;
+  return `${whenOf(lagNs)}: ${strike.text}${shares}.`;
 }
+
+const whenOf = (lagNs: number): string =>
+  lagNs === 0 ? 'While it ran' : `${durationText(lagNs)} later`;
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 

@@ -9,7 +9,15 @@ import { delayStory, isRead } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
 import { asMetBy } from './reply-owners.ts';
-import { isHandshake, isOn, overlaps, pathOf, type Strike } from './strikes.ts';
+import {
+  endsProcess,
+  familyOf,
+  isHandshake,
+  isOn,
+  overlaps,
+  pathOf,
+  type Strike,
+} from './strikes.ts';
 
 export interface PathStory {
   readonly sentence: string;
@@ -47,7 +55,10 @@ export function pathStory(
     outlook === 'all' ||
     (outlook === 'near' &&
       (during.length === 0 || (later.fromNs < endNs + lateNs && !alike.has(later.text))));
-  const after = firstOf(onPath.filter((strike) => strike.fromNs > endNs && matters(strike)));
+  const after = firstOf(
+    onPath.filter((strike) => strike.fromNs > endNs && matters(strike)),
+    outlook,
+  );
   const texts = named.map((each) => timed(each, alike.get(each.text)!.length, fromNs));
   const [it, its] = actions.length === 1 ? ['it', 'its'] : ['they', 'their'];
   const more = alike.size > named.length ? `; ${during.length} faults in all` : '';
@@ -90,10 +101,12 @@ function weightOf({ connection, whose }: Strike): number {
 }
 
 /** Connections break hundreds of times in a run, which must not hide the next fault of a node. */
-function firstOf(later: readonly Strike[]): Strike[] {
+function firstOf(later: readonly Strike[], outlook: Outlook): Strike[] {
   const first = later.find((strike) => weightOf(strike) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
-  return [...new Set([first, lasting])].filter((strike) => strike !== undefined);
+  const ends = outlook === 'all' ? later.filter(endsProcess) : [];
+  const endings = Array.from(Map.groupBy(ends, familyOf).values(), ([each]) => each);
+  return [...new Set([first, lasting, ...endings])].filter((strike) => strike !== undefined);
 }
 
 function timed({ text, connection, fromNs }: Strike, count: number, sentNs: number): string {

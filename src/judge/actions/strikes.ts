@@ -124,3 +124,5 @@ export const endsProcess = ({ name }: Strike): boolean => /^(kill|restart|power-
 /** A new connection follows a lost reply, and loses some of its own. */
 export const isHandshake = (request: string): boolean =>
   /^(a request|login|AUTH|HELLO|INFO|CLIENT|PING)\b/.test(request);
+
+export const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;
