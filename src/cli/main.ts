@@ -8,6 +8,7 @@
 import { run } from '@oclif/core';
 import { isExitOfUser } from '../config/sudden-exit.ts';
 import { exitStatus, messageOf } from '../core/errors.ts';
+import { reportFatalErrorsBy } from '../core/fatal.ts';
 import { isOfUserCode } from '../core/user-code.ts';
 import { endWithNpm } from './end-with-npm.ts';
 import { failureOf } from './failure.ts';
@@ -29,6 +30,7 @@ export async function main(argv: readonly string[] = process.argv.slice(2)): Pro
   process.on('uncaughtException', (thrown) => die(thrown, debug));
   process.on('unhandledRejection', (thrown) => die(thrown, debug));
   process.on('exit', keepStatus);
+  reportFatalErrorsBy((error) => void report(error, debug));
   try {
     const config = await loadOclif(argv);
     refuseUnknownCommand(argv, config);

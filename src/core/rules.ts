@@ -7,7 +7,9 @@
  * 2. The load starts when writes work, recovery needs a success of every kind of operation, and a
  *    fault counts when it hit something.
  * 3. A power loss records all lost bytes and files, not only by how much the disk's content shrank.
- * 4. After a duplicate, `once` still waits for the actions that are missing.
+ * 4. After a duplicate, `once` still waits for the actions that are missing. Simulated Node.js
+ *    programs get merged and split reads, backpressure, resets and file calls out of order; their
+ *    busy waits take time, and they exit when they are idle.
  */
 export const currentRules = 4;
 

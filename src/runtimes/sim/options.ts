@@ -1,6 +1,7 @@
 /** The simulator's options. They set conditions that are otherwise drawn from the seed. */
 import { usageError } from '../../core/errors.ts';
 import { drawConditions, quietConditions, type Conditions } from './conditions.ts';
+import type { Limits } from './limits.ts';
 
 type Options = Readonly<Record<string, string>>;
 
@@ -28,6 +29,11 @@ const numbers = {
   { readonly description: string; readonly field: keyof Conditions; readonly max: number }
 >;
 
+const split = 'sim.split-share';
+const busy = 'sim.busy-seconds';
+const memory = 'sim.memory-megabytes';
+const [usualSplitShare, usualBusySeconds] = [0.05, 10];
+
 /** Every option with its description. */
 export const simOptions: Options = {
   [base]:
@@ -40,10 +46,30 @@ export const simOptions: Options = {
       `${description} (calm: ${quietConditions[field]})`,
     ]),
   ),
+  [split]: `the share of a Node.js program's reads that get only a part of what has arrived (${usualSplitShare}; calm: 0)`,
+  [busy]: `how long a Node.js program may compute without a pause, in processor time (${usualBusySeconds})`,
+  [memory]:
+    "how much memory a run of Node.js programs may take (three quarters of the heap's limit)",
 };
 
-/** The conditions of a run with these options; throws a usage error for an invalid value. */
+export function splitShareOf(options: Options): number {
+  const text = options[split];
+  if (text !== undefined) return numberOf(split, text, 1, usualSplitShare);
+  return ['calm', 'fair'].includes(options[base] ?? options[weather] ?? '') ? 0 : usualSplitShare;
+}
+
+export function limitsOf(options: Options): Limits {
+  const given = (name: string, example: number): number | undefined =>
+    options[name] === undefined
+      ? undefined
+      : Math.max(1, numberOf(name, options[name], 1_000_000, example));
+  return { busySeconds: given(busy, 60) ?? usualBusySeconds, megabytes: given(memory, 8192) };
+}
+
+/** The conditions of a run with these options; throws a usage error for any invalid value. */
 export function conditionsOf(options: Options, seed: string): Conditions {
+  splitShareOf(options);
+  limitsOf(options);
   const given = Object.entries(numbers).flatMap(([name, { field, max }]) =>
     options[name] === undefined
       ? []

@@ -26,7 +26,8 @@ import { simulatedLinks } from './network/links.ts';
 import { simulatedReplies } from './network/replies.ts';
 import type { Delivery, SimulatedNetwork } from './network/network.ts';
 import { conditionsOf } from './options.ts';
-import { isNodeJs, programOf } from './node-command.ts';
+import { mayStartNodeJs, onlyNodeJs } from './command/launchers.ts';
+import { programOf } from './node-command.ts';
 import { outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
@@ -38,9 +39,9 @@ export function notSimulated(system: System): string | undefined {
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   for (const { name, nodes } of topology.roles) {
     const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
-    if (isNodeJs(program)) continue;
+    if (mayStartNodeJs(program)) continue;
     const how = program === undefined ? 'has no command' : `is started by ${program}`;
-    return `${nameOfRole(system, name)} ${how}, and only a command that begins with node can be simulated; --runtime process or docker runs it`;
+    return `${nameOfRole(system, name)} ${how}, and ${onlyNodeJs}; --runtime process or docker runs it`;
   }
   return undefined;
 }
@@ -51,7 +52,7 @@ export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clie
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
   readonly links?: Pick<Links, 'probe' | 'closedPorts'>;
   /** Called once, before any node starts. */
-  join(simulation: Simulation): void;
+  join(simulation: Simulation, resources: AsyncDisposableStack): void;
 }
 
 export interface SimRuntimeOptions {
@@ -83,9 +84,9 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
       const programs = usesEnv(spec.system)
         ? ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!)
         : await (await import('./servers.ts')).servers(spec, await simulated());
-      const join = (simulation: Simulation): void => {
+      const join: SimulatedNodes['join'] = (simulation, resources) => {
         network = simulation.network;
-        programs.join(simulation);
+        programs.join(simulation, resources);
       };
       const open = async (resources: AsyncDisposableStack) =>
         openBackend(time, spec, { ...programs, join }, options, resources);
@@ -125,7 +126,7 @@ function openBackend(
     onExit: (node, how) => onExit.get(node)?.(how),
   });
   simulation.network.onDelivery = options.onDelivery;
-  programs.join(simulation);
+  programs.join(simulation, resources);
   resources.defer(() => simulation.network.over());
   resources.use(handleUncaughtErrors());
   resources.defer(time.start());

@@ -1,8 +1,6 @@
 /** Unmodified Node.js servers as the nodes of a simulated cluster. */
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
-import { existsSync, statSync } from 'node:fs';
-import { usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import {
@@ -13,6 +11,7 @@ import {
   roleAt,
   nameOfRole,
 } from '../../core/roles.ts';
+import { rulesOf } from '../../core/rules.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import { roleOf } from '../../core/topology.ts';
@@ -20,10 +19,14 @@ import { probeLink, scriptFor } from '../../links/probe.ts';
 import { clientsBy } from '../addresses.ts';
 import { atTheirAddresses } from '../health.ts';
 import { launchSpec } from '../launch-spec.ts';
+import { parseCommand } from './command/command.ts';
+import { enforceLimits } from './limits.ts';
 import { bundleFor } from './nodejs/bundles.ts';
-import { type ClientsHost, directName, insteadHint, placeOf } from './nodejs/clients.ts';
+import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
-import { isNodeJs } from './node-command.ts';
+import { guardBuiltIns } from './nodejs/realm/built-ins.ts';
+import { refusalError } from './nodejs/refusal-error.ts';
+import { limitsOf, splitShareOf } from './options.ts';
 import { simulatedHost, type SimulatedPlace, ipAddressAt } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
 import type { SimulatedHostId } from './network/link.ts';
@@ -36,16 +39,15 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const commands = await commandsOf(spec);
   const nodeNamed = nameResolver(spec);
   const lost = new AbortController();
+  const streams = { isOrderly: rulesOf(spec) < 4, splitShare: splitShareOf(spec.options) };
   let simulation: Simulation;
   const place = (): SimulatedPlace => ({
     network: simulation.network,
     members: nodes,
     nodeNamed,
+    streams,
     refuse(what) {
-      const error = usageError(
-        `--runtime sim: ${what} is not simulated${placeOf(new Error(what))}`,
-        insteadHint,
-      );
+      const error = refusalError(what, '--runtime sim: ');
       lost.abort(error);
       return error;
     },
@@ -64,28 +66,33 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     lost: lost.signal,
     connect: addresses.connect,
     ...(addresses.clientAddresses && { clientAddresses: addresses.clientAddresses }),
-    join(started) {
+    join(started, resources) {
       simulation = started;
       simulation.time.turnAfterEveryEvent();
-      clients.join(simulation.network, nodes);
+      clients.join(simulation.network, nodes, streams);
+      resources.use(guardBuiltIns(simulation.time));
+      resources.use(enforceLimits(limitsOf(spec.options)));
     },
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
-    links: {
-      probe(link, timeoutMs, bytesMin) {
-        const port = portsOfLink(spec, link)[0]!;
-        return probeLink(
-          link,
-          { host: link.to, port },
-          scriptFor(probeScripts(spec), link, bytesMin),
-          timeoutMs,
-          surroundingsAt(simulation, place(), link.from),
-        );
-      },
-      closedPorts: async (link) =>
-        portsOfLink(spec, link).filter((port) => !simulation.network.isListening(link.to, port)),
-    },
+    links: linksOf(spec, place),
   };
 }
+
+const linksOf = (
+  spec: ClusterSpec,
+  place: () => SimulatedPlace,
+): NonNullable<SimulatedNodes['links']> => ({
+  probe: (link, timeoutMs, bytesMin) =>
+    probeLink(
+      link,
+      { host: link.to, port: portsOfLink(spec, link)[0]! },
+      scriptFor(probeScripts(spec), link, bytesMin),
+      timeoutMs,
+      surroundingsAt(place(), link.from),
+    ),
+  closedPorts: async (link) =>
+    portsOfLink(spec, link).filter((port) => !place().network.isListening(link.to, port)),
+});
 
 /** A name of several nodes resolves to each of them in turn, as with round-robin DNS. */
 function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
@@ -97,13 +104,6 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
     nodes?.push(nodes.shift()!);
     return nodes?.at(-1);
   };
-}
-
-/** The command of a node's program, taken apart. */
-interface Command {
-  /** The program's first file. */
-  readonly file: string;
-  readonly arguments: readonly string[];
 }
 
 /** The programs of the nodes. */
@@ -121,40 +121,27 @@ async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCo
     });
     const cwd = resolve(workingFolder);
     const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
-    const { file, arguments: given } = parsed(name, command!, cwd);
-    const env = { ...process.env, ...environment };
-    const argv = [process.execPath, file, ...given];
-    return [id, { bundle: await bundleFor(file), argv, env, cwd, ...folders }];
+    const call = { words: command ?? [], env: { ...process.env, ...environment } };
+    const { entry, ...parsed } = parseCommand(call, cwd, name);
+    return [id, { bundle: await bundleFor(entry), ...parsed, cwd, ...folders }];
   });
   return new Map(await Promise.all(commands));
 }
 
-function parsed(name: string, [program = '', ...given]: readonly string[], cwd: string): Command {
-  if (!isNodeJs(program))
-    throw usageError(
-      `--runtime sim: ${name} is started by ${program}, and only a command that begins with node can be simulated`,
-      "command: ['node', 'server.js'], or --runtime process",
-    );
-  const first = given.findIndex((each) => !each.startsWith('-'));
-  const file = resolve(cwd, given[first] ?? '');
-  if (first === -1 || !existsSync(file) || !statSync(file).isFile())
-    throw usageError(`--runtime sim: ${name} has no program: ${[program, ...given].join(' ')}`);
-  return { file, arguments: given.slice(first + 1) };
-}
-
 /** Sockets on one host of the simulation, for probes of its links. */
-function surroundingsAt(
-  { time, network }: Simulation,
-  place: SimulatedPlace,
-  from: SimulatedHostId,
-): Surroundings {
+function surroundingsAt(place: SimulatedPlace, from: SimulatedHostId): Surroundings {
+  const { time } = place.network;
   const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
-  const host = simulatedHost(process, place, {
-    random: seededRandom('probes'),
-    wallNow: () => time.nowMs,
-    monotonicNow: () => time.nowMs,
-    after: (delayMs, callback) => network.time.after(delayMs, callback),
-  });
+  const host = simulatedHost(
+    process,
+    { ...place, streams: { isOrderly: true, splitShare: 0 } },
+    {
+      random: seededRandom('probes'),
+      wallNow: () => time.nowMs,
+      monotonicNow: () => time.nowMs,
+      after: (delayMs, callback) => time.after(delayMs, callback),
+    },
+  );
   return {
     connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
     now: () => time.nowMs,

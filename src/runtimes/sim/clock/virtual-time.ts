@@ -5,6 +5,8 @@
  * Promises that depend on the host (a file, a signal) are not waited for, so code that runs in
  * virtual time must not use them.
  */
+// Not the global one, whose calls by a node are reported as a bypass of Env.
+import { setImmediate } from 'node:timers';
 import { type Cancel, type Clock, nsPerMs, type TrueTimeNs } from '../../../core/time.ts';
 import { nowhere, type ScheduledEvent } from './event-heap.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
@@ -16,6 +18,7 @@ import { EventQueue, type QueuedEvent } from './event-queue.ts';
 const eventsPerTurn = 64;
 
 export class VirtualTime {
+  beforeEvent: (() => void) | undefined;
   #nowMs = 0;
   #scheduled = 0;
   readonly #events = new EventQueue();
@@ -142,6 +145,7 @@ export class VirtualTime {
   #runNext(): boolean {
     const event = this.#events.takeFirst();
     if (event === undefined) return false;
+    this.beforeEvent?.();
     this.#nowMs = event.atMs;
     const { run } = event;
     run();

@@ -10,6 +10,16 @@ export interface StreamPart extends Frame {
   readonly bytes: Uint8Array;
   /** Whether this end sends nothing more, as after a TCP FIN. */
   readonly isLast: boolean;
+  /** Whether this end has aborted the connection, as with a TCP RST. */
+  readonly isReset?: boolean;
+  readonly sender?: StreamSender;
+}
+
+/** What TCP's acknowledgements tell both ends, without frames of their own. */
+export interface StreamSender {
+  readonly sentBytes: number;
+  /** The receiving program has taken this many more. */
+  wasRead(bytes: number): void;
 }
 
 export const isStreamPart = (frame: Frame): frame is StreamPart => frame.kind === 'bytes';

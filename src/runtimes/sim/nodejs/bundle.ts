@@ -9,16 +9,24 @@ import type { SourceMapPayload } from 'node:module';
 import { dirname, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { constants, Script } from 'node:vm';
 import { rolldown } from 'rolldown';
-import { entryId, missing, modulesOfNode, program, sharedWithDsp } from './bundled-modules.ts';
+import {
+  entryId,
+  missing,
+  modulesOfNode,
+  program,
+  replacedPackages,
+  sharedWithDsp,
+} from './bundled-modules.ts';
 import { places } from './file-places.ts';
 import { mapStackTraces } from './stack-traces.ts';
-import { globalNames, type GlobalName } from './global-names.ts';
+import { type Scope, scoped } from './scoped-code.ts';
+import { nativeAddOn } from './ending.ts';
+import { threadStreamWith } from './thread-stream.ts';
 import { messageOf, usageError } from '../../../core/errors.ts';
 
 /** What the code of a bundle gets as `$dsp`. */
-export interface BundleHost {
+export interface BundleHost extends Scope {
   /** A module of Node.js, without `node:`. */
   readonly module: (name: string) => unknown;
   /** A module whose name is only known when the program runs. */
@@ -31,34 +39,39 @@ export interface Bundle {
   /** The files that it was made of. */
   readonly files: readonly string[];
   /** Resolves with the exports of the program's first file, once that has been evaluated. */
-  run(host: BundleHost, globals: Readonly<Record<GlobalName, unknown>>): Promise<object>;
+  run(host: BundleHost): Promise<object>;
 }
 
-/** Bundles the program that begins with this file. Throws a usage error that names the mistake. */
-export async function bundleOf(file: string): Promise<Bundle> {
-  const { code, map, modulesOfDsp, files } = await bundled(file);
-  const name = `dsp-bundle-${(bundles += 1)}.js`;
-  mapStackTraces(name, map, dirname(file));
-  // On one line, so that the lines of the bundle keep their numbers.
-  const script = new Script(`(async ($dsp, ${globalNames.join()}) => { ${code}\n})`, {
-    filename: name,
-    importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
-  });
-  const run = script.runInThisContext() as (...given: readonly unknown[]) => Promise<void>;
+export interface Entry {
+  /** The program's first file. */
+  readonly file: string;
+  /** Modules that are evaluated before it, named as in `cwd`. */
+  readonly preloads?: readonly string[];
+  readonly cwd?: string;
+  /** More conditions for the `exports` of packages. */
+  readonly conditions?: readonly string[];
+}
+
+/** Throws a usage error that names the mistake. */
+export async function bundleOf(entry: Entry): Promise<Bundle> {
+  const { code, map, modulesOfDsp, files } = await bundled(entry);
+  const name = mapStackTraces(() => JSON.parse(map) as SourceMapPayload, dirname(entry.file));
+  const evaluate = scoped(`(async () => { ${code}\n})()`, name);
   const imports = modulesOfDsp.map(async (id) => [id, await import(pathToFileURL(id).href)]);
   const shared = Object.fromEntries(await Promise.all(imports)) as object;
   return {
     files,
-    async run(host, globals) {
+    async run(host) {
       let exported = {};
       const done = (program: object): void => void (exported = program);
-      await run({ ...host, shared, done }, ...globalNames.map((each) => globals[each]));
+      const load = (file: string) => host.import({ url: pathToFileURL(entry.file).href }, file);
+      const threadStream = (): object => threadStreamWith(load);
+      const scope = { ...host, shared, done, nativeAddOn, threadStream };
+      await evaluate(scope);
       return exported;
     },
   };
 }
-
-let bundles = 0;
 
 const shortened = (file: string): string => {
   const path = file.startsWith('file:') ? fileURLToPath(file) : file;
@@ -67,13 +80,15 @@ const shortened = (file: string): string => {
 
 interface Bundled {
   readonly code: string;
-  readonly map: SourceMapPayload;
+  /** As JSON. */
+  readonly map: string;
   /** The files of dsp that the program imports. */
   readonly modulesOfDsp: readonly string[];
   readonly files: readonly string[];
 }
 
-async function bundled(file: string): Promise<Bundled> {
+async function bundled(entry: Entry): Promise<Bundled> {
+  const { file, conditions = [] } = entry;
   const modulesOfDsp = new Set<string>();
   try {
     const build = await rolldown({
@@ -81,11 +96,24 @@ async function bundled(file: string): Promise<Bundled> {
       platform: 'node',
       logLevel: 'silent',
       transform: { define: { 'import.meta': '$importMeta' } },
-      plugins: [modulesOfNode, sharedWithDsp(modulesOfDsp), program(file), missing, places(file)],
+      ...(conditions.length > 0 && {
+        resolve: { conditionNames: [...conditions, 'node', 'default'] },
+      }),
+      plugins: [
+        modulesOfNode,
+        replacedPackages,
+        sharedWithDsp(modulesOfDsp),
+        program(entry),
+        missing,
+        places(file),
+      ],
     });
     const { output } = await build.generate({
       format: 'esm',
       sourcemap: true,
+      sourcemapExcludeSources: true,
+      // Frameworks identify classes by their names, which the bundler makes unique.
+      keepNames: true,
       codeSplitting: false,
       file: `${file}.bundle.js`,
     });
@@ -97,7 +125,7 @@ async function bundled(file: string): Promise<Bundled> {
         .replace(/^export \{\};?$/m, '')
         // The bundler's own, which `define` does not reach.
         .replace(/\bimport\.meta\.url\b/, "''"),
-      map: map as never,
+      map: map!.toString(),
       modulesOfDsp: [...modulesOfDsp],
       files,
     };

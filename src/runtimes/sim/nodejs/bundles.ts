@@ -3,7 +3,7 @@
  * changed is made again.
  */
 import { statSync } from 'node:fs';
-import { type Bundle, bundleOf } from './bundle.ts';
+import { type Bundle, bundleOf, type Entry } from './bundle.ts';
 
 interface Made {
   readonly bundle: Promise<Bundle>;
@@ -13,16 +13,16 @@ interface Made {
 
 const made = new Map<string, Made>();
 
-/** The bundle of the program that begins with this file. */
-export function bundleFor(file: string): Promise<Bundle> {
-  const present = made.get(file);
+export function bundleFor(entry: Entry): Promise<Bundle> {
+  const key = JSON.stringify(entry);
+  const present = made.get(key);
   if (present !== undefined && [...present.stamps].every(([path, at]) => changedAt(path) === at))
     return present.bundle;
-  const fresh: Made = { bundle: bundleOf(file), stamps: new Map() };
-  made.set(file, fresh);
+  const fresh: Made = { bundle: bundleOf(entry), stamps: new Map() };
+  made.set(key, fresh);
   fresh.bundle.then(
     ({ files }) => (fresh.stamps = new Map(files.map((path) => [path, changedAt(path)]))),
-    () => made.delete(file),
+    () => made.delete(key),
   );
   return fresh.bundle;
 }

@@ -4,26 +4,28 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { Socket } from 'node:net';
-import { usageError } from '../../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../../core/ids.ts';
-import { originOf } from '../../../core/origin.ts';
 import { seededRandom } from '../../../core/random.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import { type VirtualTime, virtualEpochMs } from '../clock/virtual-time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkProcess, SimulatedNetwork } from '../network/network.ts';
-import { forgetClients, keepAdditionsApart } from './additions.ts';
 import { bundleFor } from './bundles.ts';
+import { withCpuTime } from './cpu-time.ts';
+import { abortSignalOf } from './globals.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
+import { refusalError } from './refusal-error.ts';
+import type { Streams } from './simulated-host.ts';
 import { SimulatedSocket } from './socket.ts';
+import { timersOf } from './timers.ts';
 
 export interface ClientsHost {
   /** See `Runtime.simulated`. */
   load(path: string): Promise<object>;
   readonly surroundings: Surroundings;
   /** Connects the clients to the cluster's network. */
-  join(network: SimulatedNetwork, members: readonly NodeId[]): void;
+  join(network: SimulatedNetwork, members: readonly NodeId[], streams: Streams): void;
 }
 
 /** The name by which the controller reaches a node without the clients' link. */
@@ -31,13 +33,53 @@ export const directName = (node: NodeId): string => `${node}${directly}`;
 
 const directly = '.direct';
 
+interface Joined {
+  readonly network: SimulatedNetwork;
+  readonly members: readonly NodeId[];
+  readonly streams: Streams;
+}
+
 export function clientsHostIn(time: VirtualTime): ClientsHost {
-  let joined:
-    | { readonly network: SimulatedNetwork; readonly members: readonly NodeId[] }
-    | undefined;
-  const from = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
+  let joined: Joined | undefined;
+  const plain = hostOn(time, () => joined);
+  const timed = withCpuTime(plain);
+  // The rules of the run are known only when the configuration has been loaded.
+  const current = (): NodeJsHost => (joined?.streams.isOrderly === false ? timed : plain);
   const host: NodeJsHost = {
+    ...plain,
+    get isOrderly() {
+      return current() === plain;
+    },
+    wallNow: () => current().wallNow(),
+    monotonicNow: () => current().monotonicNow(),
+    after: (delayMs, callback) => current().after(delayMs, callback),
+    isBusy: () => current().isBusy?.() === true,
+  };
+  const { timeout } = abortSignalOf(timersOf(host).timers);
+  return {
+    join(network, members, streams) {
+      joined = { network, members, streams };
+    },
+    async load(file) {
+      time.turnAfterEveryEvent();
+      return nodeJsOn(host, { process, console }, file).start(await bundleFor({ file }));
+    },
+    surroundings: {
+      connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
+      now: () => time.nowMs,
+      timeout,
+    },
+  };
+}
+
+function hostOn(time: VirtualTime, joined: () => Joined | undefined): NodeJsHost {
+  const from = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
+  const refuse = (what: string): never => {
+    throw refusalError(what);
+  };
+  return {
     id: clientsHost,
+    isOrderly: false,
     random: seededRandom('clients'),
     wallNow: () => virtualEpochMs + time.nowMs,
     monotonicNow: () => time.nowMs,
@@ -46,58 +88,31 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
       return time.after(delayMs, () => run(callback));
     },
     await: (work) => time.await(work),
-    refuse(what) {
-      throw usageError(`${what} is not simulated${placeOf(new Error(what))}`, insteadHint);
-    },
+    refuse,
     network: {
       get datagrams() {
-        return host.refuse('a UDP socket of the clients');
+        return refuse('a UDP socket of the clients');
       },
-      listen: () => host.refuse('a server of the clients'),
+      get splitShare() {
+        return joined()?.streams.splitShare ?? 0;
+      },
+      listen: () => refuse('a server of the clients'),
       isListening: () => false,
       resolve(name) {
         const node = name.endsWith(directly) ? name.slice(0, -directly.length) : name;
-        const found = joined?.members.find((member) => member === node);
+        const found = joined()?.members.find((member) => member === node);
         return found && (name as SimulatedHostId);
       },
       addressOf: (id) => id,
       dial(to, port, events) {
-        const { network } = joined!;
+        const { network } = joined()!;
         return to.endsWith(directly)
           ? network.dial(from('controller'), to.slice(0, -directly.length) as NodeId, events, port)
           : network.dial(from(clientsHost), to, events, port);
       },
     },
   };
-  const nodeJs = nodeJsOn(host, { process, console });
-  return {
-    join(network, members) {
-      joined = { network, members };
-    },
-    async load(path) {
-      time.turnAfterEveryEvent();
-      const bundle = await bundleFor(path);
-      forgetClients();
-      const running = bundle.run(nodeJs.hostOf(path), nodeJs.globals);
-      keepAdditionsApart();
-      return running;
-    },
-    surroundings: {
-      connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
-      now: () => time.nowMs,
-      timeout: (ms) => nodeJs.globals.AbortSignal.timeout(ms),
-    },
-  };
 }
-
-/** ` at dsp.config.ts:12`, or nothing if the call is not in a user's file. */
-export function placeOf(error: Error): string {
-  const origin = originOf(error);
-  return origin === undefined ? '' : ` at ${origin}`;
-}
-
-export const insteadHint =
-  '--runtime process runs the same programs with everything that Node.js has';
 
 /**
  * Runs callbacks in the context of the code that creates this, which decides whose uncaught errors

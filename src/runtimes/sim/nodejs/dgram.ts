@@ -7,6 +7,7 @@ import { EventEmitter } from 'node:events';
 import { isIPv4 } from 'node:net';
 import type { Datagram } from '../network/datagrams.ts';
 import type { NodeJsHost } from './host.ts';
+import { refusing } from './refusing.ts';
 import { systemError } from './system-error.ts';
 
 type Done = (error: Error | null, bytes?: number) => void;
@@ -31,7 +32,7 @@ export function dgramOf(host: NodeJsHost): object {
   Socket.prototype = SimulatedDatagramSocket.prototype;
   const createSocket = (options: SocketOptions | dgram.SocketType, received?: () => void) =>
     new SimulatedDatagramSocket(host, options, received);
-  return { ...dgram, Socket, createSocket };
+  return { ...refusing(host, 'dgram', dgram), Socket, createSocket };
 }
 
 class SimulatedDatagramSocket extends EventEmitter {
@@ -190,7 +191,10 @@ class SimulatedDatagramSocket extends EventEmitter {
     const { network } = this.#host;
     const to = isGroup(name) ? { group: name } : network.resolve(name);
     if (to === undefined) this.#host.refuse(`a datagram out of the cluster, to ${name},`);
-    network.datagrams.send(bytes, this.#port!, to, port);
+    const from = this.#port!;
+    const send = (): void => network.datagrams.send(bytes, from, to, port);
+    if (this.#host.isBusy?.() === true) this.#host.after(0, send);
+    else send();
   }
 
   #received({ bytes, from, group }: Datagram): void {

@@ -1,51 +1,104 @@
-/** `node:dns` on a simulated host: it knows the members of the cluster. */
+/** `node:dns` on a simulated host: it knows the members of the cluster, by their IPv4 addresses. */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
+import { promisify } from 'node:util';
 import type { NodeJsHost } from './host.ts';
-import { systemError } from './system-error.ts';
+import { refusing } from './refusing.ts';
+import { systemError, withoutTrace } from './system-error.ts';
 
 type Callback = (error: Error | null, address?: unknown, family?: number) => void;
+type Ask = (name: string, options?: never) => Promise<unknown>;
 
-interface LookupOptions {
-  readonly all?: boolean;
-}
+/** `resolve4`, `resolveSrv` and the others. */
+const queries = Object.keys(dns.promises).filter((name) => /^(resolve.|reverse$)/.test(name));
 
 export function dnsOf(host: NodeJsHost): object {
-  const addressOf = (name: string): string => {
-    if (isIP(name) !== 0) return name;
-    const found = host.network.resolve(name);
-    if (found === undefined)
-      throw Object.assign(systemError('ENOENT', 'getaddrinfo'), {
-        code: 'ENOTFOUND',
-        message: `getaddrinfo ENOTFOUND ${name}`,
-        hostname: name,
-      });
-    return host.network.addressOf(found);
+  const asks = asksOf(host);
+  const { lookup, ...resolving } = asks;
+  const withCallbacks = (all: Readonly<Record<string, Ask>>): object =>
+    Object.fromEntries(Object.entries(all).map(([name, ask]) => [name, withCallback(ask)]));
+  let order = 'verbatim';
+  const settings = {
+    ...serverList(),
+    getDefaultResultOrder: () => order,
+    setDefaultResultOrder: (given: string) => void (order = given),
   };
-  const lookup = async (name: string, options: LookupOptions | number = {}): Promise<unknown> => {
-    const found = { address: addressOf(name), family: 4 };
-    return typeof options === 'object' && options.all === true ? [found] : found;
+  const promises = {
+    ...refusing(host, 'dns.promises', dns.promises),
+    ...settings,
+    ...asks,
+    Resolver: resolverWith(resolving),
   };
-  const resolve = async (name: string): Promise<string[]> => [addressOf(name)];
-  const promises = { ...dns.promises, lookup, resolve, resolve4: resolve };
-  const withCallback =
-    (ask: (name: string, options?: LookupOptions) => Promise<unknown>) =>
-    (name: string, ...given: readonly unknown[]): void => {
-      const callback = given.at(-1) as Callback;
-      const options = given.length > 1 ? (given[0] as LookupOptions) : undefined;
-      ask(name, options).then(
-        (found) => {
-          const { address, family } = found as { address?: string; family?: number };
-          process.nextTick(callback, null, address ?? found, family);
-        },
-        (error: unknown) => process.nextTick(callback, error),
-      );
-    };
   return {
-    ...dns,
+    ...refusing(host, 'dns', dns),
+    ...settings,
+    ...withCallbacks({ lookup: lookup!, ...resolving }),
+    Resolver: resolverWith(withCallbacks(resolving)),
     promises,
-    lookup: withCallback(lookup),
-    resolve: withCallback(resolve),
-    resolve4: withCallback(resolve),
   };
+}
+
+function asksOf({ network, isOrderly }: NodeJsHost): Readonly<Record<string, Ask>> {
+  const addressOf = (name: string, syscall: string): string => {
+    if (isIP(name) !== 0) return name;
+    if (name === 'localhost' && !isOrderly) return '127.0.0.1';
+    const found = network.resolve(name);
+    if (found === undefined) throw dnsError('ENOTFOUND', syscall, name);
+    return network.addressOf(found);
+  };
+  const resolve4 = async (name: string, options?: { ttl?: boolean }): Promise<unknown> => {
+    const address = addressOf(name, 'queryA');
+    return [options?.ttl === true ? { address, ttl: 60 } : address];
+  };
+  const nothing = (syscall: string) => async (name: string) => {
+    addressOf(name, syscall);
+    throw dnsError('ENODATA', syscall, name);
+  };
+  return {
+    ...Object.fromEntries(queries.map((name) => [name, nothing(name.replace('resolve', 'query'))])),
+    resolve4,
+    resolve: (name, type = 'A' as never) => (type === 'A' ? resolve4 : nothing('query'))(name),
+    async lookup(name, options?: { all?: boolean }) {
+      const address = addressOf(name, 'getaddrinfo');
+      const found = { address, family: isIP(address) };
+      return options?.all === true ? [found] : found;
+    },
+  };
+}
+
+const dnsError = (code: string, syscall: string, hostname: string): Error =>
+  Object.assign(
+    withoutTrace(() => new Error(`${syscall} ${code} ${hostname}`)),
+    { errno: systemError('ENOENT', syscall).errno, code, syscall, hostname },
+  );
+
+function withCallback(ask: Ask): object {
+  const call = (name: string, ...given: readonly unknown[]): void => {
+    const callback = given.at(-1) as Callback;
+    ask(name, (given.length > 1 ? given[0] : undefined) as never).then(
+      (found) => {
+        const { address, family } = found as { address?: string; family?: number };
+        process.nextTick(callback, null, address ?? found, family);
+      },
+      (error: unknown) => process.nextTick(callback, error),
+    );
+  };
+  return Object.assign(call, { [promisify.custom]: ask });
+}
+
+/** The servers are kept, and never asked. */
+function serverList(): object {
+  let servers: readonly string[] = ['127.0.0.11'];
+  return {
+    getServers: () => [...servers],
+    setServers: (given: readonly string[]) => void (servers = [...given]),
+  };
+}
+
+function resolverWith(methods: object): object {
+  function Resolver(this: object): void {
+    Object.assign(this, serverList());
+  }
+  Object.assign(Resolver.prototype as object, methods, { cancel() {}, setLocalAddress() {} });
+  return Resolver;
 }

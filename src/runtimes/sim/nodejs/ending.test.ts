@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { describe, expect, test } from 'vitest';
 import { usageError } from '../../../core/errors.ts';
-import { endingOf, Exited, UncaughtRefusal } from './ending.ts';
+import { endingOf, Exited, nativeAddOn } from './ending.ts';
 
 /** A program that records how it ends. */
 function startProgram() {
@@ -61,8 +61,12 @@ describe('an uncaught error', () => {
 
 test('a refusal that the program does not catch ends the run, not the program', () => {
   const { uncaught, refused, statuses } = startProgram();
-  uncaught(new UncaughtRefusal('the native add-on x.node'));
-  expect(refused).toEqual([expect.stringContaining('the native add-on x.node')]);
+  try {
+    nativeAddOn('/app/node_modules/x/build/x.node');
+  } catch (error) {
+    uncaught(error);
+  }
+  expect(refused).toEqual([expect.stringContaining('the native add-on of x')]);
   expect(statuses).toEqual([]);
 });
 

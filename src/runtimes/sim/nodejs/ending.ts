@@ -5,8 +5,8 @@
 import type { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { DspError } from '../../../core/errors.ts';
-import { originOf } from '../../../core/origin.ts';
 import type { OnUncaught } from '../process/node-process.ts';
+import { userPlace } from './stack-traces.ts';
 
 /** Thrown by `process.exit`, which never returns. The node is dead then, so nothing handles it. */
 export class Exited extends Error {
@@ -14,8 +14,21 @@ export class Exited extends Error {
 }
 
 /** Ends the run if the program does not catch it: what it wanted is not simulated. */
-export class UncaughtRefusal extends Error {
+class UncaughtRefusal extends Error {
   readonly code = 'ERR_DLOPEN_FAILED';
+  readonly what: string;
+
+  constructor(what: string) {
+    super(`${what} is not simulated`);
+    this.what = what;
+  }
+}
+
+/** Many packages catch this, and use code in JavaScript instead. `file` is the add-on or loads it. */
+export function nativeAddOn(file: string): never {
+  const name = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? file;
+  const place = userPlace().replace(/^ in [^,]+(, called)?/, '');
+  throw new UncaughtRefusal(`the native add-on of ${name}${place && `, loaded${place},`}`);
 }
 
 interface EndingProcess extends EventEmitter {
@@ -51,7 +64,7 @@ export function endingOf(process: EndingProcess, { log, exit, refuse }: EndingSp
   const uncaught: OnUncaught = (thrown, rejected) => {
     // The run ends with this error, and the program can do nothing about it.
     if (thrown instanceof DspError || thrown instanceof Exited) return;
-    if (thrown instanceof UncaughtRefusal) return refuse(refusedAt(thrown));
+    if (thrown instanceof UncaughtRefusal) return refuse(thrown.what);
     try {
       if (rejected !== undefined && process.emit('unhandledRejection', thrown, rejected)) return;
       const origin = rejected === undefined ? 'uncaughtException' : 'unhandledRejection';
@@ -69,11 +82,6 @@ export function endingOf(process: EndingProcess, { log, exit, refuse }: EndingSp
     },
     uncaught,
   };
-}
-
-function refusedAt(error: Error): string {
-  const origin = originOf(error);
-  return origin === undefined ? error.message : `${error.message}, loaded at ${origin},`;
 }
 
 /** Node.js reports a rejection's reason that is not an error in this way. */

@@ -11,6 +11,9 @@ import { decoded } from './decoded.ts';
 import type { SimulatedHttp } from './http.ts';
 import { withoutTrace } from './system-error.ts';
 
+// Programs replace these globals.
+const { fetch: realFetch, Headers, Request, Response } = globalThis;
+
 const redirectsMax = 20;
 const redirects: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 /** Statuses for which a `Response` may have no body. */
@@ -72,14 +75,16 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
     });
   return (input, init) => {
     // Here, because the stack does not show the caller later.
-    refuseOutside(input instanceof Request ? input.url : String(input));
+    const url = input instanceof Request ? input.url : String(input);
+    if (url.startsWith('data:')) return host.await(realFetch(url));
+    refuseOutside(url);
     return outgoing(input, init).then((asked) => send(asked, 0));
   };
 }
 
 /** `fetch` has an error of its own for a connection that is closed before the answer. */
 const causeOf = (error: Error): Error =>
-  error.message === 'socket hang up'
+  error.message === 'socket hang up' || error.message === 'aborted'
     ? Object.assign(
         withoutTrace(() => new Error('other side closed')),
         { name: 'SocketError', code: 'UND_ERR_SOCKET' },
@@ -90,7 +95,9 @@ const causeOf = (error: Error): Error =>
 async function outgoing(input: string | URL | Request, init: RequestInit = {}): Promise<Outgoing> {
   const { method = 'GET', body, signal, redirect = 'follow' } = init;
   const isSimple = body === undefined || body === null || typeof body === 'string';
-  if (!(input instanceof Request) && isSimple) {
+  // `Request` has the errors for what is not.
+  const isSound = URL.canParse(input as string) && !(body && /^(GET|HEAD)$/i.test(method));
+  if (!(input instanceof Request) && isSimple && isSound) {
     const headers = new Headers(init.headers);
     if (typeof body === 'string' && !headers.has('content-type'))
       headers.set('content-type', 'text/plain;charset=UTF-8');
@@ -129,8 +136,10 @@ function setUsual(headers: Headers, length: number | undefined, method: string):
 function redirected(asked: Outgoing, url: URL, status: number): Outgoing {
   const becomesGet =
     status === 303 ? asked.method !== 'HEAD' : status < 303 && asked.method === 'POST';
-  if (!becomesGet) return { ...asked, url };
   const headers = new Headers(asked.headers);
+  if (url.origin !== asked.url.origin)
+    for (const name of ['authorization', 'proxy-authorization', 'cookie']) headers.delete(name);
+  if (!becomesGet) return { ...asked, url, headers };
   for (const name of ['content-length', 'content-type']) headers.delete(name);
   return { ...asked, url, headers, method: 'GET', body: undefined };
 }
@@ -139,7 +148,7 @@ function redirected(asked: Outgoing, url: URL, status: number): Outgoing {
 const Base = Response as unknown as new (
   body: null,
   init: ResponseInit,
-) => Pick<Response, 'status' | 'headers'>;
+) => Pick<Response, 'status' | 'statusText' | 'headers'>;
 
 class SimulatedResponse extends Base {
   readonly #message: Readable;
@@ -163,6 +172,10 @@ class SimulatedResponse extends Base {
 
   get url(): string {
     return this.#url.href;
+  }
+
+  get type(): string {
+    return 'basic';
   }
 
   get redirected(): boolean {
@@ -207,7 +220,9 @@ class SimulatedResponse extends Base {
   clone(): Response {
     const [one, other] = this.body?.tee() ?? [null, null];
     this.#stream = one ?? undefined;
-    return new Response(other, { status: this.status, headers: this.headers });
+    const { status, statusText, headers, url } = this;
+    const copy = new Response(other, { status, statusText, headers });
+    return Object.defineProperty(copy, 'url', { value: url });
   }
 
   #bytes(): Promise<Buffer> {
@@ -223,7 +238,7 @@ const collected = (message: Readable): Promise<Buffer> =>
     const chunks: Buffer[] = [];
     const fail = (cause: Error): void => {
       const isAborted = cause.name === 'AbortError' || cause.name === 'TimeoutError';
-      reject(isAborted ? cause : new TypeError('terminated', { cause }));
+      reject(isAborted ? cause : new TypeError('terminated', { cause: causeOf(cause) }));
     };
     if (message.errored !== null) return fail(message.errored);
     message.on('data', (chunk: Buffer) => chunks.push(chunk));

@@ -17,8 +17,14 @@ export const globalNames = [
   'WebAssembly',
   'BroadcastChannel',
   'WebSocket',
+  'MessageChannel',
+  'MessagePort',
+  'PerformanceObserver',
+  'CompressionStream',
+  'DecompressionStream',
+  'navigator',
   'globalThis',
   'global',
 ] as const;
 
-export type GlobalName = (typeof globalNames)[number];
+export type Globals = Readonly<Record<(typeof globalNames)[number], unknown>>;

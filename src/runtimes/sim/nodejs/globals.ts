@@ -29,7 +29,7 @@ export const mathOf = ({ random }: NodeJsHost): Math =>
     {},
     {
       ...Object.getOwnPropertyDescriptors(Math),
-      random: { value: () => fractionOf53Bits(random) },
+      random: { value: () => fractionOf53Bits(random), writable: true, configurable: true },
     },
   ) as Math;
 
@@ -56,28 +56,6 @@ export function abortSignalOf({ setTimeout }: Timers): typeof AbortSignal {
   }) as unknown as typeof AbortSignal;
 }
 
-/** `performance` with the host's monotonic clock; it keeps no marks and measures. */
-export function performanceOf(host: NodeJsHost): object {
-  const beganMs = host.monotonicNow();
-  const timeOrigin = host.wallNow();
-  return {
-    timeOrigin,
-    now: () => host.monotonicNow() - beganMs,
-    mark: (name: string) => ({ name, entryType: 'mark', startTime: host.monotonicNow() - beganMs }),
-    measure: (name: string) => ({ name, entryType: 'measure', startTime: 0, duration: 0 }),
-    clearMarks() {},
-    clearMeasures() {},
-    markResourceTiming() {},
-    clearResourceTimings() {},
-    getEntries: () => [],
-    getEntriesByName: () => [],
-    getEntriesByType: () => [],
-    timerify: (timed: unknown) => timed,
-    eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
-    toJSON: () => ({ timeOrigin }),
-  };
-}
-
 type Compile = (...given: unknown[]) => Promise<unknown>;
 
 const { WebAssembly: real } = globalThis as unknown as {
@@ -95,14 +73,10 @@ export const webAssemblyOf = (host: NodeJsHost): object =>
     },
   );
 
-/**
- * `globalThis` of a program: these globals, and Node.js's others. What libraries have attached to
- * the real one by symbols is left out, such as the connections that all fetches of a process share.
- */
-export function globalObjectWith(globals: object): object {
-  const others = Object.entries(Object.getOwnPropertyDescriptors(globalThis));
-  return Object.defineProperties<object>(
-    {},
-    { ...Object.fromEntries(others), ...Object.getOwnPropertyDescriptors(globals) },
-  );
-}
+export const simulatedNavigator = (): object => ({
+  hardwareConcurrency: 2,
+  language: 'en-US',
+  languages: ['en-US'],
+  platform: navigator.platform,
+  userAgent: navigator.userAgent,
+});

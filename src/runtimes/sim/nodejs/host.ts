@@ -17,6 +17,11 @@ export interface NodeJsHost {
   readonly id: SimulatedHostId;
   readonly random: Random;
   readonly network: HostNetwork;
+  /**
+   * True under the rules before 4: each write is one read, nothing pushes back, file calls end in
+   * order, and only waiting takes time.
+   */
+  readonly isOrderly: boolean;
   /** Undefined if the program uses the real files. */
   readonly disk?: SimulatedDisk;
   /** The date according to this host. */
@@ -29,6 +34,8 @@ export interface NodeJsHost {
   readonly handles?: Handles;
   /** Delays everything else in the program by this time: for synchronous calls that take long. */
   occupy?(durationMs: number): void;
+  /** Whether such time has yet to pass. */
+  isBusy?(): boolean;
   /**
    * Stops virtual time until the promise settles: for work of Node.js that real threads do. Results
    * arrive in the order of the calls.
@@ -43,6 +50,8 @@ export interface NodeJsHost {
 
 export interface HostNetwork {
   readonly datagrams: HostDatagrams;
+  /** The share of reads that get only a part of what has arrived. */
+  readonly splitShare: number;
   /**
    * Returns a function that closes the port. If `isLocal`, as for 127.0.0.1, other hosts are
    * refused.

@@ -1,11 +1,11 @@
-/**
- * `node:http` on a simulated host: Node.js's own code, with simulated sockets. Its answers have no
- * `Date` header unless the program sets one, because Node.js writes the host's date there.
- */
+/** `node:http` on a simulated host: Node.js's own code, with simulated sockets and clocks. */
 import http, { type ClientRequest, type RequestOptions } from 'node:http';
 import { notePlace } from './calls/cause.ts';
 import { enterRequest } from './calls/tracing.ts';
 import type { NodeJsHost } from './host.ts';
+import { callable } from './net.ts';
+import { refusing } from './refusing.ts';
+import { watchRequestTimes } from './request-timeouts.ts';
 import { listenOn } from './servers.ts';
 import { SimulatedSocket } from './socket.ts';
 
@@ -14,16 +14,49 @@ export interface SimulatedHttp {
   readonly globalAgent: http.Agent;
 }
 
+const passing =
+  '_connectionListener IncomingMessage maxHeaderSize OutgoingMessage ServerResponse STATUS_CODES validateHeaderName validateHeaderValue';
+
 export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string, unknown>> {
   class Agent extends http.Agent {
     override createConnection(options: object): SimulatedSocket {
       return new SimulatedSocket(host, options).connect(options);
     }
   }
-  class Server extends http.Server {
+  const Server = serverOf(host);
+  /** A function, because older code derives from it without `class`. */
+  function ClientRequest(this: unknown, ...given: readonly unknown[]): unknown {
+    const { place, options, callback } = requestArguments(given);
+    notePlace();
+    const own = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
+    const all = place === undefined ? [own, callback] : [place, own, callback];
+    if (this instanceof http.ClientRequest) return Reflect.apply(http.ClientRequest, this, all);
+    return Reflect.construct(http.ClientRequest, all);
+  }
+  ClientRequest.prototype = http.ClientRequest.prototype;
+  const request = (...given: readonly unknown[]) => ClientRequest(...given) as ClientRequest;
+  const module = {
+    ...refusing(host, 'http', http, passing),
+    Agent: callable(Agent),
+    Server: callable(Server),
+    ClientRequest,
+    // As in Node.js, connections are kept for a while.
+    globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
+    createServer: (...given: readonly unknown[]) => Reflect.construct(Server, given) as unknown,
+    setMaxIdleHTTPParsers() {},
+    request,
+    get: (...given: readonly unknown[]) => request(...given).end(),
+  };
+  return module;
+}
+
+function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMessage> {
+  const storeHeader = datedHeaders(host);
+  return class Server extends http.Server {
+    readonly #noteRequest = host.isOrderly ? undefined : watchRequestTimes(host, this as never);
+
     constructor(...given: readonly unknown[]) {
       super(...(given as [object]));
-      this.prependListener('request', beforeHandlers);
       this.on('listening', () => stopRealTimer(this));
     }
 
@@ -31,31 +64,39 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
       listenOn(host, this, given);
       return this;
     }
-  }
-  // As in Node.js, connections are kept for a while.
-  const globalAgent = new Agent({
-    keepAlive: true,
-    scheduling: 'lifo',
-    timeout: 5000,
-  });
-  const request = (...given: readonly unknown[]): ClientRequest => {
-    const { place, options, callback } = requestArguments(given);
-    notePlace();
-    const own = { _defaultAgent: globalAgent, ...options } as RequestOptions;
-    return place === undefined ? http.request(own, callback) : http.request(place, own, callback);
-  };
-  return {
-    ...http,
-    Agent,
-    Server,
-    globalAgent,
-    createServer: (...given: readonly unknown[]) => Reflect.construct(Server, given) as unknown,
-    request,
-    get(...given: readonly unknown[]) {
-      const asked = request(...given);
-      asked.end();
-      return asked;
-    },
+
+    /** Not a listener, because libraries count, remove and reorder those. */
+    override emit(event: string, ...given: unknown[]): boolean {
+      const [request, response] = given as [http.IncomingMessage, http.ServerResponse];
+      if (response instanceof http.ServerResponse) {
+        // Node.js would write the real date.
+        if (host.isOrderly) response.sendDate = false;
+        else Object.assign(response, { _storeHeader: storeHeader });
+        this.#noteRequest?.(request);
+        enterRequest(request);
+      }
+      return super.emit(event, ...given);
+    }
+  } as never;
+}
+
+type StoreHeader = (this: http.ServerResponse, firstLine: string, headers?: object) => void;
+
+/** Node's private function that writes the head of a response, with the host's date. */
+function datedHeaders(host: NodeJsHost): StoreHeader {
+  let [second, line] = [Number.NaN, ''];
+  return function (firstLine, headers) {
+    const { sendDate } = this;
+    const now = Math.floor(host.wallNow() / 1000);
+    if (now !== second) [second, line] = [now, `Date: ${new Date(now * 1000).toUTCString()}\r\n`];
+    const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
+    const isDue = sendDate && !names.some((name) => /^date$/i.test(String(name)));
+    const { _storeHeader: store } = http.ServerResponse.prototype as unknown as {
+      _storeHeader: StoreHeader;
+    };
+    this.sendDate = false;
+    store.call(this, isDue ? firstLine + line : firstLine, headers);
+    this.sendDate = sendDate;
   };
 }
 
@@ -75,11 +116,6 @@ function requestArguments(given: readonly unknown[]): {
     options: rest.find((each): each is object => typeof each === 'object' && each !== null) ?? {},
     callback: rest.find((each): each is Callback => typeof each === 'function'),
   };
-}
-
-function beforeHandlers(request: http.IncomingMessage, response: http.ServerResponse): void {
-  response.sendDate = false;
-  enterRequest(request);
 }
 
 /**

@@ -1,106 +1,129 @@
 /**
- * The modules of Node.js for one simulated program. A module that reaches out of the program is
- * replaced; pure ones are shared. Each is made when it is first imported.
+ * The modules and globals of Node.js for one simulated program. A module that reaches out of the
+ * program is replaced or refused; pure ones are shared. Each is made when it is first imported.
  */
-import { createRequire } from 'node:module';
-import type { NodeJsHost } from './host.ts';
+import webStreams from 'node:stream/web';
+import { pathToFileURL } from 'node:url';
+import type { NodeProcess } from '../process/node-process.ts';
+import type { Bundle, BundleHost } from './bundle.ts';
 import { cryptoOf } from './crypto.ts';
 import { dgramOf } from './dgram.ts';
 import { dnsOf } from './dns.ts';
 import { fetchOf } from './fetch.ts';
-import { fsModuleOf } from './fs/module.ts';
 import type { ProcessOfFs } from './fs/fs.ts';
-import {
-  abortSignalOf,
-  dateOf,
-  globalObjectWith,
-  mathOf,
-  performanceOf,
-  webAssemblyOf,
-} from './globals.ts';
-import type { BundleHost } from './bundle.ts';
-import type { GlobalName } from './global-names.ts';
+import { fsModuleOf } from './fs/module.ts';
+import { abortSignalOf, dateOf, mathOf, simulatedNavigator, webAssemblyOf } from './globals.ts';
+import type { NodeJsHost } from './host.ts';
 import { httpOf } from './http.ts';
+import { mainThread, messagesOf } from './messages.ts';
 import { netOf } from './net.ts';
-import { refusedGlobals, withRefusals } from './not-simulated.ts';
+import { notSimulated } from './not-simulated.ts';
 import { osOf } from './os.ts';
-import { sqliteOf } from './sqlite.ts';
+import { perfHooksOf, performanceOf } from './performance.ts';
+import { startProgram } from './realm/built-ins.ts';
+import { globalScopeWith } from './realm/global-object.ts';
+import { refusal } from './refusing.ts';
 import { importOf, type NodeModule, nodeModuleOf } from './require.ts';
+import { scoped } from './scoped-code.ts';
+import { sqliteOf } from './sqlite.ts';
 import { timersOf } from './timers.ts';
-import { zlibOf } from './zlib.ts';
-
-const realRequire = createRequire(import.meta.url);
+import { vmOf } from './vm.ts';
+import { compressionStreams, zlibOf } from './zlib.ts';
 
 export interface SimulatedNodeJs {
   /** The module with this name, without `node:`. */
   readonly module: (name: string) => unknown;
-  /** For the bundle of a program that begins with this file. */
-  readonly hostOf: (file: string) => BundleHost;
-  /** What hides the globals of the same names. */
-  readonly globals: Readonly<Record<GlobalName, unknown>> & {
-    readonly AbortSignal: typeof AbortSignal;
-  };
+  /** Resolves with the exports of the program's first file. Clients have no `process`. */
+  readonly start: (bundle: Bundle, process?: NodeProcess) => Promise<object>;
 }
 
 /** `process` and `console` are the program's own, and clients have the real ones. */
-export function nodeJsOn(
-  host: NodeJsHost,
-  { process, console }: Readonly<Record<'process' | 'console', object>>,
-): SimulatedNodeJs {
-  const { timers, promises } = timersOf(host);
-  const http = httpOf(host);
-  const crypto = cryptoOf(host);
-  const performance = performanceOf(host);
-  const own: Readonly<Record<string, () => unknown>> = {
-    http: () => http,
-    net: () => netOf(host),
-    dgram: () => dgramOf(host),
-    dns: () => dnsOf(host),
-    'dns/promises': () => (load('dns') as { promises: object }).promises,
-    timers: () => ({ ...timers, promises }),
-    'timers/promises': () => promises,
-    crypto: () => crypto,
-    process: () => process,
-    console: () => console,
-    fs: () => fsModuleOf(host, process as ProcessOfFs),
-    'fs/promises': () => (load('fs') as { promises: object }).promises,
-    sqlite: () => sqliteOf(host),
-    perf_hooks: () => ({ ...(realRequire('node:perf_hooks') as object), performance }),
-    os: () => osOf(host),
-    zlib: zlibOf,
-    module: () => nodeModuleOf(loading),
-  };
+type Own = Readonly<Record<'process' | 'console', object>>;
+
+/** The bundler may have rewritten it already, within a string. */
+const importCall = /(?<![.\w$])import\(|\$dsp\.import\(\$importMeta, /g;
+
+/** `file` is the program's first one. */
+export function nodeJsOn(host: NodeJsHost, own: Own, file: string): SimulatedNodeJs {
   const made = new Map<string, unknown>();
   const load = (name: string): unknown => {
-    if (!made.has(name)) made.set(name, make(name));
+    if (!made.has(name)) made.set(name, makers.get(name)?.() ?? notSimulated(host, name));
     return made.get(name);
   };
-  const make = (name: string): unknown => {
-    if (Object.hasOwn(own, name)) return own[name]!();
-    const real = realRequire(`node:${name}`) as object;
-    return withRefusals(host, name, real);
+  const { globals, makers } = partsOf(host, own, load);
+  const scope = globalScopeWith(globals);
+  const loading = { host, builtin: load, scope };
+  const hostOf = (first: string): BundleHost => ({
+    ...scope,
+    module: load,
+    require: (load('module') as NodeModule).createRequire(first),
+    import: importLater,
+  });
+  const importLater = importOf(loading, hostOf);
+  const importHere = (name: unknown) => importLater({ url: pathToFileURL(file).href }, name);
+  const evaluate = (source: string): unknown =>
+    scoped(
+      source.replaceAll(importCall, '$dsp.import('),
+      'evaluated code',
+    )({
+      globals: scope.globals,
+      import: importHere,
+    } as typeof scope & { import: unknown });
+  makers.set('module', () => nodeModuleOf(loading)).set('vm', () => vmOf(host, evaluate));
+  return {
+    module: load,
+    start: (bundle, process) =>
+      startProgram({ process, host, evaluate, globalObject: scope.globalObject }, () =>
+        bundle.run(hostOf(file)),
+      ),
+  };
+}
+
+function partsOf(host: NodeJsHost, { process, console }: Own, load: (name: string) => unknown) {
+  const { timers, promises } = timersOf(host);
+  const [http, crypto] = [httpOf(host), cryptoOf(host)];
+  const [performance, messages] = [performanceOf(host), messagesOf(host)];
+  const promisesOf = (name: string) => () => (load(name) as { promises: object }).promises;
+  const makers: Readonly<Record<string, () => unknown>> = {
+    console: () => console,
+    crypto: () => crypto,
+    dgram: () => dgramOf(host),
+    dns: () => dnsOf(host),
+    'dns/promises': promisesOf('dns'),
+    fs: () => fsModuleOf(host, process as ProcessOfFs),
+    'fs/promises': promisesOf('fs'),
+    http: () => http,
+    net: () => netOf(host),
+    os: () => osOf(host),
+    perf_hooks: () => perfHooksOf(host, performance),
+    process: () => process,
+    sqlite: () => sqliteOf(host),
+    'stream/web': () => ({ ...webStreams, ...compressionStreams }),
+    timers: () => ({ ...timers, promises }),
+    'timers/promises': () => promises,
+    worker_threads: () => ({
+      ...notSimulated(host, 'worker_threads'),
+      ...messages,
+      ...mainThread(),
+    }),
+    zlib: zlibOf,
   };
   const globals = {
     ...timers,
+    ...performance,
+    ...messages,
+    ...compressionStreams,
     process,
     console,
-    performance,
     Date: dateOf(host),
     Math: mathOf(host),
     AbortSignal: abortSignalOf(timers),
     crypto: crypto['webcrypto'],
+    navigator: simulatedNavigator(),
     WebAssembly: webAssemblyOf(host),
-    ...refusedGlobals(host),
+    // Programs may look whether it exists.
+    WebSocket: refusal(host, 'the global WebSocket'),
     fetch: fetchOf(http, host),
   };
-  const globalObject = globalObjectWith(globals);
-  const everyGlobal = { ...globals, globalThis: globalObject, global: globalObject };
-  const loading = { host, builtin: load, globals: everyGlobal };
-  const hostOf = (file: string): BundleHost => ({
-    module: load,
-    require: (load('module') as NodeModule).createRequire(file),
-    import: importLater,
-  });
-  const importLater = importOf(loading, hostOf);
-  return { module: load, hostOf, globals: everyGlobal };
+  return { globals, makers: new Map(Object.entries(makers)) };
 }

@@ -1,42 +1,89 @@
-/** What Node.js has and the simulator has not: calling it ends the run, importing it does not. */
+/**
+ * The modules of Node.js that have no simulated version. Only what is listed here is the real thing.
+ * Calling anything else ends the run; importing it does not.
+ */
+import { EventEmitter } from 'node:events';
 import https from 'node:https';
+import { createRequire } from 'node:module';
+import { Duplex } from 'node:stream';
 import type { NodeJsHost } from './host.ts';
-import { refusal } from './refusing.ts';
+import { refusal, refusing } from './refusing.ts';
 
-/** By module, the functions and classes that reach out of the simulation. */
-const refused: Readonly<Record<string, readonly string[]>> = {
-  child_process: ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spawn', 'spawnSync'],
-  cluster: ['fork'],
-  http2: ['connect', 'createSecureServer', 'createServer', 'performServerHandshake'],
-  https: ['Server', 'createServer', 'get', 'request'],
-  inspector: ['Session', 'open', 'waitForDebugger'],
-  repl: ['REPLServer', 'start'],
-  tls: ['Server', 'TLSSocket', 'connect', 'createServer'],
-  vm: ['SourceTextModule', 'createContext', 'runInContext', 'runInNewContext'],
-  wasi: ['WASI'],
-  worker_threads: ['BroadcastChannel', 'Worker'],
+const realRequire = createRequire(import.meta.url);
+
+/** Modules that only compute. */
+const pureModules: ReadonlySet<string> = new Set(
+  `assert assert/strict async_hooks buffer constants diagnostics_channel events path path/posix
+  path/win32 punycode querystring readline readline/promises stream stream/consumers stream/promises
+  string_decoder sys url util util/types _http_common _http_incoming _http_outgoing _stream_duplex
+  _stream_passthrough _stream_readable _stream_transform _stream_writable`.split(/\s+/),
+);
+
+/** By module, the functions and classes that only compute. */
+const passing: Readonly<Record<string, string>> = {
+  http2:
+    'getDefaultSettings getPackedSettings getUnpackedSettings Http2ServerRequest Http2ServerResponse',
+  inspector: 'url',
+  'inspector/promises': 'url',
+  sea: 'isSea',
+  tls: 'checkServerIdentity createSecureContext getCACertificates getCiphers rootCertificates SecureContext',
+  v8: 'cachedDataVersionTag DefaultDeserializer DefaultSerializer deserialize Deserializer isStringOneByteRepresentation serialize Serializer startupSnapshot',
+  worker_threads: 'isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
 };
 
-/** The module with this name, in which such functions end the run. */
-export function withRefusals(host: NodeJsHost, name: string, real: object): object {
-  const names = refused[name];
-  if (names === undefined) return real;
-  const functions = real as Readonly<Record<string, object>>;
-  const refusals = names.filter((each) => Object.hasOwn(real, each));
-  return {
-    ...real,
-    ...Object.fromEntries(
-      refusals.map((each) => [each, refusal(host, `${name}.${each}`, functions[each]!)]),
-    ),
-    ...(name === 'https' && httpsAgents(host)),
-  };
+/** Loading these would change `EventEmitter` for dsp too. */
+const neverLoaded: Readonly<Record<string, readonly string[]>> = {
+  domain: ['create', 'createDomain', 'Domain'],
+  repl: ['REPLServer', 'start'],
+};
+
+/** What libraries call when they are imported, or to describe their process. */
+const substitutes: Readonly<Record<string, (host: NodeJsHost) => object>> = {
+  https: httpsAgents,
+  tls: (host) => ({ TLSSocket: tlsSocketOf(host) }),
+  tty: () => ({ isatty: () => false }),
+  v8: () => ({
+    getHeapStatistics: () => ({ ...heap }),
+    getHeapSpaceStatistics: () => [],
+    setFlagsFromString() {},
+  }),
+};
+
+const heap = {
+  total_heap_size: 2e7,
+  used_heap_size: 1e7,
+  total_available_size: 2 ** 31,
+  heap_size_limit: 2 ** 32,
+  external_memory: 1e6,
+};
+
+export function notSimulated(host: NodeJsHost, name: string): object {
+  const names = neverLoaded[name];
+  if (names !== undefined)
+    return Object.fromEntries(names.map((each) => [each, refusal(host, `${name}.${each}`)]));
+  const real = realRequire(`node:${name}`) as object;
+  if (pureModules.has(name)) return real;
+  if (name === 'cluster') return clusterOf(host);
+  return { ...refusing(host, name, real, passing[name]), ...substitutes[name]?.(host) };
 }
 
-/** Globals that connect to others. Programs may look whether they exist. */
-export const refusedGlobals = (host: NodeJsHost) => ({
-  BroadcastChannel: refusal(host, 'BroadcastChannel', BroadcastChannel),
-  WebSocket: refusal(host, 'the global WebSocket', WebSocket),
-});
+/** Each node is a primary that cannot fork. dsp's own process may be anything. */
+const clusterOf = (host: NodeJsHost): object =>
+  Object.assign(new EventEmitter(), {
+    isPrimary: true,
+    isMaster: true,
+    isWorker: false,
+    workers: {},
+    settings: {},
+    SCHED_NONE: 1,
+    SCHED_RR: 2,
+    schedulingPolicy: 2,
+    setupPrimary() {},
+    setupMaster() {},
+    disconnect: (done?: () => void) => done && process.nextTick(done),
+    fork: refusal(host, 'cluster.fork'),
+    Worker: refusal(host, 'cluster.Worker'),
+  });
 
 /** HTTP clients make an agent for HTTPS when they are imported, and may never use it. */
 function httpsAgents(host: NodeJsHost): object {
@@ -46,4 +93,18 @@ function httpsAgents(host: NodeJsHost): object {
     }
   }
   return { Agent, globalAgent: new Agent() };
+}
+
+/** `http2-wrapper`, which `got` imports, makes one only to find a private class of Node.js. */
+function tlsSocketOf(host: NodeJsHost): object {
+  const refuse = (): never => host.refuse('tls.TLSSocket');
+  return class TLSSocket extends Duplex {
+    readonly _handle = { _parentWrap: { constructor: refusal(host, 'a socket for HTTP/2') } };
+    readonly connect = refuse;
+    readonly _start = refuse;
+
+    constructor() {
+      super({ read: refuse, write: refuse });
+    }
+  };
 }

@@ -1,6 +1,7 @@
 /** `node:os` on a simulated host: the same on every real machine. */
 import os from 'node:os';
 import type { NodeJsHost } from './host.ts';
+import { refusing } from './refusing.ts';
 
 export function osOf(host: NodeJsHost): object {
   const interfaceOf = (address: string, netmask: string, bits: number) => ({
@@ -18,7 +19,10 @@ export function osOf(host: NodeJsHost): object {
     times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
   };
   return {
-    ...os,
+    ...refusing(host, 'os', os, 'arch endianness machine platform type'),
+    release: () => '6.0.0',
+    version: () => 'simulated',
+    getPriority: () => 0,
     hostname: () => host.id,
     networkInterfaces: () => ({
       lo: [interfaceOf('127.0.0.1', '255.0.0.0', 8)],

@@ -1,13 +1,20 @@
 /** The `process` of a simulated program, and its `console`. */
-import { Console } from 'node:console';
 import { EventEmitter } from 'node:events';
-import { Writable } from 'node:stream';
-import { isStopSignal } from '../../../core/stop-signal.ts';
-import type { NodeJsHost } from './host.ts';
+import type { readFileSync } from 'node:fs';
+import { constants } from 'node:os';
+import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { parseEnv } from 'node:util';
+import { codedError } from './system-error.ts';
+import { consoleOf, lineWriter } from './console.ts';
 import { endingOf, Exited } from './ending.ts';
+import type { NodeJsHost } from './host.ts';
+import { refusal } from './refusing.ts';
 
 export interface ProcessSpec {
   readonly argv: readonly string[];
+  /** The options of Node.js itself. */
+  readonly execArgv?: readonly string[];
   readonly env: NodeJS.ProcessEnv;
   readonly cwd: string;
   /** Writes one line to the node's log. */
@@ -16,102 +23,145 @@ export interface ProcessSpec {
   readonly exit: (status: number) => void;
   /** Sends a signal to the node itself. */
   readonly raise: (signal: string) => void;
+  /** `process.getBuiltinModule`. */
+  readonly module: (name: string) => unknown;
+}
+
+const pid = 100;
+
+export function processOf(host: NodeJsHost, spec: ProcessSpec) {
+  const { argv, execArgv = [], cwd, log, exit, raise, module } = spec;
+  const [stdout, stderr] = [lineWriter(log, 1), lineWriter(log, 2)];
+  const env = environmentOf(spec.env);
+  const refused = refusedNames.map((name) => [name, refusal(host, `process.${name}`)] as const);
+  const own = Object.assign(
+    new EventEmitter(),
+    Object.fromEntries(refused),
+    facts,
+    clocksOf(host),
+    {
+      [Symbol.toStringTag]: 'process',
+      exitCode: undefined as number | undefined,
+      argv: [...argv],
+      execArgv: [...execArgv],
+      env,
+      stdout,
+      stderr,
+      // As if it were /dev/null.
+      stdin: Object.assign(new Readable({ read: () => void own.stdin.push(null) }), { fd: 0 }),
+      cwd: () => cwd,
+      nextTick: (callback: (...given: unknown[]) => void, ...given: unknown[]) =>
+        process.nextTick(callback, ...given),
+      getBuiltinModule: module,
+      loadEnvFile(path: string | URL | Buffer = '.env'): void {
+        const fs = module('fs') as { readonly readFileSync: typeof readFileSync };
+        const text = fs.readFileSync(typeof path === 'string' ? resolve(cwd, path) : path, 'utf8');
+        for (const [name, value] of Object.entries(parseEnv(text))) env[name] ??= value;
+      },
+      emitWarning: (...given: Parameters<typeof warningOf>): void => {
+        const warning = warningOf(...given);
+        process.nextTick(() => own.emit('warning', warning));
+      },
+      kill: killOf(host, raise),
+      exit: (status?: unknown): never => ending.exit(status),
+      abort(): never {
+        exit(134);
+        throw new Exited('process.abort');
+      },
+    },
+  ) as unknown as SimulatedProcess;
+  own.on('warning', ({ name, message }: Error) => log(`${name}: ${message}`));
+  const ending = endingOf(own, { log, exit, refuse: (what) => host.refuse(what) });
+  return { process: own, console: consoleOf(host, stdout, stderr), uncaught: ending.uncaught };
 }
 
 export interface SimulatedProcess extends EventEmitter {
   exitCode: number | undefined;
+  readonly stdin: Readable;
+  exit(status?: unknown): never;
 }
 
-const pid = 100;
+const { version, versions, arch, platform, release, features, config, execPath } = process;
 const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
 
-export function processOf(host: NodeJsHost, spec: ProcessSpec) {
-  const { argv, env, cwd, log, exit, raise } = spec;
+/** The same on every machine, but for what describes Node.js itself. */
+const facts = {
+  ...{ version, versions, arch, platform, release, features, config, execPath },
+  allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
+  title: 'node',
+  pid,
+  ppid: 1,
+  argv0: 'node',
+  debugPort: 9229,
+  sourceMapsEnabled: false,
+  memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),
+  cpuUsage: () => ({ user: 0, system: 0 }),
+  threadCpuUsage: () => ({ user: 0, system: 0 }),
+  resourceUsage: () => ({ userCPUTime: 0, systemCPUTime: 0, maxRSS: 50_000 }),
+  availableMemory: () => 2 ** 31,
+  constrainedMemory: () => 2 ** 32,
+  umask: () => 0o022,
+  getuid: () => 0,
+  geteuid: () => 0,
+  getgid: () => 0,
+  getegid: () => 0,
+  getgroups: () => [0],
+  getActiveResourcesInfo: () => [],
+  _getActiveHandles: () => [],
+  _getActiveRequests: () => [],
+  hasUncaughtExceptionCaptureCallback: () => false,
+  setSourceMapsEnabled() {},
+  ref: (handle?: { ref?: () => void }) => void handle?.ref?.(),
+  unref: (handle?: { unref?: () => void }) => void handle?.unref?.(),
+};
+
+/** Libraries test for `binding` and other private functions, and must not find them. */
+const refusedNames = Object.keys(process).filter(
+  (name) =>
+    typeof Object.getOwnPropertyDescriptor(process, name)?.value === 'function' &&
+    !/^(_.*|binding|reallyExit|send|disconnect|emit|on|off)$/.test(name),
+);
+
+function clocksOf(host: NodeJsHost): object {
   const beganMs = host.monotonicNow();
   const nanoseconds = (): bigint => BigInt(Math.round(host.monotonicNow() * 1e6));
   const hrtime = ([seconds, rest]: readonly [number, number] = [0, 0]): [number, number] => {
     const passed = nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
     return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
   };
-  const { version, versions, arch, platform, release, features, config, execPath } = process;
-  const [stdout, stderr] = [lineWriter(log), lineWriter(log)];
-  const own = Object.assign(new EventEmitter(), {
-    [Symbol.toStringTag]: 'process',
-    version,
-    versions,
-    arch,
-    platform,
-    release,
-    features,
-    config,
-    execPath,
-    exitCode: undefined as number | undefined,
-    title: 'node',
-    pid,
-    ppid: 1,
-    argv0: 'node',
-    execArgv: [],
-    argv: [...argv],
-    env: { ...env },
-    stdout,
-    stderr,
-    stdin: Object.assign(new Writable(), { isTTY: false }),
-    cwd: () => cwd,
-    chdir: () => host.refuse('process.chdir'),
-    nextTick: (callback: (...given: unknown[]) => void, ...given: unknown[]) =>
-      process.nextTick(callback, ...given),
+  return {
     hrtime: Object.assign(hrtime, { bigint: nanoseconds }),
     uptime: () => (host.monotonicNow() - beganMs) / 1000,
-    memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),
-    cpuUsage: () => ({ user: 0, system: 0 }),
-    resourceUsage: () => ({ userCPUTime: 0, systemCPUTime: 0, maxRSS: 50_000 }),
-    umask: () => 0o022,
-    getuid: () => 0,
-    geteuid: () => 0,
-    getgid: () => 0,
-    getegid: () => 0,
-    emitWarning: (warning: unknown) =>
-      log(`Warning: ${warning instanceof Error ? warning.message : String(warning)}`),
-    kill: killOf(host, raise),
-    dlopen: () => host.refuse('process.dlopen'),
-    availableMemory: () => 2 ** 31,
-    constrainedMemory: () => 2 ** 32,
-    getActiveResourcesInfo: () => [],
-    setSourceMapsEnabled() {},
-    exit: (status?: unknown): never => ending.exit(status),
-    abort(): never {
-      exit(134);
-      throw new Exited('process.abort');
-    },
-  });
-  const ending = endingOf(own, { log, exit, refuse: (what) => host.refuse(what) });
-  return {
-    process: own,
-    console: new Console({ stdout, stderr, colorMode: false }),
-    uncaught: ending.uncaught,
   };
+}
+
+/** Whatever is assigned becomes a string. */
+const environmentOf = (given: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+  new Proxy({ ...given }, { set: (own, name, value) => Reflect.set(own, name, String(value)) });
+
+interface WarningOptions {
+  readonly type?: string | undefined;
+  readonly code?: string | undefined;
+  readonly detail?: string;
+}
+
+function warningOf(warning: string | Error, kind?: string | WarningOptions, code?: string): Error {
+  if (warning instanceof Error) return warning;
+  const { type: name = 'Warning', ...more } =
+    typeof kind === 'object' ? kind : { type: kind, code };
+  return Object.assign(new Error(warning), { name, ...more });
 }
 
 /** Shutdown hooks, such as those of NestJS, end by sending themselves the signal again. */
 const killOf =
   (host: NodeJsHost, raise: ProcessSpec['raise']) =>
   (target: unknown, signal: unknown = 'SIGTERM'): true => {
-    if (target !== pid || !isStopSignal(signal)) host.refuse('process.kill');
-    raise(signal);
+    if (Number(target) !== pid) host.refuse('process.kill of another process');
+    if (signal === 0) return true;
+    const [name] =
+      Object.entries(constants.signals).find((each) => each.includes(signal as never)) ?? [];
+    if (name === undefined)
+      throw codedError(TypeError, 'ERR_UNKNOWN_SIGNAL', `Unknown signal: ${String(signal)}`);
+    raise(name);
     return true;
   };
-
-/** A stream that writes whole lines to the log. */
-function lineWriter(log: (line: string) => void): Writable {
-  let rest = '';
-  const stream = new Writable({
-    decodeStrings: false,
-    write(chunk: string | Buffer, _encoding, done) {
-      const lines = (rest + String(chunk)).split('\n');
-      rest = lines.pop()!;
-      for (const line of lines) log(line);
-      done();
-    },
-  });
-  return Object.assign(stream, { isTTY: false, fd: 1 });
-}

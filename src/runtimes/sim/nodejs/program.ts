@@ -8,20 +8,23 @@ import { isBuiltin } from 'node:module';
 import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { NodeId } from '../../../core/ids.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import { keepAdditionsApart } from './additions.ts';
 import type { Bundle } from './bundle.ts';
+import { withCpuTime } from './cpu-time.ts';
 import { withHandles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { processOf, type ProcessSpec } from './process.ts';
-import { signalHandler } from './signals.ts';
+import { exitWhenIdle, signalHandler } from './signals.ts';
 
 /** How to start the program of one node. */
-export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'env' | 'cwd'> {
+export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'env' | 'cwd'> {
   readonly bundle: Bundle;
   readonly dataFolder: string;
   readonly temporaryFolder: string;
 }
+
+/** The status of a program that ends while a top-level `await` is pending. */
+const unsettled = 13;
 
 /** `hostOf` completes Env with what only simulated hosts have. */
 export const nodeJsProgram =
@@ -31,23 +34,30 @@ export const nodeJsProgram =
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
     const { bundle, dataFolder, temporaryFolder, ...command } = commandOf(env.node);
-    const host = withHandles(hostOf(env, process));
+    const host = withHandles(withCpuTime(hostOf(env, process)));
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
     tree.provideFolder(temporaryFolder, host.wallNow(), true);
-    const own = {
-      log: (line: string) => env.log(line),
-      exit: (status: number) => env.exit(status),
-      raise: (signal: string) => process.signal(signal),
-    };
-    const { uncaught, ...program } = processOf(host, { ...command, ...own });
+    const { uncaught, ...program } = processOf(host, {
+      ...command,
+      // Promises of a program that has ended still settle.
+      log: (line) => void (process.state === 'dead' || env.log(line)),
+      exit: (status) => env.exit(status),
+      raise: (signal) => process.signal(signal),
+      module: (name) => (isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined),
+    });
+    const nodeJs = nodeJsOn(host, program, command.argv[1]!);
+    let isEvaluated = host.isOrderly;
+    const ending = Object.create(program.process, {
+      exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettled) },
+    }) as typeof program.process;
+    const watchForEnd = exitWhenIdle(ending, host.handles, env, !host.isOrderly);
     process.onUncaught = uncaught;
-    process.onSignal = signalHandler(program.process, host.handles, env);
-    const nodeJs = nodeJsOn(host, program);
-    const getBuiltinModule = (name: string): unknown =>
-      isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined;
-    Object.assign(program.process, { getBuiltinModule });
-    const running = bundle.run(nodeJs.hostOf(command.argv[1]!), nodeJs.globals);
-    keepAdditionsApart();
+    // Many handlers only close the server. In an orderly run, a program stays up until then.
+    process.onSignal = signalHandler(program.process, watchForEnd);
+    if (!host.isOrderly) host.handles.onIdle = watchForEnd;
+    const running = nodeJs.start(bundle, process);
+    if (host.handles.isIdle) host.handles.onIdle?.();
     await running;
+    isEvaluated = true;
   };

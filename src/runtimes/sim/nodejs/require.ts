@@ -8,12 +8,12 @@ import module, { createRequire, isBuiltin } from 'node:module';
 import { dirname, extname } from 'node:path';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Script } from 'node:vm';
 import type { BundleHost } from './bundle.ts';
 import { bundleFor } from './bundles.ts';
-import { UncaughtRefusal } from './ending.ts';
-import { globalNames, type GlobalName } from './global-names.ts';
+import { nativeAddOn } from './ending.ts';
 import type { NodeJsHost } from './host.ts';
+import { refusing } from './refusing.ts';
+import { type Scope, scoped } from './scoped-code.ts';
 
 type Require = BundleHost['require'];
 
@@ -27,7 +27,7 @@ interface Loading {
   readonly host: NodeJsHost;
   /** A module of Node.js, without `node:`. */
   readonly builtin: (name: string) => unknown;
-  readonly globals: Readonly<Record<GlobalName, unknown>>;
+  readonly scope: Scope;
 }
 
 export interface NodeModule {
@@ -35,10 +35,7 @@ export interface NodeModule {
 }
 
 /** `import()` of what is only known when a program runs. Each file is evaluated once. */
-export function importOf(
-  { host, builtin, globals }: Loading,
-  hostOf: (file: string) => BundleHost,
-) {
+export function importOf({ host, builtin }: Loading, hostOf: (file: string) => BundleHost) {
   const loaded = new Map<string, Promise<object>>();
   return async ({ url }: { readonly url: string }, name: unknown): Promise<object> => {
     const asked = String(name);
@@ -51,7 +48,7 @@ export function importOf(
       : resolved(createRequire(url), asked);
     const known = loaded.get(file);
     if (known !== undefined) return known;
-    const made = host.await(bundleFor(file)).then((bundle) => bundle.run(hostOf(file), globals));
+    const made = host.await(bundleFor({ file })).then((bundle) => bundle.run(hostOf(file)));
     loaded.set(file, made);
     return made;
   };
@@ -79,10 +76,29 @@ export function nodeModuleOf(loading: Loading): NodeModule {
     };
     return Object.assign(require, { resolve: real.resolve, cache: {}, main: undefined });
   };
-  return Object.assign(function Module() {}, module, {
+  const Module = Object.assign(
+    function Module() {},
+    refusing(
+      loading.host,
+      'module',
+      { ...module, Module: null, _cache: null, _pathCache: null },
+      passing,
+    ),
+  );
+  return Object.assign(Module, {
+    Module,
+    _cache: {},
     createRequire: (place: string | URL) => requireFrom(place),
+    // Programs call these at their start, and do not depend on the effect.
+    enableCompileCache: () => ({ status: module.constants.compileCacheStatus.DISABLED }),
+    flushCompileCache() {},
+    setSourceMapsSupport() {},
+    syncBuiltinESMExports() {},
   });
 }
+
+const passing =
+  '_nodeModulePaths findPackageJSON findSourceMap getSourceMapsSupport isBuiltin SourceMap stripTypeScriptTypes';
 
 /** Programs often try packages that may not be installed, and catch this error. */
 function resolved(real: NodeJS.Require, name: string): string {
@@ -94,21 +110,17 @@ function resolved(real: NodeJS.Require, name: string): string {
   }
 }
 
-function evaluate(made: Module, require: Require, { host, globals }: Loading): void {
+function evaluate(made: Module, require: Require, { host, scope }: Loading): void {
   const file = made.filename;
-  // Many packages have code in JavaScript for where their add-on cannot be loaded.
-  if (extname(file) === '.node') throw new UncaughtRefusal(`the native add-on ${file}`);
+  if (extname(file) === '.node') nativeAddOn(file);
   const code = readFileSync(file, 'utf8');
   if (extname(file) === '.json') return void (made.exports = JSON.parse(code));
   if (isModule(file))
     host.refuse(`${file}, an ES module whose name is only known when the program runs,`);
-  const names = ['exports', 'require', 'module', '__filename', '__dirname', ...globalNames];
-  const script = new Script(`(function (${names.join()}) { ${code.replace(/^#!.*/, '')}\n})`, {
-    filename: file,
-  });
-  const run = script.runInThisContext() as (...given: readonly unknown[]) => void;
-  const own = [made.exports, require, made, file, dirname(file)];
-  run.call(made.exports, ...own, ...globalNames.map((name) => globals[name]));
+  const body = code.replace(/^#!.*/, '');
+  const wrapped = `function (exports, require, module, __filename, __dirname) { ${body}\n}`;
+  const run = scoped(wrapped, file)(scope) as (...given: readonly unknown[]) => void;
+  run.call(made.exports, made.exports, require, made, file, dirname(file));
 }
 
 function isModule(file: string): boolean {

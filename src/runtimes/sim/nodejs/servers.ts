@@ -2,10 +2,13 @@
  * Makes Node.js's own `net.Server` and `http.Server` listen on a simulated host. They keep their
  * code; only the handle that would be the operating system's is replaced.
  */
+import { AsyncResource } from 'node:async_hooks';
 import { isIP, isIPv6, type Server } from 'node:net';
+import type { Listener } from '../network/network.ts';
 import type { NodeJsHost } from './host.ts';
+import { validPort } from './socket-arguments.ts';
 import { SimulatedSocket } from './socket.ts';
-import { systemError } from './system-error.ts';
+import { codedError, systemError } from './system-error.ts';
 
 interface ServerInside extends Omit<Server, 'listen'> {
   _handle: object | null;
@@ -14,6 +17,7 @@ interface ServerInside extends Omit<Server, 'listen'> {
   readonly _unref: boolean;
   _emitCloseIfDrained(): void;
   readonly allowHalfOpen?: boolean;
+  readonly pauseOnConnect?: boolean;
 }
 
 /** The first port that a server gets when it asks for any. */
@@ -23,27 +27,21 @@ const firstFreePort = 40_000;
 export function listenOn(host: NodeJsHost, target: Server, given: readonly unknown[]): void {
   const server = target as unknown as ServerInside;
   const { port: asked, address, callback, signal } = listenArguments(given);
+  if (server._handle)
+    throw codedError(
+      Error,
+      'ERR_SERVER_ALREADY_LISTEN',
+      'Listen method has been called more than once without closing.',
+    );
   if (callback !== undefined) target.once('listening', callback);
   signal?.addEventListener('abort', () => target.close(), { once: true });
   if (typeof asked === 'string') host.refuse(`a server at a Unix socket, ${asked}`);
-  const port = asked === 0 ? freePort(host) : asked;
+  const port = asked === 0 ? freePort(host) : validPort(asked);
   if (host.network.isListening(port)) {
     const taken = systemError('EADDRINUSE', 'listen', { address, port });
     return process.nextTick(() => target.emit('error', taken));
   }
-  const stop = host.network.listen(
-    port,
-    (connection, from) => {
-      const socket = new SimulatedSocket(host, { allowHalfOpen: server.allowHalfOpen });
-      const events = socket.accepted(connection, from, port);
-      server._connections += 1;
-      socket.server = target;
-      socket._server = server;
-      target.emit('connection', socket);
-      return events;
-    },
-    isLoopback(address),
-  );
+  const stop = host.network.listen(port, acceptor(host, server, port), isLoopback(address));
   const handle = {
     close(closed?: () => void) {
       stop();
@@ -63,9 +61,35 @@ export function listenOn(host: NodeJsHost, target: Server, given: readonly unkno
   });
 }
 
-function freePort({ network }: NodeJsHost): number {
-  let port = firstFreePort;
-  while (network.isListening(port)) port += 1;
+/** Connections are served in the async context of the call of `listen`. */
+function acceptor(host: NodeJsHost, server: ServerInside, port: number): Listener['accept'] {
+  const context = new AsyncResource('TCPServer');
+  const accept: Listener['accept'] = (connection, from) => {
+    const socket = new SimulatedSocket(host, { allowHalfOpen: server.allowHalfOpen });
+    const events = socket.accepted(connection, from, port);
+    if (server._connections >= (server.maxConnections ?? Infinity)) {
+      const { localAddress, localPort, remoteAddress, remotePort } = socket;
+      socket.destroy();
+      server.emit('drop', { localAddress, localPort, remoteAddress, remotePort });
+      return events;
+    }
+    server._connections += 1;
+    socket.server = server;
+    socket._server = server;
+    if (server.pauseOnConnect === true) socket.pause();
+    server.emit('connection', socket);
+    return events;
+  };
+  return (connection, from) => context.runInAsyncScope(accept, undefined, connection, from);
+}
+
+const lastFreePorts = new WeakMap<NodeJsHost, number>();
+
+/** A port is not given again soon, or clients would reuse connections to its last server. */
+function freePort(host: NodeJsHost): number {
+  let port = firstFreePort + (host.isOrderly ? 0 : ((lastFreePorts.get(host) ?? -1) + 1) % 20_000);
+  while (host.network.isListening(port)) port += 1;
+  lastFreePorts.set(host, port - firstFreePort);
   return port;
 }
 

@@ -40,5 +40,5 @@ test('it finishes its writes, and the work of beforeExit, before it ends', async
 });
 
 test('a signal to another process is refused', async () => {
-  expect((await runSource('process.kill(1)')).refused).toEqual(['process.kill']);
+  expect((await runSource('process.kill(1)')).refused).toEqual(['process.kill of another process']);
 });

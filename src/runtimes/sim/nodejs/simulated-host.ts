@@ -12,21 +12,25 @@ export interface SimulatedPlace {
   readonly members: readonly NodeId[];
   /** Resolves the names of roles and their aliases too. */
   readonly nodeNamed?: (name: string) => NodeId | undefined;
+  readonly streams: Streams;
   /** Ends the run with this error. */
   readonly refuse: (what: string) => DspError;
 }
+
+export type Streams = Pick<NodeJsHost, 'isOrderly'> & Pick<HostNetwork, 'splitShare'>;
 
 type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'disk' | 'occupy'>;
 
 export function simulatedHost(
   process: NetworkProcess,
-  { network, members, nodeNamed, refuse }: SimulatedPlace,
+  { network, members, nodeNamed, streams, refuse }: SimulatedPlace,
   own: Own,
 ): NodeJsHost {
   return {
     ...own,
     id: process.host,
-    network: networkOf(process, network, members, nodeNamed),
+    isOrderly: streams.isOrderly,
+    network: { ...networkOf(process, network, members, nodeNamed), splitShare: streams.splitShare },
     await: (work) => network.time.await(work),
     refuse(what) {
       throw refuse(what);
@@ -43,6 +47,7 @@ export function networkOf(
   const { host } = process;
   const { datagrams } = network;
   return {
+    splitShare: 0,
     datagrams: {
       bind: (port, receive) => datagrams.bind(process, port, receive),
       isBound: (port) => datagrams.isBound(host, port),

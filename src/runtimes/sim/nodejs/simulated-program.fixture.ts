@@ -8,9 +8,10 @@ import { handleUncaughtErrors } from '../process/uncaught-errors.ts';
 import { Simulation } from '../simulation.ts';
 import { bundleOf } from './bundle.ts';
 import { nodeJsProgram } from './program.ts';
-import { simulatedHost } from './simulated-host.ts';
+import { guardBuiltIns } from './realm/built-ins.ts';
+import { simulatedHost, type Streams } from './simulated-host.ts';
 
-export interface ProgramOptions {
+export interface ProgramOptions extends Partial<Streams> {
   readonly nodes?: number;
   readonly seed?: number;
   /** How long it runs if it does not end by itself. */
@@ -40,24 +41,29 @@ export async function runSource(source: string, options?: ProgramOptions): Promi
 
 export async function runProgram(
   file: string,
-  { nodes = 1, seed = 1, forMs = 60_000 }: ProgramOptions = {},
+  { nodes = 1, seed = 1, forMs = 60_000, isOrderly = false, splitShare = 0 }: ProgramOptions = {},
 ): Promise<ProgramRun> {
-  const bundle = await bundleOf(file);
+  const bundle = await bundleOf({ file });
+  const streams = { isOrderly, splitShare };
   const members = nodeIds(nodes);
   const [ends, refused]: [string[], string[]] = [[], []];
+  const over = Promise.withResolvers<void>();
   const refuse = (what: string) => {
     refused.push(what);
+    over.resolve();
     return usageError(what);
   };
   const simulation: Simulation = new Simulation({
     seed,
     settings: { members, bugs: [], options: {} },
-    onExit: (node, how) => void ends.push(`${node}: ${how}`),
+    onExit(node, how) {
+      if (ends.push(`${node}: ${how}`) === nodes) over.resolve();
+    },
     program: nodeJsProgram(
       (node) => ({
         bundle,
         argv: ['node', file],
-        env: { NODE: node },
+        env: { NODE: node, FOLDER: '/data' },
         cwd: '/',
         dataFolder: '/data',
         temporaryFolder: '/tmp/dsp-simulated',
@@ -65,18 +71,21 @@ export async function runProgram(
       (env, process) =>
         simulatedHost(
           process,
-          { network: simulation.network, members, refuse },
-          { ...env, disk: simulation.disk(env.node) },
+          { network: simulation.network, members, refuse, streams },
+          { ...env, disk: simulation.disk(env.node), occupy: (ms) => process.occupy(ms) },
         ),
     ),
   });
   simulation.time.turnAfterEveryEvent();
   using _ = handleUncaughtErrors();
+  using _guard = guardBuiltIns(simulation.time);
   simulation.startAll();
-  // The programs have run up to their first await.
-  await new Promise((resolve) => setImmediate(resolve));
   const { time } = simulation;
-  while (time.nowMs < forMs && ends.length < nodes && refused.length === 0)
-    if (!(await time.step(forMs))) break;
+  time.after(forMs, over.resolve);
+  const stop = time.start();
+  await over.promise;
+  stop();
+  // The last unhandled rejections are reported in this turn.
+  await new Promise((resolve) => setImmediate(resolve));
   return { log: simulation.logs, ends, refused };
 }

@@ -1,35 +1,30 @@
-/**
- * `net.Socket` on a simulated host: a Duplex over a simulated connection.
- *
- * A write is copied, because its callback is called before the bytes have arrived.
- */
+/** `net.Socket` on a simulated host: a Duplex over a simulated connection. */
+import { AsyncResource } from 'node:async_hooks';
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
-// Not the global one, whose calls by a node are reported as a bypass of Env.
-import { setImmediate } from 'node:timers';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
 import type { Cancel } from '../../../core/time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkConnection } from '../network/network.ts';
-import { isStreamPart, type StreamEvents, type StreamPart } from '../network/stream-part.ts';
+import {
+  isStreamPart,
+  type StreamEvents,
+  type StreamPart,
+  type StreamSender,
+} from '../network/stream-part.ts';
 import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
 import { type NodeJsHost, outside } from './host.ts';
-import { systemError } from './system-error.ts';
-
-export interface SocketOptions {
-  readonly allowHalfOpen?: boolean | undefined;
-  readonly highWaterMark?: number | undefined;
-  readonly signal?: AbortSignal | undefined;
-}
-
-export interface ConnectOptions extends SocketOptions {
-  readonly port?: number | string | undefined;
-  readonly host?: string | undefined;
-  /** Node.js passes null where there is none. */
-  readonly path?: string | null | undefined;
-  readonly timeout?: number | undefined;
-  readonly localPort?: number | undefined;
-}
+import { freeParser, type WithParser } from './http-parser.ts';
+import { Segments } from './segments.ts';
+import { SendWindow } from './send-window.ts';
+import {
+  bytesOf,
+  connectArguments,
+  type Part,
+  type SocketOptions,
+  validPort,
+} from './socket-arguments.ts';
+import { codedError, systemError } from './system-error.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -41,30 +36,48 @@ interface CountingServer {
   _emitCloseIfDrained(): void;
 }
 
+/** The state of one connection. A socket that is closed may connect again. */
+class Attempt {
+  readonly context = new AsyncResource('TCP');
+  readonly window = new SendWindow();
+  connection!: NetworkConnection;
+  /** Only while calls are traced. */
+  watch: SocketWatch | undefined;
+  peer: StreamSender | undefined;
+  /** Received, while the program did not want more. */
+  unreadBytes = 0;
+  hasPeerEnded = false;
+  isPeerGone = false;
+  /** A write that waits for the connection to open, or for room in the window. */
+  blocked: (() => void) | undefined;
+}
+
 export class SimulatedSocket extends Duplex {
-  readonly host: NodeJsHost;
+  /** Private, because libraries keep a host name under `host`. */
+  readonly #host: NodeJsHost;
   connecting = false;
   bytesRead = 0;
   bytesWritten = 0;
-  timeout = 0;
+  timeout: number | undefined;
   remoteAddress: string | undefined;
   remotePort: number | undefined;
   remoteFamily: string | undefined;
   localAddress: string | undefined;
   localPort: number | undefined;
+  localFamily: string | undefined;
   /** Set by servers, as Node.js does. */
   server: unknown;
   _server: CountingServer | undefined;
-  #connection: NetworkConnection | undefined;
-  /** What the connection's first write waits for. */
-  #whenOpen: (() => void) | undefined;
-  /** Only while calls are traced. */
-  #watch: SocketWatch | undefined;
-  #isPeerGone = false;
+  /** Called before the program gets data. */
+  _beforeData: (() => void) | undefined;
+  #attempt: Attempt | undefined;
   #activeMs = 0;
   #cancelTimeout: Cancel | undefined;
 
-  constructor(host: NodeJsHost, { allowHalfOpen = false, highWaterMark, signal }: SocketOptions) {
+  constructor(host: NodeJsHost, options: SocketOptions) {
+    const { allowHalfOpen = false, highWaterMark, signal } = options;
+    if (options.fd !== undefined) host.refuse('a socket on a file descriptor');
+    if (options.onread !== undefined) host.refuse("a socket's option onread");
     super({
       allowHalfOpen,
       decodeStrings: false,
@@ -72,59 +85,58 @@ export class SimulatedSocket extends Duplex {
       ...(highWaterMark === undefined ? {} : { highWaterMark }),
       ...(signal === undefined ? {} : { signal }),
     });
-    this.host = host;
+    this.#host = host;
   }
 
   /** Serves a connection that a listener has accepted. */
-  accepted(
-    connection: NetworkConnection,
-    from: SimulatedHostId,
-    localPort: number,
-  ): ConnectionEvents {
-    this.#connection = connection;
-    this.host.handles?.open(this);
-    this.#setAddresses(from, connection.diallerPort, localPort);
-    this.#watch = watchAccepted(this, connection.diallerPort);
-    return this.#watch?.around(this.#events) ?? this.#events;
+  accepted(connection: NetworkConnection, from: SimulatedHostId, port: number): ConnectionEvents {
+    const attempt = this.#begin(watchAccepted(this, connection.diallerPort));
+    attempt.connection = connection;
+    this.#setAddresses(from, connection.diallerPort, port);
+    return this.#eventsOf(
+      attempt,
+      () => {},
+      (why) => this.#closed(attempt, why),
+    );
   }
 
   connect(...given: readonly unknown[]): this {
     const { options, callback } = connectArguments(given);
+    const host: NodeJsHost = this.#host;
+    if (typeof options.path === 'string') host.refuse(`a Unix socket, ${options.path}`);
+    const [name, port] = [options.host || 'localhost', validPort(options.port)];
+    const to = host.network.resolve(name) ?? host.refuse(outside(name));
     if (callback !== undefined) this.once('connect', callback);
-    const { host: name = 'localhost', path } = options;
-    if (typeof path === 'string') this.host.refuse(`a Unix socket, ${path}`);
-    const port = Number(options.port);
+    if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
-    const to = this.host.network.resolve(name);
-    if (to === undefined) this.host.refuse(outside(name));
-    const address = isIP(name) === 0 ? this.host.network.addressOf(to) : name;
-    this.host.handles?.open(this);
-    const events: DialEvents & StreamEvents = {
-      ...this.#events,
-      opened: () => {
-        if (this.destroyed) return;
-        this.connecting = false;
-        this.#setAddresses(to, port, this.#connection!.diallerPort);
-        this.#whenOpen?.();
-        this.#whenOpen = undefined;
-        this.emit('connect');
-        this.emit('ready');
-      },
-      closed: (why) => {
-        if (!this.connecting) return this.#closed(why);
-        this.connecting = false;
-        this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
-      },
+    const address = isIP(name) === 0 ? this.#addressOf(to) : name;
+    const attempt: Attempt = this.#begin(
+      watchDialled(host.id, to, () => attempt.connection.diallerPort),
+    );
+    const opened = (): void => {
+      if (!this.#isCurrent(attempt)) return;
+      this.connecting = false;
+      this.#setAddresses(to, port, attempt.connection.diallerPort);
+      unblock(attempt);
+      this.emit('connect');
+      this.emit('ready');
     };
-    const watch = watchDialled(this.host.id, to, () => this.#connection!.diallerPort);
-    this.#watch = watch;
-    this.#connection = this.host.network.dial(to, port, watch?.around(events) ?? events);
+    const closed = (why: string): void => {
+      if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, why);
+      this.connecting = false;
+      this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
+    };
+    attempt.connection = host.network.dial(to, port, this.#eventsOf(attempt, opened, closed));
     return this;
   }
 
   get pending(): boolean {
-    return this.#connection === undefined || this.connecting;
+    return this.#attempt === undefined || this.connecting || this.destroyed;
+  }
+
+  get bufferSize(): number {
+    return this.writableLength;
   }
 
   get readyState(): string {
@@ -142,7 +154,7 @@ export class SimulatedSocket extends Duplex {
       else this.once('timeout', callback);
     }
     if (ms === 0) return this;
-    this.#activeMs = this.host.monotonicNow();
+    this.#activeMs = this.#host.monotonicNow();
     this.#watchTimeout(ms);
     return this;
   }
@@ -156,17 +168,18 @@ export class SimulatedSocket extends Duplex {
   }
 
   ref(): this {
-    this.host.handles?.ref(this);
+    this.#host.handles?.ref(this);
     return this;
   }
 
   unref(): this {
-    this.host.handles?.unref(this);
+    this.#host.handles?.unref(this);
     return this;
   }
 
   address(): object {
-    return { address: this.localAddress, family: 'IPv4', port: this.localPort };
+    const { localAddress: address, localFamily: family, localPort: port } = this;
+    return this.pending ? {} : { address, family, port };
   }
 
   destroySoon(): void {
@@ -176,32 +189,54 @@ export class SimulatedSocket extends Duplex {
   }
 
   resetAndDestroy(): this {
+    if (!this.#host.isOrderly) this.#signal({ isLast: false, isReset: true });
     return this.destroy();
   }
 
-  override _read(): void {}
+  override write(...given: readonly unknown[]): boolean {
+    if (!this.writableEnded || !this.readableEnded || this.allowHalfOpen || this.#host.isOrderly)
+      return super.write(...(given as [unknown]));
+    const error = codedError(Error, 'EPIPE', 'This socket has been ended by the other party');
+    const callback = given.find((each) => typeof each === 'function');
+    if (callback !== undefined) process.nextTick(callback, error);
+    this.destroy(error);
+    return false;
+  }
+
+  override _read(): void {
+    const attempt = this.#attempt;
+    if (attempt !== undefined && attempt.unreadBytes > 0) reportRead(attempt);
+  }
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
-    this.#send([{ chunk, encoding }], done);
+    this._writev([{ chunk, encoding }], done);
   }
 
   /** Several writes that were waiting become one, as on a real socket. */
   override _writev(parts: readonly Part[], done: Done): void {
-    this.#send(parts, done);
+    const attempt = this.#attempt;
+    if (attempt === undefined)
+      return done(codedError(Error, 'ERR_SOCKET_CLOSED', 'Socket is closed'));
+    if (this.#waits(attempt, () => this._writev(parts, done))) return;
+    if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
+    const bytes = bytesOf(parts);
+    this.bytesWritten += bytes.length;
+    attempt.watch?.wrote(bytes);
+    this.#send(attempt, bytes, done);
   }
 
   override _final(done: Done): void {
-    if (this.connecting) return void (this.#whenOpen = () => this._final(done));
-    this.#connection?.send({ kind: 'bytes', bytes: noBytes, isLast: true } as StreamPart);
+    if (this.#attempt !== undefined && this.#waits(this.#attempt, () => this._final(done))) return;
+    this.#signal({ isLast: true });
     done();
   }
 
   override _destroy(error: Error | null, done: Done): void {
     this.connecting = false;
     this.#cancelTimeout?.();
-    this.#watch?.destroyed();
-    this.#connection?.close();
-    this.host.handles?.close(this);
+    this.#attempt?.watch?.destroyed();
+    this.#attempt?.connection.close();
+    this.#host.handles?.close(this);
     if (this._server !== undefined) {
       this._server._connections -= 1;
       this._server._emitCloseIfDrained();
@@ -211,123 +246,143 @@ export class SimulatedSocket extends Duplex {
     process.nextTick(() => this.emit('close', error !== null));
   }
 
-  readonly #events: StreamEvents = {
-    frame: (frame) => this.#received(frame),
-    closed: (why) => this.#closed(why),
-    released: () => freeParser(this as WithParser),
-  };
+  #begin(watch: SocketWatch | undefined): Attempt {
+    this.#host.handles?.open(this);
+    this.#attempt = Object.assign(new Attempt(), { watch });
+    return this.#attempt;
+  }
 
-  #received(frame: Frame): void {
-    if (!isStreamPart(frame) || this.destroyed) return;
+  #isCurrent(attempt: Attempt): boolean {
+    return this.#attempt === attempt && !this.destroyed;
+  }
+
+  /** They run in the async context in which the connection began. */
+  #eventsOf(attempt: Attempt, opened: () => void, closed: (why: string) => void) {
+    const { context, watch } = attempt;
+    const frame = (part: Frame): void => this.#received(attempt, part);
+    const own = { opened, closed, frame, released: () => freeParser(this as WithParser) };
+    const watched = watch?.around(own) ?? own;
+    const events: DialEvents & StreamEvents = {
+      released: own.released,
+      opened: () => context.runInAsyncScope(watched.opened),
+      frame: (part) => context.runInAsyncScope(watched.frame, undefined, part),
+      closed: (why) => context.runInAsyncScope(watched.closed, undefined, why),
+    };
+    if (this.#host.isOrderly) return events;
+    const segments = new Segments(this.#host, events);
+    return {
+      ...events,
+      frame: (part: Frame) => segments.frame(part),
+      closed: (why: string) => segments.closed(why),
+    };
+  }
+
+  #received(attempt: Attempt, part: Frame): void {
+    if (!isStreamPart(part) || !this.#isCurrent(attempt)) return;
+    if (part.isReset === true) return this.#closed(attempt, 'reset');
+    const { length } = part.bytes;
     this.#active();
-    this.bytesRead += frame.bytes.length;
-    if (frame.bytes.length > 0) this.push(frame.bytes);
-    if (frame.isLast) this.push(null);
+    this.bytesRead += length;
+    if (length > 0) {
+      attempt.peer = part.sender;
+      attempt.unreadBytes += length;
+      this._beforeData?.();
+      if (this.push(part.bytes)) reportRead(attempt);
+    }
+    if (part.isLast) this.#ended(attempt);
+  }
+
+  #ended(attempt: Attempt): void {
+    attempt.hasPeerEnded = true;
+    this.push(null);
+    // Emits `end` even if the program does not read.
+    if (!this.#host.isOrderly) this.read(0);
   }
 
   /** The other end has closed or died, or the network has reset the connection. */
-  #closed(why: string): void {
-    if (this.destroyed) return;
-    this.#isPeerGone = true;
-    if (why === 'reset') this.destroy(systemError('ECONNRESET', 'read'));
-    else if (!this.readableEnded) this.push(null);
+  #closed(attempt: Attempt, why: string): void {
+    if (!this.#isCurrent(attempt)) return;
+    attempt.isPeerGone = true;
+    // An operating system resets a connection that is closed with unread data.
+    const isUnread =
+      attempt.window.unreadBytes > 0 && !attempt.hasPeerEnded && !this.#host.isOrderly;
+    if (why === 'reset' || isUnread) this.destroy(systemError('ECONNRESET', 'read'));
+    else if (!this.readableEnded) this.#ended(attempt);
+    unblock(attempt);
   }
 
-  #send(parts: readonly Part[], done: Done): void {
-    if (this.connecting) return void (this.#whenOpen = () => this.#send(parts, done));
-    if (this.#isPeerGone) return done(systemError('EPIPE', 'write'));
+  /** Nothing leaves before the connection is open, or before the program's busy time is over. */
+  #waits(attempt: Attempt, again: () => void): boolean {
+    if (this.connecting) attempt.blocked = again;
+    else if (this.#host.isBusy?.() === true) this.#host.after(0, again);
+    else return false;
+    return true;
+  }
+
+  #send(attempt: Attempt, all: Buffer, done: Done): void {
+    if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
+    const { window: sender, context, connection } = attempt;
+    const fits = this.#host.isOrderly || all.length <= sender.freeBytes;
+    const bytes = fits ? all : all.subarray(0, sender.freeBytes);
     this.#active();
-    const bytes = bytesOf(parts);
-    this.bytesWritten += bytes.length;
-    this.#watch?.wrote(bytes);
-    this.#connection?.send({ kind: 'bytes', bytes, isLast: false } as StreamPart);
-    done();
+    sender.sentBytes += bytes.length;
+    if (fits || bytes.length > 0)
+      connection.send({ kind: 'bytes', bytes, isLast: false, sender } as StreamPart);
+    if (fits) return done();
+    attempt.blocked = () => this.#send(attempt, all.subarray(bytes.length), done);
+    sender.onRoom = () =>
+      context.runInAsyncScope(() => this.#host.after(0, () => unblock(attempt)));
+  }
+
+  #signal(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
+    this.#attempt?.connection.send({ kind: 'bytes', bytes: noBytes, ...flags } as StreamPart);
+  }
+
+  #addressOf(remote: SimulatedHostId, of = remote): string {
+    const { network, id, isOrderly } = this.#host;
+    return remote === id && !isOrderly ? '127.0.0.1' : network.addressOf(of);
   }
 
   #setAddresses(remote: SimulatedHostId, remotePort: number, localPort: number): void {
-    const { network, id } = this.host;
-    this.remoteAddress = network.addressOf(remote);
+    this.remoteAddress = this.#addressOf(remote);
     this.remotePort = remotePort;
-    this.remoteFamily = 'IPv4';
-    this.localAddress = network.addressOf(id);
+    this.localAddress = this.#addressOf(remote, this.#host.id);
     this.localPort = localPort;
+    this.remoteFamily = this.localFamily = 'IPv4';
   }
 
+  /** After a timeout, traffic begins the next one. */
   #active(): void {
-    if (this.timeout > 0) this.#activeMs = this.host.monotonicNow();
+    if (!this.timeout) return;
+    this.#activeMs = this.#host.monotonicNow();
+    if (this.#cancelTimeout === undefined && !this.#host.isOrderly)
+      this.#watchTimeout(this.timeout);
   }
 
   /** One timer serves all changes: when it fires too early, it is set again. */
   #watchTimeout(afterMs: number): void {
     this.#cancelTimeout?.();
-    this.#cancelTimeout = this.host.after(
-      afterMs,
-      () => {
-        this.#cancelTimeout = undefined;
-        if (this.timeout === 0 || this.destroyed) return;
-        const leftMs = this.#activeMs + this.timeout - this.host.monotonicNow();
-        // Less than a microsecond is a rounding error.
-        if (leftMs > 0.001) return this.#watchTimeout(leftMs);
-        this.emit('timeout');
-      },
-      this,
-    );
+    this.#cancelTimeout = this.#host.after(afterMs, this.#timedOut, this);
   }
+
+  readonly #timedOut = (): void => {
+    this.#cancelTimeout = undefined;
+    if (!this.timeout || this.destroyed) return;
+    const leftMs = this.#activeMs + this.timeout - this.#host.monotonicNow();
+    // Less than a microsecond is a rounding error.
+    if (leftMs > 0.001) return this.#watchTimeout(leftMs);
+    if (this.#attempt === undefined) this.emit('timeout');
+    else this.#attempt.context.runInAsyncScope(() => this.emit('timeout'));
+  };
 }
 
-interface Part {
-  readonly chunk: Buffer | string;
-  readonly encoding: BufferEncoding;
+function unblock(attempt: Attempt): void {
+  const { blocked } = attempt;
+  attempt.blocked = undefined;
+  blocked?.();
 }
 
-const bytesOf = (parts: readonly Part[]): Buffer =>
-  parts.length === 1
-    ? copied(parts[0]!)
-    : Buffer.concat(
-        parts.map(({ chunk, encoding }) =>
-          typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
-        ),
-      );
-
-const copied = ({ chunk, encoding }: Part): Buffer =>
-  typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
-
-/** `connect` accepts options, or a port and a host, each with a callback. */
-function connectArguments(given: readonly unknown[]): {
-  readonly options: ConnectOptions;
-  readonly callback: (() => void) | undefined;
-} {
-  const [first, second] = given;
-  const callback = given.find((each): each is () => void => typeof each === 'function');
-  if (Array.isArray(first)) return connectArguments(first);
-  if (typeof first === 'object' && first !== null) return { options: first, callback };
-  if (typeof first === 'string' && !/^\d+$/.test(first))
-    return { options: { path: first }, callback };
-  const host = typeof second === 'string' ? second : undefined;
-  return { options: { port: Number(first), host }, callback };
-}
-
-/** Node's parser of HTTP messages, which an open connection has. */
-interface Parser {
-  remove(): void;
-  close(): void;
-}
-
-interface WithParser {
-  parser?: Parser | null;
-}
-
-/**
- * Node.js frees a parser when its connection is closed, which never happens to connections of a
- * process that is gone. Later, because the parser may be what runs at this moment. A connection
- * that is closed until then has given its parser back, and another one may have it.
- */
-function freeParser(socket: WithParser): void {
-  setImmediate(() => {
-    const { parser } = socket;
-    if (parser === undefined || parser === null) return;
-    socket.parser = null;
-    parser.remove();
-    parser.close();
-  });
+function reportRead(attempt: Attempt): void {
+  attempt.peer?.wasRead(attempt.unreadBytes);
+  attempt.unreadBytes = 0;
 }

@@ -2,15 +2,36 @@
 import { createRequire } from 'node:module';
 import type * as Sqlite from 'node:sqlite';
 import type { NodeJsHost } from './host.ts';
+import { refusing } from './refusing.ts';
+
+type Authorizer = NonNullable<Parameters<Sqlite.DatabaseSync['setAuthorizer']>[0]>;
 
 export function sqliteOf(host: Pick<NodeJsHost, 'refuse'>): object {
   // Loaded when it is used, because Node.js warns that it is experimental.
   const sqlite = createRequire(import.meta.url)('node:sqlite') as typeof Sqlite;
-  class Database extends sqlite.DatabaseSync {
-    constructor(path: string, ...options: [Sqlite.DatabaseSyncOptions?]) {
+  const { SQLITE_ATTACH, SQLITE_OK } = sqlite.constants;
+  class DatabaseSync extends sqlite.DatabaseSync {
+    constructor(path: string, options: Sqlite.DatabaseSyncOptions = {}) {
       if (path !== ':memory:') host.refuse('a database file of node:sqlite');
-      super(path, ...options);
+      if (options.allowExtension === true) host.refuse('an extension of node:sqlite');
+      if (SQLITE_ATTACH === undefined) host.refuse('node:sqlite before Node.js 24.10');
+      super(path, options);
+      if (this.isOpen) this.setAuthorizer(null);
+    }
+
+    override open(): void {
+      super.open();
+      this.setAuthorizer(null);
+    }
+
+    /** `VACUUM INTO` attaches its target too, and a plain `VACUUM` a database without a name. */
+    override setAuthorizer(own: Authorizer | null): void {
+      super.setAuthorizer((action, file, ...more) => {
+        if (action === SQLITE_ATTACH && file !== '' && file !== ':memory:')
+          host.refuse('a database file of node:sqlite');
+        return own === null ? SQLITE_OK : own(action, file, ...more);
+      });
     }
   }
-  return { ...sqlite, DatabaseSync: Database };
+  return { ...refusing(host, 'sqlite', sqlite, 'StatementSync Session'), DatabaseSync };
 }

@@ -69,3 +69,10 @@ export function fileError(
     },
   );
 }
+
+/** An error of Node.js about an argument or a state, such as `ERR_SOCKET_BAD_PORT`. */
+export const codedError = (
+  Kind: new (message: string) => Error,
+  code: string,
+  message: string,
+): Error => Object.assign(new Kind(message), { code });

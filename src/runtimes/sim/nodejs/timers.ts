@@ -23,6 +23,8 @@ interface TimerSpec {
 class Timer {
   readonly #spec: TimerSpec;
   #cancel: Cancel | undefined;
+  #hasRef = true;
+  #isCleared = false;
 
   constructor(spec: TimerSpec) {
     this.#spec = spec;
@@ -31,6 +33,7 @@ class Timer {
 
   refresh(): this {
     const { host, delayMs, repeats, callback } = this.#spec;
+    if (this.#isCleared && !host.isOrderly) return this;
     this.#cancel?.();
     this.#cancel = host.after(
       delayMs,
@@ -45,6 +48,7 @@ class Timer {
   }
 
   close(): this {
+    this.#isCleared = true;
     this.#cancel?.();
     this.#cancel = undefined;
     this.#spec.byNumber.delete(this.#spec.number);
@@ -52,17 +56,19 @@ class Timer {
   }
 
   ref(): this {
+    this.#hasRef = true;
     this.#spec.host.handles?.ref(this);
     return this;
   }
 
   unref(): this {
+    this.#hasRef = false;
     this.#spec.host.handles?.unref(this);
     return this;
   }
 
   hasRef(): boolean {
-    return true;
+    return this.#hasRef;
   }
 
   /** Programs may keep a timer's number, and clear it by that. */
@@ -101,8 +107,9 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
     number += 1;
     // Programs keep the request that they serve in AsyncLocalStorage, whose `snapshot` is slow.
     const context = new AsyncResource('Timer');
-    const call = (): void => context.runInAsyncScope(callback, undefined, ...given);
-    return new Timer({ host, delayMs, repeats, callback: call, number, byNumber });
+    const call = (): void => context.runInAsyncScope(callback, timer, ...given);
+    const timer = new Timer({ host, delayMs, repeats, callback: call, number, byNumber });
+    return timer;
   };
   const clear = (timer: unknown): void => {
     if (timer instanceof Timer) timer.close();

@@ -2,7 +2,9 @@
  * `node:zlib` without threads: they would finish in an order that differs from run to run. Streams
  * compress each chunk at once, and go on in the next tick as if a thread had done it.
  */
+import { Duplex } from 'node:stream';
 import zlib from 'node:zlib';
+import { codedError } from './system-error.ts';
 
 type Callback = (error: Error | null, result?: Buffer) => void;
 type AnyFunction = (...given: unknown[]) => unknown;
@@ -27,8 +29,35 @@ export function zlibOf(): object {
   const calls = Object.keys(zlib)
     .filter((name) => Object.hasOwn(zlib, `${name}Sync`))
     .map((name) => [name, withCallback(real[`${name}Sync`]!)]);
-  return { ...zlib, ...Object.fromEntries([...streams, ...calls]) } as object;
+  const passing = Object.getOwnPropertyNames(zlib)
+    .filter((name) => typeof real[name] !== 'function' || /Sync$|^crc32$/.test(name))
+    .map((name) => [name, real[name]]);
+  return Object.fromEntries([...passing, ...streams, ...calls]) as object;
 }
+
+const formats: Readonly<Record<string, readonly [compress: string, decompress: string]>> = {
+  gzip: ['createGzip', 'createGunzip'],
+  deflate: ['createDeflate', 'createInflate'],
+  'deflate-raw': ['createDeflateRaw', 'createInflateRaw'],
+  brotli: ['createBrotliCompress', 'createBrotliDecompress'],
+};
+
+const webStreamOf = (direction: 0 | 1): object =>
+  function (this: object, format: string): void {
+    if (!Object.hasOwn(formats, format))
+      throw codedError(
+        TypeError,
+        'ERR_INVALID_ARG_VALUE',
+        `The argument 'format' is invalid: ${format}`,
+      );
+    const create = (zlib as unknown as Record<string, AnyFunction>)[formats[format]![direction]]!;
+    Object.assign(this, Duplex.toWeb(onThisThread(create()) as Duplex));
+  };
+
+export const compressionStreams = {
+  CompressionStream: webStreamOf(0),
+  DecompressionStream: webStreamOf(1),
+};
 
 /** The same class; programs may call it with and without `new`, or extend it. */
 const withoutThreads = (of: AnyFunction): AnyFunction =>

@@ -17,6 +17,17 @@ const current = new AsyncLocalStorage<NodeProcess>();
  */
 export const currentProcess = (): NodeProcess | undefined => current.getStore();
 
+let lastProcess: NodeProcess | undefined;
+
+/** The process that has run last since the previous call, if any. */
+export function takeLastProcess(): NodeProcess | undefined {
+  const last = lastProcess;
+  lastProcess = undefined;
+  return last;
+}
+
+const noteRun = (process: NodeProcess): void => void (lastProcess = process);
+
 /** `rejected` is the promise of an unhandled rejection. */
 export type OnUncaught = (error: unknown, rejected?: Promise<unknown>) => void;
 
@@ -107,6 +118,7 @@ export class NodeProcess implements NetworkProcess {
   }
 
   #runNow(callback: () => void): void {
+    noteRun(this);
     this.#asCurrent.runInAsyncScope(this.#attempt, undefined, callback);
   }
 

@@ -1,5 +1,6 @@
 /** `node:fs` on the disk of a simulated host, in all three styles. */
 import fs from 'node:fs';
+import { promisify } from 'node:util';
 import type { SimulatedDisk } from '../../../disks/model/disk.ts';
 import type { NodeJsHost } from '../host.ts';
 import { bufferCalls } from './buffer-calls.ts';
@@ -9,7 +10,7 @@ import { lookUpCalls } from './look-up-calls.ts';
 import { nameCalls } from './name-calls.ts';
 import { openFileCalls } from './open-file-calls.ts';
 import { OpenFiles } from './open-files.ts';
-import { runAtOnce, schedulerOn } from './operation.ts';
+import { type HostOfScheduler, runAtOnce, schedulerOn } from './operation.ts';
 import { placesIn } from './places.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';
@@ -23,7 +24,7 @@ export interface ProcessOfFs {
   readonly stderr: { write(text: string): unknown };
 }
 
-export type HostOfFs = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'occupy'>;
+export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy'>;
 
 export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) {
   const storage: Storage = {
@@ -66,12 +67,19 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
     }),
     ...streams,
     existsSync,
-    exists(...all: readonly unknown[]) {
-      const [[path], callback] = callbackOf(all);
-      host.after(0, () => callback(existsSync(path)));
-    },
+    exists: existsBy(existsSync, host),
     promises: promisesOf({ callbacks, ofPaths, ofOpenFiles, scheduler, streams }),
   };
+}
+
+/** Its callback has no error, so it has a promise form of its own. */
+function existsBy(existsSync: (path: unknown) => boolean, host: HostOfFs): object {
+  const exists = (...all: readonly unknown[]): void => {
+    const [[path], callback] = callbackOf(all);
+    host.after(0, () => callback(existsSync(path)));
+  };
+  const promised = (path: unknown) => new Promise((resolve) => exists(path, resolve));
+  return Object.assign(exists, { [promisify.custom]: promised });
 }
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'.split('');

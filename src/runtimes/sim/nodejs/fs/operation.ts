@@ -34,13 +34,26 @@ export interface Scheduler {
   readonly promise: <T>(operation: Operation<T>) => Promise<T>;
 }
 
-export function schedulerOn(host: Pick<NodeJsHost, 'monotonicNow' | 'after'>): Scheduler {
+/** Most calls find a free thread at once; some are overtaken by later ones. */
+const threadDelayMs = (fraction: number): number => fraction ** 4 / 2;
+
+export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'random'> &
+  Partial<Pick<NodeJsHost, 'isOrderly'>>;
+
+export function schedulerOn(host: HostOfScheduler): Scheduler {
   const freeAtMs = new WeakMap<SimulatedFile, number>();
-  const wait = ({ ms, file }: Work, next: () => void): void => {
+  const threads = host.isOrderly === false ? host.random.fork('file threads') : undefined;
+  const work = ({ ms, file }: Work, next: () => void): void => {
     const nowMs = host.monotonicNow();
     const endMs = Math.max(nowMs, (file && freeAtMs.get(file)) ?? 0) + ms;
     if (file !== undefined) freeAtMs.set(file, endMs);
     host.after(endMs - nowMs, next);
+  };
+  const wait = (step: Work, next: () => void): void => {
+    if (threads === undefined) return work(step, next);
+    const delayMs = threadDelayMs(threads.fraction());
+    if (step.file === undefined) work({ ms: delayMs + step.ms }, next);
+    else host.after(delayMs, () => work(step, next));
   };
   const goOn = <T>(operation: Operation<T>, done: Done<T>): void => {
     let step: IteratorResult<Work, T>;

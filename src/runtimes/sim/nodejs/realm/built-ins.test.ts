@@ -1,9 +1,5 @@
-import { afterAll, describe, expect, test } from 'vitest';
-import { runSource } from './simulated-program.fixture.ts';
-
-afterAll(() => {
-  for (const each of [Promise, Promise.prototype]) Reflect.deleteProperty(each, 'pause');
-});
+import { describe, expect, test } from 'vitest';
+import { runSource } from '../simulated-program.fixture.ts';
 
 describe('a function that a library adds to Promise', () => {
   const source = `

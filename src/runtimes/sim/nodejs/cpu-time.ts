@@ -1,0 +1,59 @@
+/**
+ * The time that a program spends without waiting. Computing takes none, so a program that polls the
+ * clock, or yields in a loop until something happens, would wait forever. Both cost time once they
+ * are repeated more often than ordinary code does.
+ */
+import type { NodeJsHost } from './host.ts';
+
+const freeReadsMax = 1000;
+const readMs = 0.001;
+
+/** Turns of the event loop in a row. The cost grows, so that an endless loop takes few events. */
+function turnMs(turns: number): number {
+  if (turns < 1000) return 0;
+  if (turns < 10_000) return 0.01;
+  return turns < 20_000 ? 0.1 : 1;
+}
+
+/** Less is a rounding error. */
+const busyMsMin = 0.0001;
+
+/** While the program is busy its clocks are ahead of the simulation, which then catches up. */
+export function withCpuTime(host: NodeJsHost): NodeJsHost {
+  if (host.isOrderly) return host;
+  let busyUntilMs = 0;
+  let [readAtMs, reads] = [-1, 0];
+  let [turnAtMs, turns] = [-1, 0];
+  const occupy = (durationMs: number): void => {
+    busyUntilMs = Math.max(host.monotonicNow(), busyUntilMs) + durationMs;
+    host.occupy?.(durationMs);
+  };
+  const aheadAt = (nowMs: number): number => Math.max(0, busyUntilMs - nowMs);
+  const read = (nowMs: number): number => {
+    reads = nowMs === readAtMs ? reads + 1 : 0;
+    readAtMs = nowMs;
+    if (reads > freeReadsMax) occupy(readMs);
+    return aheadAt(nowMs);
+  };
+  return {
+    ...host,
+    occupy,
+    isBusy: () => aheadAt(host.monotonicNow()) > busyMsMin,
+    wallNow: () => host.wallNow() + read(host.monotonicNow()),
+    monotonicNow() {
+      const nowMs = host.monotonicNow();
+      return nowMs + read(nowMs);
+    },
+    after(delayMs, callback, owner) {
+      const nowMs = host.monotonicNow();
+      if (delayMs > 0) return host.after(aheadAt(nowMs) + delayMs, callback, owner);
+      const turn = nowMs === turnAtMs ? turns + 1 : 0;
+      const take = (): void => {
+        turnAtMs = host.monotonicNow();
+        turns = turn;
+        callback();
+      };
+      return host.after(aheadAt(nowMs) + turnMs(turn), take, owner);
+    },
+  };
+}

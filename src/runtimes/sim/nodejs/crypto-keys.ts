@@ -1,0 +1,144 @@
+/** Keys from the seed. OpenSSL has its own randomness, so they are made here and then imported. */
+import crypto, { type KeyObject, type webcrypto } from 'node:crypto';
+import type { NodeJsHost } from './host.ts';
+
+export interface KeySource extends Pick<NodeJsHost, 'refuse'> {
+  bytes(count: number): Buffer;
+}
+
+interface PairOptions {
+  readonly namedCurve?: string | undefined;
+  readonly modulusLength?: number | undefined;
+  readonly publicExponent?: number | undefined;
+  readonly publicKeyEncoding?: object;
+  readonly privateKeyEncoding?: object;
+}
+
+/** The last number of each type's object identifier in RFC 8410, and the bytes of its keys. */
+const edwards: Readonly<Record<string, readonly [number, number]>> = {
+  x25519: [110, 32],
+  x448: [111, 56],
+  ed25519: [112, 32],
+  ed448: [113, 57],
+};
+
+/** The names in JSON Web Keys and in OpenSSL. */
+const curves = [
+  ['P-256', 'prime256v1'],
+  ['P-384', 'secp384r1'],
+  ['P-521', 'secp521r1'],
+  ['secp256k1', 'secp256k1'],
+] as const;
+
+export function generateKeyPair(source: KeySource, type: string, options: PairOptions = {}) {
+  const privateKey = privateKeyOf(source, type, options);
+  const encoded = (key: KeyObject, encoding: object | undefined): unknown =>
+    encoding === undefined ? key : key.export(encoding as never);
+  return {
+    publicKey: encoded(crypto.createPublicKey(privateKey), options.publicKeyEncoding),
+    privateKey: encoded(privateKey, options.privateKeyEncoding),
+  };
+}
+
+function privateKeyOf(source: KeySource, type: string, options: PairOptions): KeyObject {
+  if (type === 'rsa') return fromJson(rsaKey(source, options));
+  if (type === 'ec') return fromJson(curveKey(source, options.namedCurve));
+  const [identifier, size] = edwards[type] ?? source.refuse(`generating a key of type ${type}`);
+  const head = [
+    0x30,
+    size + 14,
+    2,
+    1,
+    0,
+    0x30,
+    5,
+    6,
+    3,
+    0x2b,
+    0x65,
+    identifier,
+    4,
+    size + 2,
+    4,
+    size,
+  ];
+  const key = Buffer.concat([Buffer.from(head), source.bytes(size)]);
+  return crypto.createPrivateKey({ key, format: 'der', type: 'pkcs8' });
+}
+
+const fromJson = (key: webcrypto.JsonWebKey): KeyObject =>
+  crypto.createPrivateKey({ key, format: 'jwk' } as never);
+
+/** Two bytes fewer than a coordinate, so that it is below the order of the curve. */
+export function setPrivateKey(source: KeySource, pair: crypto.ECDH): void {
+  const size = (crypto.ECDH.prototype.generateKeys as () => Buffer).call(pair).length >> 1;
+  pair.setPrivateKey(Buffer.concat([Buffer.from([1]), source.bytes(size - 2)]));
+}
+
+function curveKey(source: KeySource, name = ''): webcrypto.JsonWebKey {
+  const found = curves.find((names) => names.some((each) => each === name));
+  const [crv, known] = found ?? source.refuse(`generating a key on the curve ${name}`);
+  const pair = crypto.createECDH(known);
+  setPrivateKey(source, pair);
+  const point = pair.getPublicKey().subarray(1);
+  const [x, y] = [point.subarray(0, point.length / 2), point.subarray(point.length / 2)];
+  const d = Buffer.concat([Buffer.alloc(1), pair.getPrivateKey()]);
+  const text = (bytes: Buffer): string => bytes.toString('base64url');
+  return { kty: 'EC', crv, x: text(x), y: text(y), d: text(d) };
+}
+
+function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
+  const { modulusLength = 0, publicExponent = 65_537 } = options;
+  if (!(modulusLength >= 512)) throw new RangeError('modulusLength must be at least 512');
+  const e = BigInt(publicExponent);
+  const prime = (bits: number): bigint => {
+    const drawn = BigInt.asUintN(
+      bits,
+      BigInt(`0x${source.bytes((bits + 7) >> 3).toString('hex')}`),
+    );
+    // With both top bits set, the product has the full length.
+    let candidate = drawn | (3n << BigInt(bits - 2)) | 1n;
+    while (candidate % e === 1n || !crypto.checkPrimeSync(candidate)) candidate += 2n;
+    return candidate;
+  };
+  const [p, q] = [prime((modulusLength + 1) >> 1), prime(modulusLength >> 1)];
+  const d = inverse(e, (p - 1n) * (q - 1n));
+  const numbers = { n: p * q, e, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
+  const texts = Object.entries(numbers).map(([name, number]) => {
+    const hex = number.toString(16);
+    return [name, Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, 'hex').toString('base64url')];
+  });
+  return { kty: 'RSA', ...Object.fromEntries(texts) } as webcrypto.JsonWebKey;
+}
+
+/** By the extended Euclidean algorithm. */
+function inverse(number: bigint, modulus: bigint): bigint {
+  let [rest, nextRest, factor, nextFactor] = [modulus, number % modulus, 0n, 1n];
+  while (nextRest !== 0n) {
+    const quotient = rest / nextRest;
+    [rest, nextRest] = [nextRest, rest - quotient * nextRest];
+    [factor, nextFactor] = [nextFactor, factor - quotient * nextFactor];
+  }
+  return (factor + modulus) % modulus;
+}
+
+type Generated = webcrypto.CryptoKey | webcrypto.CryptoKeyPair;
+
+/** A key of Web Crypto with the algorithm and usages of `real`, which has checked the arguments. */
+export function likeGenerated(source: KeySource, real: Generated): Generated {
+  const like = (key: KeyObject, { algorithm, extractable, usages }: webcrypto.CryptoKey) =>
+    key.toCryptoKey(algorithm, extractable, usages);
+  if (!('privateKey' in real)) {
+    const { length = 256 } = real.algorithm as { readonly length?: number };
+    return like(crypto.createSecretKey(source.bytes(Math.ceil(length / 8))), real);
+  }
+  const { asymmetricKeyType, asymmetricKeyDetails: details } = crypto.KeyObject.from(
+    real.publicKey,
+  );
+  const options = { ...details, publicExponent: Number(details?.publicExponent) };
+  const key = privateKeyOf(source, asymmetricKeyType!, options);
+  return {
+    publicKey: like(crypto.createPublicKey(key), real.publicKey),
+    privateKey: like(key, real.privateKey),
+  };
+}

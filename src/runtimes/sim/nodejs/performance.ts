@@ -1,0 +1,131 @@
+/** `performance` and `node:perf_hooks`, with the host's monotonic clock. */
+import perfHooks from 'node:perf_hooks';
+import type { NodeJsHost } from './host.ts';
+import { refusing } from './refusing.ts';
+
+interface Entry {
+  readonly name: string;
+  readonly entryType: string;
+  readonly startTime: number;
+  readonly duration: number;
+  readonly detail: unknown;
+}
+
+type Moment = string | number | undefined;
+
+interface MeasureOptions {
+  readonly start?: Moment;
+  readonly end?: Moment;
+  readonly duration?: number;
+  readonly detail?: unknown;
+}
+
+const listOf = (entries: () => readonly Entry[]) => ({
+  getEntries: () => entries().toSorted((a, b) => a.startTime - b.startTime),
+  getEntriesByType: (type: string) => entries().filter(({ entryType }) => entryType === type),
+  getEntriesByName: (name: string, type?: string) =>
+    entries().filter((each) => each.name === name && each.entryType === (type ?? each.entryType)),
+});
+
+export function performanceOf(host: NodeJsHost) {
+  const [beganMs, timeOrigin] = [host.monotonicNow(), host.wallNow()];
+  const now = (): number => host.monotonicNow() - beganMs;
+  const observers = new Set<(entry: Entry) => void>();
+  let entries: Entry[] = [];
+  const add = (entry: Entry): Entry => {
+    entries.push(entry);
+    for (const observer of observers) observer(entry);
+    return entry;
+  };
+  const clear = (type: string) => (name?: string) => {
+    entries = entries.filter(
+      (each) => each.entryType !== type || each.name !== (name ?? each.name),
+    );
+  };
+  const timeOf = (moment: Moment): number | undefined => {
+    if (typeof moment !== 'string') return moment;
+    const mark = entries.findLast(({ name, entryType }) => entryType === 'mark' && name === moment);
+    if (mark !== undefined) return mark.startTime;
+    throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
+  };
+  const performance = {
+    timeOrigin,
+    now,
+    ...listOf(() => entries),
+    mark: (name: string, { startTime = now(), detail = null }: Partial<Entry> = {}) =>
+      add({ name, entryType: 'mark', startTime, duration: 0, detail }),
+    measure(name: string, from?: string | MeasureOptions, to?: string) {
+      const options: MeasureOptions = typeof from === 'object' ? from : { start: from, end: to };
+      const startTime = timeOf(options.start) ?? 0;
+      const duration = options.duration ?? (timeOf(options.end) ?? now()) - startTime;
+      return add({
+        name,
+        entryType: 'measure',
+        startTime,
+        duration,
+        detail: options.detail ?? null,
+      });
+    },
+    clearMarks: clear('mark'),
+    clearMeasures: clear('measure'),
+    markResourceTiming() {},
+    clearResourceTimings() {},
+    timerify: (timed: unknown) => timed,
+    eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
+    toJSON: () => ({ timeOrigin }),
+  };
+  return { performance, PerformanceObserver: observerOf(host, observers) };
+}
+
+/** It sees marks and measures. There are no entries about garbage collection or HTTP. */
+const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): object =>
+  class PerformanceObserver {
+    static readonly supportedEntryTypes = ['mark', 'measure'];
+    readonly #callback: (list: object, observer: object) => void;
+    readonly #types = new Set<string | undefined>();
+    readonly #waiting: Entry[] = [];
+
+    constructor(callback: (list: object, observer: object) => void) {
+      this.#callback = callback;
+    }
+
+    observe({ type, entryTypes }: { type?: string; entryTypes?: readonly string[] }): void {
+      for (const each of entryTypes ?? [type]) this.#types.add(each);
+      observers.add(this.#note);
+    }
+
+    disconnect(): void {
+      observers.delete(this.#note);
+      this.takeRecords();
+    }
+
+    takeRecords(): Entry[] {
+      return this.#waiting.splice(0);
+    }
+
+    readonly #note = (entry: Entry): void => {
+      if (!this.#types.has(entry.entryType) || this.#waiting.push(entry) > 1) return;
+      host.after(0, () => {
+        const entries = this.takeRecords();
+        if (entries.length > 0)
+          this.#callback(
+            listOf(() => entries),
+            this,
+          );
+      });
+    };
+  };
+
+export function perfHooksOf(host: NodeJsHost, own: ReturnType<typeof performanceOf>): object {
+  const { timerify, eventLoopUtilization } = own.performance;
+  // Metrics libraries start it at once. The event loop is never late.
+  const monitorEventLoopDelay = (): object =>
+    Object.assign(perfHooks.createHistogram(), { enable: () => true, disable: () => true });
+  return {
+    ...refusing(host, 'perf_hooks', perfHooks, 'createHistogram'),
+    ...own,
+    timerify,
+    eventLoopUtilization,
+    monitorEventLoopDelay,
+  };
+}

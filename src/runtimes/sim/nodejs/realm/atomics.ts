@@ -1,0 +1,60 @@
+/** Waiting by `Atomics`, in virtual time. A simulated program has one thread. */
+import { currentProcess } from '../../process/node-process.ts';
+import type { NodeJsHost } from '../host.ts';
+import { programOf } from './programs.ts';
+
+type Wait = (array: Int32Array, index: number, value: number, timeoutMs?: number) => unknown;
+
+interface Waiter {
+  /** The offset in its buffer. */
+  readonly at: number;
+  readonly wake: (how: 'ok' | 'timed-out') => void;
+}
+
+function nodeHost(): NodeJsHost | undefined {
+  const process = currentProcess();
+  return process && programOf(process)?.host;
+}
+
+const offsetOf = (array: Int32Array, index: number): number =>
+  array.byteOffset + index * array.BYTES_PER_ELEMENT;
+
+export function simulatedAtomics(): object {
+  const { wait, waitAsync, notify } = Atomics as unknown as Record<string, Wait>;
+  const waiters = new WeakMap<object, Set<Waiter>>();
+  const own: Record<string, Wait> = {
+    wait(array, index, value, timeoutMs = Infinity) {
+      const host = nodeHost();
+      const result = wait!(array, index, value, host === undefined ? timeoutMs : 0);
+      if (host === undefined || result === 'not-equal') return result;
+      if (!(timeoutMs < Infinity)) host.refuse('Atomics.wait for another thread');
+      host.occupy?.(Math.max(0, timeoutMs));
+      return result;
+    },
+    waitAsync(array, index, value, timeoutMs = Infinity) {
+      const host = nodeHost();
+      if (host === undefined || timeoutMs <= 0 || Atomics.load(array, index) !== value)
+        return waitAsync!(array, index, value, timeoutMs);
+      const { promise, resolve } = Promise.withResolvers<string>();
+      const all = waiters.get(array.buffer) ?? new Set<Waiter>();
+      const waiter: Waiter = {
+        at: offsetOf(array, index),
+        wake: (how) => void (all.delete(waiter) && resolve(how)),
+      };
+      waiters.set(array.buffer, all.add(waiter));
+      // As in Node.js, it does not keep the program alive.
+      host.handles?.unref(waiter);
+      if (timeoutMs < Infinity) host.after(timeoutMs, () => waiter.wake('timed-out'), waiter);
+      return { async: true, value: promise };
+    },
+    notify(array, index, count = Infinity) {
+      const real = notify!(array, index, count) as number;
+      const due = [...(waiters.get(array.buffer) ?? [])]
+        .filter(({ at }) => at === offsetOf(array, index))
+        .slice(0, count);
+      for (const { wake } of due) wake('ok');
+      return real + due.length;
+    },
+  };
+  return own;
+}

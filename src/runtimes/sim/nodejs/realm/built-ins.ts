@@ -1,0 +1,113 @@
+/**
+ * Keeps apart what programs change in built-in objects, and undoes it when their run ends.
+ *
+ * Libraries add functions such as `Promise.delay`. Such a function has the timers of the program that
+ * added it: another node would sleep on that node's clock, and stop when it is killed. And dsp must
+ * not record its history with a program's `Array.prototype.toJSON`.
+ */
+import { EventEmitter } from 'node:events';
+import http from 'node:http';
+import net from 'node:net';
+import stream from 'node:stream';
+import util from 'node:util';
+import type { VirtualTime } from '../../clock/virtual-time.ts';
+import { takeLastProcess } from '../../process/node-process.ts';
+import { SimulatedSocket } from '../socket.ts';
+import { patchBuiltIns } from './patches.ts';
+import { addProgram, forgetPrograms, nodePrograms, type Program, programOf } from './programs.ts';
+import { SharedObject } from './shared-object.ts';
+
+/** Additions to their prototypes are noticed before the next event. */
+const language = {
+  Array,
+  BigInt,
+  Date,
+  Error,
+  Function,
+  Map,
+  Number,
+  Object,
+  Promise,
+  Set,
+  String,
+};
+const { ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse } = http;
+const { Duplex, Readable, Writable } = stream;
+const classes = {
+  ...language,
+  ...{ ArrayBuffer, Boolean, Buffer, EventEmitter, RegExp, Symbol, Uint8Array, URL },
+  ...{ ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse },
+  ...{ Duplex, Readable, Writable, Server: net.Server, Socket: SimulatedSocket },
+};
+const namespaces = { Atomics, JSON, Reflect, globalThis, util };
+
+/** Comparing all properties takes as long as several events. */
+const eventsPerCollection = 4096;
+
+let shared: ReadonlyMap<unknown, SharedObject> | undefined;
+let undo = new DisposableStack();
+let runs = 0;
+
+export const sharedObjectOf = (object: unknown): SharedObject | undefined => shared?.get(object);
+
+/** Evaluates the first code of a program. What that changes belongs to the program. */
+export function startProgram<T>(program: Program, evaluate: () => T): T {
+  if (shared === undefined) watch();
+  else collect(nodePrograms());
+  addProgram(program);
+  try {
+    return evaluate();
+  } finally {
+    collect([program]);
+  }
+}
+
+/** Follows the changes during a run. When the last run ends, all objects are as they were. */
+export function guardBuiltIns(time: VirtualTime): Disposable {
+  let events = 0;
+  runs += 1;
+  time.beforeEvent = () => {
+    const last = takeLastProcess();
+    if (hasEnumerableAddition()) collect([programOf(last)].filter((each) => each !== undefined));
+    // The author of any other late change is not known, so all running nodes get it.
+    else if (++events % eventsPerCollection === 0) collect(nodePrograms());
+  };
+  return {
+    [Symbol.dispose]() {
+      time.beforeEvent = undefined;
+      if (--runs === 0) undo.dispose();
+    },
+  };
+}
+
+function watch(): void {
+  undo = new DisposableStack();
+  undo.use(patchBuiltIns(sharedObjectOf));
+  const objects = Object.entries(classes)
+    .flatMap(([name, made]): [string, object][] => [
+      [name, made],
+      [`${name}.prototype`, made.prototype as object],
+    ])
+    .concat(Object.entries(namespaces));
+  const all = new Map(objects.map(([name, object]) => [object, new SharedObject(name, object)]));
+  const { defaultMaxListeners } = EventEmitter;
+  shared = all;
+  undo.defer(() => {
+    shared = undefined;
+    for (const each of all.values()) each.restore();
+    EventEmitter.defaultMaxListeners = defaultMaxListeners;
+    forgetPrograms();
+  });
+}
+
+function collect(owners: readonly Program[]): void {
+  for (const each of shared?.values() ?? []) each.collect(owners);
+}
+
+const heirs = Object.values(language).map(({ prototype }) => Object.create(prototype) as object);
+
+/** An assignment makes an enumerable property, and `for … in` finds none at almost no cost. */
+function hasEnumerableAddition(): boolean {
+  for (const heir of heirs) for (const key in heir) if (key !== '') return true;
+  return false;
+}

@@ -1,0 +1,86 @@
+/**
+ * Built-in functions that behave differently while simulated programs run. They are replaced in
+ * place, because a program compares them with what it finds in prototypes.
+ */
+import { currentProcess } from '../../process/node-process.ts';
+import { simulatedAtomics } from './atomics.ts';
+import { simulatedFunction } from './function.ts';
+import { programOf } from './programs.ts';
+import { type SharedObject, sharedSetting } from './shared-object.ts';
+
+type SharedOf = (object: unknown) => SharedObject | undefined;
+type Method = (this: unknown, ...given: never[]) => unknown;
+
+export function patchBuiltIns(sharedOf: SharedOf): Disposable {
+  const undo = new DisposableStack();
+  const { defineProperty } = Object;
+  const patch = (object: object, changes: object): void => {
+    for (const [key, change] of Object.entries(Object.getOwnPropertyDescriptors(changes))) {
+      const before = Object.getOwnPropertyDescriptor(object, key)!;
+      defineProperty(object, key, { ...change, enumerable: false });
+      undo.defer(() => void defineProperty(object, key, before));
+    }
+  };
+  const compile = simulatedFunction();
+  patch(Function.prototype, { constructor: compile });
+  patch(globalThis, { Function: compile });
+  patch(Atomics, simulatedAtomics());
+  patch(Intl.DateTimeFormat.prototype, dateFormats());
+  patch(Reflect, { defineProperty: definer(Reflect.defineProperty, sharedOf, () => true) });
+  patch(Object, objectFunctions(sharedOf));
+  return undo;
+}
+
+/** A property that is not configurable could never be removed again. */
+const definer = <T>(
+  original: (object: object, key: PropertyKey, property: PropertyDescriptor) => T,
+  sharedOf: SharedOf,
+  resultFor: (object: object) => T,
+): typeof original =>
+  function defineProperty(object, key, property) {
+    const shared = sharedOf(object);
+    const program = shared && programOf();
+    if (!shared || !program || key === sharedSetting) return original(object, key, property);
+    if ('value' in property || 'get' in property) shared.define(key, { ...property }, [program]);
+    return resultFor(object);
+  };
+
+function objectFunctions(sharedOf: SharedOf): object {
+  const { defineProperties } = Object;
+  const defineProperty = definer(Object.defineProperty, sharedOf, (object) => object);
+  const guarded = (name: 'freeze' | 'seal' | 'preventExtensions') => {
+    const original = Object[name] as (object: unknown) => unknown;
+    return (object: unknown): unknown => {
+      const shared = sharedOf(object);
+      if (shared !== undefined) programOf()?.host.refuse(`Object.${name}(${shared.name})`);
+      return original(object);
+    };
+  };
+  return {
+    defineProperty,
+    defineProperties(object: object, all: Readonly<Record<PropertyKey, PropertyDescriptor>>) {
+      if (sharedOf(object) === undefined) return defineProperties(object, all);
+      for (const key of Reflect.ownKeys(all)) defineProperty(object, key, all[key]!);
+      return object;
+    },
+    freeze: guarded('freeze'),
+    seal: guarded('seal'),
+    preventExtensions: guarded('preventExtensions'),
+  };
+}
+
+/** Without a date, they format the current one. */
+function dateFormats(): object {
+  const { format, formatToParts } = Object.getOwnPropertyDescriptors(Intl.DateTimeFormat.prototype);
+  const orNow = (date: unknown): unknown =>
+    date === undefined ? programOf(currentProcess())?.host.wallNow() : date;
+  return {
+    get format() {
+      const bound = (format.get as Method).call(this) as (date: unknown) => string;
+      return (date: unknown) => bound(orNow(date));
+    },
+    formatToParts(date: unknown): unknown {
+      return Reflect.apply(formatToParts.value as Method, this, [orNow(date)]);
+    },
+  };
+}

@@ -1,0 +1,23 @@
+/** Compiles code so that the globals of a simulated program hide the real ones. */
+import { constants, Script } from 'node:vm';
+import { globalNames, type Globals } from './global-names.ts';
+
+/** What such code gets as `$dsp`. */
+export interface Scope {
+  readonly globals: Globals;
+  /** Without it, the code keeps the globals that it has begun with. */
+  readonly follow?: ((changed: (globals: Globals) => void) => void) | undefined;
+}
+
+const names = globalNames.join();
+
+/** Returns a function that evaluates the expression. Its lines keep their numbers. */
+export function scoped(expression: string, filename: string): (scope: Scope) => unknown {
+  const follow = `$dsp.follow?.(($changed) => ({ ${names} } = $changed))`;
+  const script = new Script(`(($dsp, { ${names} }) => (${follow}, ${expression}\n))`, {
+    filename,
+    importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
+  });
+  const run = script.runInThisContext() as (scope: Scope, globals: Globals) => unknown;
+  return (scope) => run(scope, scope.globals);
+}

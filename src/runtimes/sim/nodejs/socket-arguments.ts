@@ -1,0 +1,59 @@
+/** The arguments of sockets, as Node.js accepts them. */
+import { codedError } from './system-error.ts';
+
+export interface SocketOptions {
+  readonly allowHalfOpen?: boolean | undefined;
+  readonly highWaterMark?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly fd?: number | undefined;
+  readonly onread?: object | undefined;
+}
+
+export interface ConnectOptions extends SocketOptions {
+  readonly port?: number | string | undefined;
+  readonly host?: string | null | undefined;
+  /** Node.js passes null where there is none. */
+  readonly path?: string | null | undefined;
+  readonly timeout?: number | undefined;
+  readonly localPort?: number | undefined;
+}
+
+/** `connect` accepts options, or a port and a host, each with a callback. */
+export function connectArguments(given: readonly unknown[]): {
+  readonly options: ConnectOptions;
+  readonly callback: (() => void) | undefined;
+} {
+  const [first, second] = given;
+  const callback = given.find((each): each is () => void => typeof each === 'function');
+  if (Array.isArray(first)) return connectArguments(first);
+  if (typeof first === 'object' && first !== null) return { options: first, callback };
+  if (typeof first === 'string' && !/^\d+$/.test(first))
+    return { options: { path: first }, callback };
+  const host = typeof second === 'string' ? second : undefined;
+  return { options: { port: Number(first), host }, callback };
+}
+
+export function validPort(given: unknown): number {
+  const port = Number(given);
+  if (Number.isInteger(port) && port >= 0 && port < 65_536) return port;
+  const message = `Port should be >= 0 and < 65536. Received ${String(given)}.`;
+  throw codedError(RangeError, 'ERR_SOCKET_BAD_PORT', message);
+}
+
+export interface Part {
+  readonly chunk: Buffer | string;
+  readonly encoding: BufferEncoding;
+}
+
+/** A copy, because a write's callback is called before the bytes have arrived. */
+export const bytesOf = (parts: readonly Part[]): Buffer =>
+  parts.length === 1
+    ? copied(parts[0]!)
+    : Buffer.concat(
+        parts.map(({ chunk, encoding }) =>
+          typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
+        ),
+      );
+
+const copied = ({ chunk, encoding }: Part): Buffer =>
+  typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
