@@ -112,8 +112,6 @@ async function bundled(entry: Entry): Promise<Bundled> {
       format: 'esm',
       sourcemap: true,
       sourcemapExcludeSources: true,
-      // Frameworks identify classes by their names, which the bundler makes unique.
-      keepNames: true,
       codeSplitting: false,
       file: `${file}.bundle.js`,
     });

@@ -82,8 +82,14 @@ function randomnessOf(host: NodeJsHost) {
       later(randomFillSync(view, ...place), given.at(-1) as Callback);
     },
     getRandomValues(view: Uint8Array<ArrayBuffer>): Uint8Array {
-      // The real one checks its argument.
-      return randomFillSync(crypto.getRandomValues(view));
+      if (!ArrayBuffer.isView(view) || !/Int|Uint/.test(view[Symbol.toStringTag]))
+        throw new DOMException(
+          'The data argument must be an integer-type TypedArray',
+          'TypeMismatchError',
+        );
+      if (view.byteLength > 65_536)
+        throw new DOMException('The requested length exceeds 65,536 bytes', 'QuotaExceededError');
+      return randomFillSync(view);
     },
     randomInt(...given: readonly unknown[]): number | undefined {
       const callback = given.find((each): each is Callback => typeof each === 'function');

@@ -22,7 +22,9 @@ const intended: Readonly<Record<string, string>> = {
 
 const resultsIn = (lines: readonly string[]): Record<string, string> =>
   Object.fromEntries(
-    lines.flatMap((line) => /^(?:n1: )?probe (.*)/.exec(line)?.[1] ?? []).map((json) => JSON.parse(json) as [string, string]),
+    lines
+      .flatMap((line) => /^(?:n1: )?probe (.*)/.exec(line)?.[1] ?? [])
+      .map((json) => JSON.parse(json) as [string, string]),
   );
 
 async function onNode(file: string): Promise<Record<string, string>> {
@@ -37,9 +39,18 @@ async function onNode(file: string): Promise<Record<string, string>> {
 
 test.each(files)('the probes of %s agree, also with split reads', async (name) => {
   const real = await onNode(join(folder, name));
-  expect(Object.entries(real).filter(([, value]) => /^(threw|never ended)/.test(value))).toEqual([]);
-  for (const [seed, splitShare] of [[1, 0], [2, 0.3]] as const) {
-    const { log, ends, refused } = await runProgram(join(folder, name), { seed, splitShare, forMs: 600_000 });
+  expect(Object.entries(real).filter(([, value]) => /^(threw|never ended)/.test(value))).toEqual(
+    [],
+  );
+  for (const [seed, splitShare] of [
+    [1, 0],
+    [2, 0.3],
+  ] as const) {
+    const { log, ends, refused } = await runProgram(join(folder, name), {
+      seed,
+      splitShare,
+      forMs: 600_000,
+    });
     const simulated = resultsIn(log);
     const surprises = Object.keys(real)
       .filter((probe) => (simulated[probe] === real[probe]) === probe in intended)

@@ -74,6 +74,8 @@ export class Segments {
   #draw(which: number): number {
     const host = this.#host;
     const left = this.#held?.bytes.length ?? 0;
-    return host.random.fractionAt(3 * (Math.round(host.monotonicNow() * 1000) + this.#receivedBytes + left) + which);
+    return host.random.fractionAt(
+      3 * (Math.round(host.monotonicNow() * 1000) + this.#receivedBytes + left) + which,
+    );
   }
 }

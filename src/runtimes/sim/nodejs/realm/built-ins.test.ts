@@ -20,3 +20,40 @@ describe('a function that a library adds to Promise', () => {
     expect(await runSource(source, { nodes: 2 })).toEqual(first);
   });
 });
+
+const builtIns = (): unknown[] =>
+  [Array.prototype, Object.prototype, Object, Error, JSON, Function.prototype].map((each) =>
+    Reflect.ownKeys(each).map((key) => [key, Object.getOwnPropertyDescriptor(each, key)]),
+  );
+
+test.each([
+  ["Object.defineProperty(Array.prototype, 'last', { value: 1 })", '[].last'],
+  ['Object.prototype.extra = 1', '({}).extra'],
+  ['Array.prototype.toJSON = () => 1', 'Number(JSON.stringify([]))'],
+  ['globalThis.counter = 1', 'globalThis.counter'],
+  ['implicit = 1', 'globalThis.implicit'],
+])('%s stays with its node, and ends with the run', async (patch, value) => {
+  await runSource('');
+  const before = builtIns();
+  for (const when of [patch, `setTimeout(() => { ${patch} }, 1)`].slice(
+    0,
+    patch.startsWith('implicit') ? 1 : 2,
+  )) {
+    const source = `
+      if (process.env.NODE === 'n1') ${when};
+      setTimeout(() => console.log(${value} === 1), 5);`;
+    expect((await runSource(source, { nodes: 2 })).log).toEqual(['n1: true', 'n2: false']);
+    expect(builtIns()).toEqual(before);
+  }
+  expect(['counter', 'implicit'].filter((name) => name in globalThis)).toEqual([]);
+});
+
+test('a replaced function stays with its node, and freezing is refused', async () => {
+  const source = `
+    if (process.env.NODE === 'n1') JSON.parse = () => 'own';
+    setTimeout(() => console.log(JSON.parse('1')), 5);`;
+  expect((await runSource(source, { nodes: 2 })).log).toEqual(['n1: own', 'n2: 1']);
+  const { refused } = await runSource('Object.freeze(Object.prototype)');
+  expect(refused).toEqual(['Object.freeze(Object.prototype)']);
+  expect(Object.isFrozen(Object.prototype)).toBe(false);
+});

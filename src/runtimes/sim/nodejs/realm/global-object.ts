@@ -19,8 +19,21 @@ const ownNames: ReadonlySet<PropertyKey> = new Set(globalNames);
 
 /** Symbols are not shared: under them are, for example, the connections of all real fetches. */
 const isShared = (key: PropertyKey): boolean => typeof key === 'string' && !ownNames.has(key);
-const isVisible = (key: PropertyKey): boolean =>
-  isShared(key) && (sharedObjectOf(real)?.has(key) ?? key in real);
+
+/** Node's other globals are not enumerable, unlike those that the real load of a configuration sets. */
+const enumerableInNode = new Set<PropertyKey>([
+  'atob',
+  'btoa',
+  'queueMicrotask',
+  'structuredClone',
+]);
+
+function isVisible(key: PropertyKey): boolean {
+  if (!isShared(key) || !(key in real)) return false;
+  const shared = sharedObjectOf(real);
+  if (shared?.isOwn(key) === true || enumerableInNode.has(key)) return true;
+  return shared?.isAdded(key) !== true && !Object.prototype.propertyIsEnumerable.call(real, key);
+}
 
 export function globalScopeWith(given: Omit<Globals, 'globalThis' | 'global'>): GlobalScope {
   const globals: Record<PropertyKey, unknown> = { ...given, [Symbol.toStringTag]: 'global' };

@@ -23,11 +23,14 @@ export class SharedObject {
     );
   }
 
-  /** Whether the running program has the property, or all have. */
-  has(key: PropertyKey): boolean {
-    const values = this.#apart.get(key)?.values;
-    if (values === undefined || this.#before.has(key)) return key in this.#object;
-    return values.has(programOf()!);
+  /** Whether the running program has a value of its own. */
+  isOwn(key: PropertyKey): boolean {
+    return this.#apart.get(key)?.values.has(programOf()!) === true;
+  }
+
+  /** Whether it exists only because some program has added it. */
+  isAdded(key: PropertyKey): boolean {
+    return this.#apart.has(key) && !this.#before.has(key);
   }
 
   /** Without a descriptor, the owners have the original again. */
