@@ -172,8 +172,8 @@ const banned: readonly {
     what: 'chance that no seed rules',
     pattern: /\bMath\.random\b/,
     in: /./,
-    // It shows that such a call is noticed.
-    except: /^src\/runtimes\/sim\/process\/env-bypass\.test\.ts$/,
+    // They show that such a call is noticed, or follows the seed.
+    except: /^src\/runtimes\/sim\/(process\/env-bypass|nodejs\/isolation)\.test\.ts$/,
   },
   {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',

@@ -7,7 +7,7 @@ import { DspError, usageError } from '../core/errors.ts';
 import { present } from '../core/present.ts';
 import { stopSignalNamed } from '../core/stop-signal.ts';
 import { interpolate } from './interpolate.ts';
-import { shellWords } from './shell-words.ts';
+import { shellWords } from '../core/shell-words.ts';
 import { own, unique } from './values.ts';
 
 export interface Stage {

@@ -5,7 +5,7 @@
 import { present } from '../core/present.ts';
 import { hostPath, parseMount, type Mount } from './mounts.ts';
 import { parsePorts } from './ports.ts';
-import { shellWords } from './shell-words.ts';
+import { shellWords } from '../core/shell-words.ts';
 import {
   asBoolean,
   asCount,

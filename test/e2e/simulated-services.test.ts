@@ -1,4 +1,6 @@
-/** Services on common frameworks, unchanged, under the simulator. `DSP_TEST_SIZE=25` makes 50 seeds. */
+/**
+ * Services on common frameworks, unchanged, under the simulator. `DSP_TEST_SIZE=25` makes 50 seeds.
+ */
 import { cpSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';

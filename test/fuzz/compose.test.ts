@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parseDockerfile } from '../../src/compose/dockerfile.ts';
 import { projectFolder } from '../../src/compose/folder.fixture.ts';
 import { interpolate } from '../../src/compose/interpolate.ts';
-import { shellWords } from '../../src/compose/shell-words.ts';
+import { shellWords } from '../../src/core/shell-words.ts';
 import { rolesFromCompose } from '../../src/definitions/compose-roles.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz, told } from './fuzzing.ts';

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
 import type { Stage } from '../../compose/dockerfile.ts';
 import type { Service } from '../../compose/service.ts';
-import { plainWords } from '../../compose/shell-words.ts';
+import { plainWords } from '../../core/shell-words.ts';
 import { mapValues } from '../../compose/values.ts';
 import { fields } from '../../core/fields.ts';
 import type { RoleNode } from '../../core/seams/role.ts';

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { readText } from '../../compose/document.ts';
 import type { ReadyMade } from '../../compose/images.ts';
 import type { Service } from '../../compose/service.ts';
-import { plainWords } from '../../compose/shell-words.ts';
+import { plainWords } from '../../core/shell-words.ts';
 import { at } from '../../compose/values.ts';
 import { present } from '../../core/present.ts';
 import type { RoleDefinition } from '../define-role.ts';

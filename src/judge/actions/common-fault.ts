@@ -80,11 +80,11 @@ export function commonFault(
         const share = (all: readonly Map<string, Met>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
         const { strike, lagNs } = met;
-        const shares = { failed: share(ofFailed), others: share(ofOthers) };
+        const [some, rest] = [share(ofFailed), share(ofOthers)];
         const bonus =
           (strike.connection?.from === action.node ? ownLinkBonus : 0) +
           (isLost && endsProcess(strike) ? processEndBonus : 0);
-        return { strike, lagNs, windowNs, ...shares, score: shares.failed - shares.others + bonus };
+        return { strike, lagNs, windowNs, failed: some, others: rest, score: some - rest + bonus };
       }),
     )
     .filter((each) => each.failed - each.others >= differenceMin)

@@ -39,8 +39,8 @@ export interface Identified {
 }
 
 /**
- * The strike as these actions met it. The lost reply of another action concerns them only if that is
- * running on the same key, because its retry may overwrite what they wrote.
+ * The strike as these actions met it. The lost reply of another action concerns them only if that
+ * is running on the same key, because its retry may overwrite what they wrote.
  */
 export function asMetBy(strike: Strike, actions: readonly Identified[]): Strike | undefined {
   const { connection, name } = strike;

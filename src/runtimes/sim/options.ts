@@ -1,7 +1,7 @@
 /** The simulator's options. They set conditions that are otherwise drawn from the seed. */
 import { usageError } from '../../core/errors.ts';
 import { drawConditions, quietConditions, type Conditions } from './conditions.ts';
-import type { Limits } from './limits.ts';
+import type { Limits } from './nodejs/limits.ts';
 
 type Options = Readonly<Record<string, string>>;
 

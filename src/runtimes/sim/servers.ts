@@ -20,7 +20,7 @@ import { clientsBy } from '../addresses.ts';
 import { atTheirAddresses } from '../health.ts';
 import { launchSpec } from '../launch-spec.ts';
 import { parseCommand } from './command/command.ts';
-import { enforceLimits } from './limits.ts';
+import { enforceLimits } from './nodejs/limits.ts';
 import { bundleFor } from './nodejs/bundles.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { shellWords } from '../../../compose/shell-words.ts';
+import { shellWords } from '../../../core/shell-words.ts';
 import { usageError } from '../../../core/errors.ts';
 import type { Entry } from '../nodejs/bundle.ts';
 import { type NodeCall, nodeCallOf } from './launchers.ts';

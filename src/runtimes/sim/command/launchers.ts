@@ -1,7 +1,7 @@
 /** Finds the call of Node.js behind a command such as `npm start` or `tsx server.ts`. */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { shellWords } from '../../../compose/shell-words.ts';
+import { shellWords } from '../../../core/shell-words.ts';
 import { usageError } from '../../../core/errors.ts';
 
 export interface NodeCall {

@@ -55,7 +55,7 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     after: (delayMs, callback) => current().after(delayMs, callback),
     isBusy: () => current().isBusy?.() === true,
   };
-  const { timeout } = abortSignalOf(timersOf(host).timers);
+  const signals = abortSignalOf(timersOf(host).timers);
   return {
     join(network, members, streams) {
       joined = { network, members, streams };
@@ -67,7 +67,7 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     surroundings: {
       connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
       now: () => time.nowMs,
-      timeout,
+      timeout: (ms) => signals.timeout(ms),
     },
   };
 }

@@ -81,7 +81,7 @@ function randomnessOf(host: NodeJsHost) {
       const place = given.slice(0, -1) as [number?, number?];
       later(randomFillSync(view, ...place), given.at(-1) as Callback);
     },
-    getRandomValues(view: Uint8Array<ArrayBuffer>): Uint8Array {
+    getRandomValues: (view: Uint8Array<ArrayBuffer>): Uint8Array => {
       if (!ArrayBuffer.isView(view) || !/Int|Uint/.test(view[Symbol.toStringTag]))
         throw new DOMException(
           'The data argument must be an integer-type TypedArray',

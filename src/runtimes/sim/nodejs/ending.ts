@@ -24,7 +24,9 @@ class UncaughtRefusal extends Error {
   }
 }
 
-/** Many packages catch this, and use code in JavaScript instead. `file` is the add-on or loads it. */
+/**
+ * Many packages catch this, and use code in JavaScript instead. `file` is the add-on or loads it.
+ */
 export function nativeAddOn(file: string): never {
   const name = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? file;
   const place = userPlace().replace(/^ in [^,]+(, called)?/, '');

@@ -14,6 +14,14 @@ export interface SimulatedHttp {
   readonly globalAgent: http.Agent;
 }
 
+/** All programs share them. */
+export const messageClasses = {
+  ClientRequest: http.ClientRequest,
+  IncomingMessage: http.IncomingMessage,
+  OutgoingMessage: http.OutgoingMessage,
+  ServerResponse: http.ServerResponse,
+};
+
 const passing =
   '_connectionListener IncomingMessage maxHeaderSize OutgoingMessage ServerResponse STATUS_CODES validateHeaderName validateHeaderValue';
 
@@ -77,7 +85,7 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
       }
       return super.emit(event, ...given);
     }
-  } as never;
+  };
 }
 
 type StoreHeader = (this: http.ServerResponse, firstLine: string, headers?: object) => void;

@@ -1,4 +1,6 @@
-/** Message channels within one program. The real ones would deliver in real time, and to all nodes. */
+/**
+ * Message channels within one program. The real ones would deliver in real time, and to all nodes.
+ */
 import { EventEmitter } from 'node:events';
 import type { NodeJsHost } from './host.ts';
 
@@ -113,7 +115,9 @@ class MessagePort extends Receiver {
 type StructuredSerializeOptions = NonNullable<Parameters<typeof structuredClone>[1]>;
 type Transferable = NonNullable<StructuredSerializeOptions['transfer']>[number];
 
-export function messagesOf(host: NodeJsHost) {
+export function messagesOf(
+  host: NodeJsHost,
+): Readonly<Record<'BroadcastChannel' | 'MessageChannel' | 'MessagePort', object>> {
   const channels = new Set<BroadcastChannel>();
   class BroadcastChannel extends Receiver {
     readonly name: string;

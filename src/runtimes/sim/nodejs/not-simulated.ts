@@ -1,6 +1,6 @@
 /**
- * The modules of Node.js that have no simulated version. Only what is listed here is the real thing.
- * Calling anything else ends the run; importing it does not.
+ * The modules of Node.js that have no simulated version. Only what is listed here is the real
+ * thing. Calling anything else ends the run; importing it does not.
  */
 import { EventEmitter } from 'node:events';
 import https from 'node:https';
@@ -41,7 +41,14 @@ const neverLoaded: Readonly<Record<string, readonly string[]>> = {
 const substitutes: Readonly<Record<string, (host: NodeJsHost) => object>> = {
   https: httpsAgents,
   tls: (host) => ({ TLSSocket: tlsSocketOf(host) }),
-  tty: () => ({ isatty: () => false }),
+  tty: (host) => {
+    const WriteStream = refusal(host, 'tty.WriteStream');
+    Object.assign(WriteStream.prototype as object, {
+      hasColors: () => false,
+      getColorDepth: () => 1,
+    });
+    return { isatty: () => false, WriteStream };
+  },
   v8: () => ({
     getHeapStatistics: () => ({ ...heap }),
     getHeapSpaceStatistics: () => [],

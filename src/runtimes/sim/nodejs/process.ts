@@ -86,7 +86,14 @@ const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBu
 
 /** The same on every machine, but for what describes Node.js itself. */
 const facts = {
-  ...{ version, versions, arch, platform, release, features, config, execPath },
+  version,
+  versions,
+  arch,
+  platform,
+  release,
+  features,
+  config,
+  execPath,
   allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
   title: 'node',
   pid,
@@ -111,8 +118,8 @@ const facts = {
   _getActiveRequests: () => [],
   hasUncaughtExceptionCaptureCallback: () => false,
   setSourceMapsEnabled() {},
-  ref: (handle?: { ref?: () => void }) => void handle?.ref?.(),
-  unref: (handle?: { unref?: () => void }) => void handle?.unref?.(),
+  ref: (handle?: { ref?: () => void }) => handle?.ref?.(),
+  unref: (handle?: { unref?: () => void }) => handle?.unref?.(),
 };
 
 /** Libraries test for `binding` and other private functions, and must not find them. */

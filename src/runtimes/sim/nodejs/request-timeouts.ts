@@ -1,4 +1,6 @@
-/** `requestTimeout` and `headersTimeout` in virtual time. Node.js measures them by the real clock. */
+/**
+ * `requestTimeout` and `headersTimeout` in virtual time. Node.js measures them by the real clock.
+ */
 import type http from 'node:http';
 import type { NodeJsHost } from './host.ts';
 import type { SimulatedSocket } from './socket.ts';

@@ -76,15 +76,12 @@ export function nodeModuleOf(loading: Loading): NodeModule {
     };
     return Object.assign(require, { resolve: real.resolve, cache: {}, main: undefined });
   };
-  const Module = Object.assign(
-    function Module() {},
-    refusing(
-      loading.host,
-      'module',
-      { ...module, Module: null, _cache: null, _pathCache: null },
-      passing,
-    ),
+  // These lead to dsp's own modules.
+  const exported = Object.entries(module).filter(
+    ([name]) => !/^(Module|_cache|_pathCache)$/.test(name),
   );
+  const others = refusing(loading.host, 'module', Object.fromEntries(exported), passing);
+  const Module = Object.assign(function Module() {}, others);
   return Object.assign(Module, {
     Module,
     _cache: {},
@@ -98,7 +95,7 @@ export function nodeModuleOf(loading: Loading): NodeModule {
 }
 
 const passing =
-  '_nodeModulePaths findPackageJSON findSourceMap getSourceMapsSupport isBuiltin SourceMap stripTypeScriptTypes';
+  '_nodeModulePaths _resolveFilename findPackageJSON findSourceMap getSourceMapsSupport isBuiltin SourceMap stripTypeScriptTypes';
 
 /** Programs often try packages that may not be installed, and catch this error. */
 function resolved(real: NodeJS.Require, name: string): string {

@@ -1,17 +1,17 @@
 /**
  * Keeps apart what programs change in built-in objects, and undoes it when their run ends.
  *
- * Libraries add functions such as `Promise.delay`. Such a function has the timers of the program that
- * added it: another node would sleep on that node's clock, and stop when it is killed. And dsp must
- * not record its history with a program's `Array.prototype.toJSON`.
+ * Libraries add functions such as `Promise.delay`. Such a function has the timers of the program
+ * that added it: another node would sleep on that node's clock, and stop when it is killed. And dsp
+ * must not record its history with a program's `Array.prototype.toJSON`.
  */
 import { EventEmitter } from 'node:events';
-import http from 'node:http';
 import net from 'node:net';
 import stream from 'node:stream';
 import util from 'node:util';
 import type { VirtualTime } from '../../clock/virtual-time.ts';
 import { takeLastProcess } from '../../process/node-process.ts';
+import { messageClasses } from '../http.ts';
 import { SimulatedSocket } from '../socket.ts';
 import { patchBuiltIns } from './patches.ts';
 import { addProgram, forgetPrograms, nodePrograms, type Program, programOf } from './programs.ts';
@@ -31,14 +31,10 @@ const language = {
   Set,
   String,
 };
-const { ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse } = http;
 const { Duplex, Readable, Writable } = stream;
-const classes = {
-  ...language,
-  ...{ ArrayBuffer, Boolean, Buffer, EventEmitter, RegExp, Symbol, Uint8Array, URL },
-  ...{ ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse },
-  ...{ Duplex, Readable, Writable, Server: net.Server, Socket: SimulatedSocket },
-};
+const data = { ArrayBuffer, Boolean, Buffer, RegExp, Symbol, Uint8Array, URL };
+const streams = { Duplex, EventEmitter, Readable, Writable, Socket: SimulatedSocket };
+const classes = { ...language, ...data, ...messageClasses, ...streams, Server: net.Server };
 const namespaces = { Atomics, JSON, Reflect, globalThis, util };
 
 /** Comparing all properties takes as long as several events. */

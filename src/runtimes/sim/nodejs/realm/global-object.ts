@@ -1,6 +1,7 @@
 /**
- * `globalThis` of a program. Its own globals are parameters of its code, which follow what it assigns
- * here. Any other name is a property of the real global object, with a value for each program.
+ * `globalThis` of a program. Its own globals are parameters of its code, which follow what it
+ * assigns here. Any other name is a property of the real global object, with a value for each
+ * program.
  */
 import { globalNames, type Globals } from '../global-names.ts';
 import { sharedObjectOf } from './built-ins.ts';
@@ -20,7 +21,9 @@ const ownNames: ReadonlySet<PropertyKey> = new Set(globalNames);
 /** Symbols are not shared: under them are, for example, the connections of all real fetches. */
 const isShared = (key: PropertyKey): boolean => typeof key === 'string' && !ownNames.has(key);
 
-/** Node's other globals are not enumerable, unlike those that the real load of a configuration sets. */
+/**
+ * Node's other globals are not enumerable, unlike those that the real load of a configuration sets.
+ */
 const enumerableInNode = new Set<PropertyKey>([
   'atob',
   'btoa',

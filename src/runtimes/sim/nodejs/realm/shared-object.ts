@@ -1,6 +1,6 @@
 /**
- * A built-in object, which all programs of this process share. What a program adds to it or replaces
- * in it becomes a property whose value depends on the running program.
+ * A built-in object, which all programs of this process share. What a program adds to it or
+ * replaces in it becomes a property whose value depends on the running program.
  */
 import { type Program, programOf } from './programs.ts';
 
@@ -88,13 +88,13 @@ export class SharedObject {
     // A lazy getter of Node.js replaces the property when it is called.
     const original = object === globalThis && before ? { value: valueOf(before, object) } : before;
     return {
-      get(this: unknown): unknown {
+      get: function (this: unknown): unknown {
         const found = values.get(programOf()!) ?? original;
         if (found !== undefined) return valueOf(found, this);
         const parent = Object.getPrototypeOf(object) as object | null;
         return parent === null ? undefined : Reflect.get(parent, key, this);
       },
-      set(this: unknown, value: unknown): void {
+      set: function (this: unknown, value: unknown): void {
         const program = programOf();
         const own = { value, configurable: true, enumerable: true, writable: true };
         const found = values.get(program!);

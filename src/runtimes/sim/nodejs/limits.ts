@@ -1,16 +1,16 @@
 /**
  * Ends dsp when a simulated program computes without end or takes all memory, and names its line.
  *
- * Such a program never returns to the event loop. So another thread watches, and interrupts this one
- * through the inspector. Its code is a string of plain JavaScript, as in `orphan-watch.ts`.
+ * Such a program never returns to the event loop. So another thread watches, and interrupts this
+ * one through the inspector. Its code is a string of plain JavaScript, as in `orphan-watch.ts`.
  */
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
-import { usageError } from '../../core/errors.ts';
-import { endAtOnce } from '../../core/fatal.ts';
-import { userPlace } from './nodejs/stack-traces.ts';
-import { currentProcess } from './process/node-process.ts';
+import { usageError } from '../../../core/errors.ts';
+import { endAtOnce } from '../../../core/fatal.ts';
+import { userPlace } from './stack-traces.ts';
+import { currentProcess } from '../process/node-process.ts';
 
 export interface Limits {
   /** Of processor time in one event. */

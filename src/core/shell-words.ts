@@ -1,5 +1,5 @@
 /** Splits a command line into words with the quoting rules of a shell, and expands nothing. */
-import { usageError } from '../core/errors.ts';
+import { usageError } from './errors.ts';
 
 export function shellWords(line: string): string[] {
   const part = /(\s+)|'([^']*)'|"((?:\\.|[^\\"])*)"|(\\.)|([^\s'"\\]+)/sy;
