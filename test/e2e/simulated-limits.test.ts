@@ -66,6 +66,17 @@ test.each(['memory', 'buffers'])('a leak of %s ends at the limit, with its line'
   expect(exitCode).toBe(64);
 });
 
+test('a preload that is missing is named', async () => {
+  using other = await ownProject([]);
+  for (const name of ['dsp.config.ts', 'server.mjs', '.env'])
+    cpSync(join(project.folder, name), join(other.folder, name));
+  const { exitCode, stdout, stderr } = await other.dsp('test', '--quiet');
+  expect(stdout + stderr).toContain(
+    'server.mjs cannot be loaded: its preload ./first.mjs is not found',
+  );
+  expect(exitCode).toBe(64);
+});
+
 test('a campaign names the line too, and goes on', async () => {
   const { stdout, stderr } = await run('campaign', 'loop', '--seeds 2 --option sim.busy-seconds=2');
   expect(stdout + stderr).toContain('without a pause at server.mjs:');

@@ -48,8 +48,7 @@ export const simOptions: Options = {
   ),
   [split]: `the share of a Node.js program's reads that get only a part of what has arrived (${usualSplitShare}; calm: 0)`,
   [busy]: `how long a Node.js program may compute without a pause, in processor time (${usualBusySeconds})`,
-  [memory]:
-    "how much memory a run of Node.js programs may take (three quarters of the heap's limit)",
+  [memory]: 'how much memory a run of Node.js programs may take (by the limit of the heap)',
 };
 
 export function splitShareOf(options: Options): number {

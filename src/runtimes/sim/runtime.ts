@@ -84,8 +84,10 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
       const programs = usesEnv(spec.system)
         ? ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!)
         : await (await import('./servers.ts')).servers(spec, await simulated());
+      const host = await clients;
       const join: SimulatedNodes['join'] = (simulation, resources) => {
         network = simulation.network;
+        resources.use(host?.guard());
         programs.join(simulation, resources);
       };
       const open = async (resources: AsyncDisposableStack) =>

@@ -24,7 +24,6 @@ import { enforceLimits } from './nodejs/limits.ts';
 import { bundleFor } from './nodejs/bundles.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
-import { guardBuiltIns } from './nodejs/realm/built-ins.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { limitsOf, splitShareOf } from './options.ts';
 import { simulatedHost, type SimulatedPlace, ipAddressAt } from './nodejs/simulated-host.ts';
@@ -70,7 +69,6 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       simulation = started;
       simulation.time.turnAfterEveryEvent();
       clients.join(simulation.network, nodes, streams);
-      resources.use(guardBuiltIns(simulation.time));
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),

@@ -139,8 +139,8 @@ async function bundled(entry: Entry): Promise<Bundled> {
 /** The first error of the bundler, without its colours and its name: `line 3: Unexpected token`. */
 function firstError(text: string): string {
   const lines = stripVTControlCharacters(text).split('\n');
-  const first = lines.find((line) => line.includes('Error') || line.startsWith('['));
+  const first = lines.find((line) => line.includes('Error') || /^\[(?!plugin )/.test(line));
   const place = /\[ (?:.*?):(\d+):\d+ \]/.exec(stripVTControlCharacters(text));
-  const message = (first ?? lines[0]!).replace(/^\[\w+\] /, '');
+  const message = (first ?? lines[0]!).replace(/^(\[\w+\]|Error:) /, '');
   return place === null ? message : `line ${place[1]}: ${message}`;
 }

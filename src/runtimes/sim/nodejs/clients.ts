@@ -15,6 +15,7 @@ import { withCpuTime } from './cpu-time.ts';
 import { abortSignalOf } from './globals.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
+import { guardBuiltIns } from './realm/built-ins.ts';
 import { refusalError } from './refusal-error.ts';
 import type { Streams } from './simulated-host.ts';
 import { SimulatedSocket } from './socket.ts';
@@ -24,6 +25,8 @@ export interface ClientsHost {
   /** See `Runtime.simulated`. */
   load(path: string): Promise<object>;
   readonly surroundings: Surroundings;
+  /** When it is disposed of, built-in objects are as they were before any program ran. */
+  guard(): Disposable;
   /** Connects the clients to the cluster's network. */
   join(network: SimulatedNetwork, members: readonly NodeId[], streams: Streams): void;
 }
@@ -60,6 +63,7 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     join(network, members, streams) {
       joined = { network, members, streams };
     },
+    guard: () => guardBuiltIns(time),
     async load(file) {
       time.turnAfterEveryEvent();
       return nodeJsOn(host, { process, console }, file).start(await bundleFor({ file }));

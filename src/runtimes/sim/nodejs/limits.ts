@@ -51,7 +51,9 @@ const watch = `
 
 /** Watches until it is disposed of. */
 export function enforceLimits(limits: Limits): Disposable {
-  watcher ??= new Worker(watch, { eval: true, workerData: state, execArgv: [] });
+  watcher ??= new Worker(watch, { eval: true, workerData: state, execArgv: [] })
+    // Without the inspector, only the limits are missing.
+    .on('error', () => {});
   watcher.unref();
   const limit = limits.megabytes ?? usualMegabytes();
   let listenAgain: (() => void) | undefined;
@@ -96,7 +98,10 @@ export function enforceLimits(limits: Limits): Disposable {
 /** Below what would end the process without a word. */
 function usualMegabytes(): number {
   const host = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  const bytes = Math.min(0.75 * getHeapStatistics().heap_size_limit, 0.75 * host);
+  const bytes = Math.min(
+    process.memoryUsage.rss() + 0.7 * getHeapStatistics().heap_size_limit,
+    0.75 * host,
+  );
   return Math.floor(bytes / megabyte);
 }
 

@@ -126,7 +126,8 @@ const facts = {
 const refusedNames = Object.keys(process).filter(
   (name) =>
     typeof Object.getOwnPropertyDescriptor(process, name)?.value === 'function' &&
-    !/^(_.*|binding|reallyExit|send|disconnect|emit|on|off)$/.test(name),
+    !(name in EventEmitter.prototype) &&
+    !/^(_.*|binding|reallyExit|send|disconnect)$/.test(name),
 );
 
 function clocksOf(host: NodeJsHost): object {

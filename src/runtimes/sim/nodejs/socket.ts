@@ -50,6 +50,8 @@ class Attempt {
   isPeerGone = false;
   /** A write that waits for the connection to open, or for room in the window. */
   blocked: (() => void) | undefined;
+  /** What the program has done to the connection while it was busy. */
+  readonly outbox: (() => void)[] = [];
 }
 
 export class SimulatedSocket extends Duplex {
@@ -217,7 +219,7 @@ export class SimulatedSocket extends Duplex {
     const attempt = this.#attempt;
     if (attempt === undefined)
       return done(codedError(Error, 'ERR_SOCKET_CLOSED', 'Socket is closed'));
-    if (this.#waits(attempt, () => this._writev(parts, done))) return;
+    if (this.connecting) return void (attempt.blocked = () => this._writev(parts, done));
     if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
     const bytes = bytesOf(parts);
     this.bytesWritten += bytes.length;
@@ -226,7 +228,7 @@ export class SimulatedSocket extends Duplex {
   }
 
   override _final(done: Done): void {
-    if (this.#attempt !== undefined && this.#waits(this.#attempt, () => this._final(done))) return;
+    if (this.connecting) return void (this.#attempt!.blocked = () => this._final(done));
     this.#signal({ isLast: true });
     done();
   }
@@ -234,8 +236,9 @@ export class SimulatedSocket extends Duplex {
   override _destroy(error: Error | null, done: Done): void {
     this.connecting = false;
     this.#cancelTimeout?.();
-    this.#attempt?.watch?.destroyed();
-    this.#attempt?.connection.close();
+    const attempt = this.#attempt;
+    attempt?.watch?.destroyed();
+    if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.close());
     this.#host.handles?.close(this);
     if (this._server !== undefined) {
       this._server._connections -= 1;
@@ -311,12 +314,11 @@ export class SimulatedSocket extends Duplex {
     unblock(attempt);
   }
 
-  /** Nothing leaves before the connection is open, or before the program's busy time is over. */
-  #waits(attempt: Attempt, again: () => void): boolean {
-    if (this.connecting) attempt.blocked = again;
-    else if (this.#host.isBusy?.() === true) this.#host.after(0, again);
-    else return false;
-    return true;
+  /** Nothing leaves before the program's busy time is over. */
+  #whenFree({ outbox }: Attempt, act: () => void): void {
+    if (outbox.length === 0 && this.#host.isBusy?.() !== true) return act();
+    outbox.push(act);
+    this.#host.after(0, () => outbox.shift()!());
   }
 
   #send(attempt: Attempt, all: Buffer, done: Done): void {
@@ -326,8 +328,8 @@ export class SimulatedSocket extends Duplex {
     const bytes = fits ? all : all.subarray(0, sender.freeBytes);
     this.#active();
     sender.sentBytes += bytes.length;
-    if (fits || bytes.length > 0)
-      connection.send({ kind: 'bytes', bytes, isLast: false, sender } as StreamPart);
+    const part = { kind: 'bytes', bytes, isLast: false, sender } as StreamPart;
+    if (fits || bytes.length > 0) this.#whenFree(attempt, () => connection.send(part));
     if (fits) return done();
     attempt.blocked = () => this.#send(attempt, all.subarray(bytes.length), done);
     sender.onRoom = () =>
@@ -335,7 +337,9 @@ export class SimulatedSocket extends Duplex {
   }
 
   #signal(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
-    this.#attempt?.connection.send({ kind: 'bytes', bytes: noBytes, ...flags } as StreamPart);
+    const attempt = this.#attempt;
+    const part = { kind: 'bytes', bytes: noBytes, ...flags } as StreamPart;
+    if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.send(part));
   }
 
   #addressOf(remote: SimulatedHostId, of = remote): string {
