@@ -9,7 +9,6 @@ import type { SourceMapPayload } from 'node:module';
 import { dirname, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { rolldown } from 'rolldown';
 import {
   entryId,
   missing,
@@ -18,6 +17,7 @@ import {
   replacedPackages,
   sharedWithDsp,
 } from './bundled-modules.ts';
+import { bundler } from './bundler.ts';
 import { places } from './file-places.ts';
 import { mapStackTraces } from './stack-traces.ts';
 import { type Scope, scoped } from './scoped-code.ts';
@@ -90,6 +90,7 @@ interface Bundled {
 async function bundled(entry: Entry): Promise<Bundled> {
   const { file, conditions = [] } = entry;
   const modulesOfDsp = new Set<string>();
+  const rolldown = await bundler();
   try {
     const build = await rolldown({
       input: entryId,
