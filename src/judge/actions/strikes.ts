@@ -24,7 +24,7 @@ export interface Strike {
   readonly touched: ReadonlySet<string> | undefined;
   /** For a fault of one connection. `request` is known to have lost its reply. */
   readonly connection?: Connection;
-  /** How a lost reply is related to the action whose story is told, if that is known. */
+  /** How a lost reply is related to the story's action, if that is known. */
   readonly whose?: 'own' | 'same key';
 }
 

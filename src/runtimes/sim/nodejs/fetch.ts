@@ -21,10 +21,13 @@ const withoutBody: ReadonlySet<number> = new Set([204, 205, 304]);
 
 type Fetch = typeof globalThis.fetch;
 
+/** By their names in lower case. `Headers` is several times as slow. */
+type HeaderMap = Map<string, string>;
+
 interface Outgoing {
   readonly url: URL;
   readonly method: string;
-  readonly headers: Headers;
+  readonly headers: HeaderMap;
   readonly body: Uint8Array | string | undefined;
   readonly signal: AbortSignal | undefined;
   readonly redirect: RequestInit['redirect'];
@@ -47,7 +50,7 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
         port: url.port === '' ? 80 : Number(url.port),
         path: url.pathname + url.search,
         method,
-        headers: { ...Object.fromEntries(headers), host: url.host },
+        headers: inOrder(headers, url.host),
       });
       let message: IncomingMessage | undefined;
       const abort = (): void => {
@@ -98,7 +101,7 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
   // `Request` has the errors for what is not.
   const isSound = URL.canParse(input as string) && !(body && /^(GET|HEAD)$/i.test(method));
   if (!(input instanceof Request) && isSimple && isSound) {
-    const headers = new Headers(init.headers);
+    const headers = headerMapOf(init.headers);
     if (typeof body === 'string' && !headers.has('content-type'))
       headers.set('content-type', 'text/plain;charset=UTF-8');
     const url = new URL(input);
@@ -112,7 +115,7 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
     ...(body instanceof ReadableStream && { duplex: 'half' }),
   });
   const bytes = request.body === null ? undefined : new Uint8Array(await request.arrayBuffer());
-  const headers = new Headers(request.headers);
+  const headers = new Map(request.headers);
   setUsual(headers, bytes?.length, request.method);
   return {
     url: new URL(request.url),
@@ -124,7 +127,24 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
   };
 }
 
-function setUsual(headers: Headers, length: number | undefined, method: string): void {
+/** Names in lower case, and values that `Headers` would not change. */
+const isPlain = ([name, value]: readonly [string, unknown]): boolean =>
+  /^[a-z\d-]+$/.test(name) && typeof value === 'string' && /^[!-~](?:[ -~]*[!-~])?$/.test(value);
+
+function headerMapOf(given: RequestInit['headers'] = {}): HeaderMap {
+  const entries =
+    given?.constructor === Object ? Object.entries(given as Record<string, string>) : undefined;
+  return new Map(entries?.every(isPlain) === true ? entries : new Headers(given));
+}
+
+function inOrder(headers: HeaderMap, host: string): Record<string, string> {
+  const sorted: Record<string, string> = {};
+  for (const name of [...headers.keys()].toSorted()) sorted[name] = headers.get(name)!;
+  sorted['host'] = host;
+  return sorted;
+}
+
+function setUsual(headers: HeaderMap, length: number | undefined, method: string): void {
   if (!headers.has('accept')) headers.set('accept', '*/*');
   if (!headers.has('accept-encoding')) headers.set('accept-encoding', 'gzip, deflate');
   if (!headers.has('user-agent')) headers.set('user-agent', 'node');
@@ -136,7 +156,7 @@ function setUsual(headers: Headers, length: number | undefined, method: string):
 function redirected(asked: Outgoing, url: URL, status: number): Outgoing {
   const becomesGet =
     status === 303 ? asked.method !== 'HEAD' : status < 303 && asked.method === 'POST';
-  const headers = new Headers(asked.headers);
+  const headers = new Map(asked.headers);
   if (url.origin !== asked.url.origin)
     for (const name of ['authorization', 'proxy-authorization', 'cookie']) headers.delete(name);
   if (!becomesGet) return { ...asked, url, headers };
@@ -148,26 +168,34 @@ function redirected(asked: Outgoing, url: URL, status: number): Outgoing {
 const Base = Response as unknown as new (
   body: null,
   init: ResponseInit,
-) => Pick<Response, 'status' | 'statusText' | 'headers'>;
+) => Pick<Response, 'status' | 'statusText'>;
 
 class SimulatedResponse extends Base {
   readonly #message: Readable;
   readonly #url: URL;
   readonly #isRedirected: boolean;
+  readonly #rawHeaders: readonly string[];
+  #headers: Headers | undefined;
   #isUsed = false;
   #stream: ReadableStream<Uint8Array<ArrayBuffer>> | undefined;
 
   constructor(message: IncomingMessage, url: URL, isRedirected: boolean) {
     const { statusCode: status = 200, statusMessage: statusText = '', rawHeaders } = message;
-    const headers: [string, string][] = [];
-    for (let i = 0; i < rawHeaders.length; i += 2)
-      headers.push([rawHeaders[i]!, rawHeaders[i + 1]!]);
-    super(null, { status, statusText, headers });
+    super(null, { status, statusText });
+    this.#rawHeaders = rawHeaders;
     this.#message = withoutBody.has(status) ? message : decoded(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
     // Without this, an error that arrives before the body is read would be uncaught.
     this.#message.on('error', () => undefined);
+  }
+
+  /** Most callers never ask for them. */
+  get headers(): Headers {
+    if (this.#headers !== undefined) return this.#headers;
+    const [raw, headers] = [this.#rawHeaders, new Headers()];
+    for (let i = 0; i < raw.length; i += 2) headers.append(raw[i]!, raw[i + 1]!);
+    return (this.#headers = headers);
   }
 
   get url(): string {

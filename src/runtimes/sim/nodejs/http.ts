@@ -79,7 +79,7 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
       if (response instanceof http.ServerResponse) {
         // Node.js would write the real date.
         if (host.isOrderly) response.sendDate = false;
-        else Object.assign(response, { _storeHeader: storeHeader });
+        else (response as { _storeHeader?: StoreHeader })._storeHeader = storeHeader;
         this.#noteRequest?.(request);
         enterRequest(request);
       }
@@ -97,8 +97,7 @@ function datedHeaders(host: NodeJsHost): StoreHeader {
     const { sendDate } = this;
     const now = Math.floor(host.wallNow() / 1000);
     if (now !== second) [second, line] = [now, `Date: ${new Date(now * 1000).toUTCString()}\r\n`];
-    const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
-    const isDue = sendDate && !names.some((name) => /^date$/i.test(String(name)));
+    const isDue = sendDate && !hasDate(headers);
     const { _storeHeader: store } = http.ServerResponse.prototype as unknown as {
       _storeHeader: StoreHeader;
     };
@@ -106,6 +105,12 @@ function datedHeaders(host: NodeJsHost): StoreHeader {
     store.call(this, isDue ? firstLine + line : firstLine, headers);
     this.sendDate = sendDate;
   };
+}
+
+function hasDate(headers: object | undefined): boolean {
+  const isDate = (name: unknown): boolean =>
+    typeof name === 'string' && name.length === 4 && name.toLowerCase() === 'date';
+  return (Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {})).some(isDate);
 }
 
 type Callback = (response: http.IncomingMessage) => void;

@@ -64,7 +64,8 @@ export function guardBuiltIns(time: VirtualTime): Disposable {
   runs += 1;
   time.beforeEvent = () => {
     const last = takeLastProcess();
-    if (hasEnumerableAddition()) collect([programOf(last)].filter((each) => each !== undefined));
+    if (hasEnumerableAddition(last === undefined ? heirsOfArray : heirs))
+      collect([programOf(last)].filter((each) => each !== undefined));
     // The author of any other late change is not known, so all running nodes get it.
     else if (++events % eventsPerCollection === 0) collect(nodePrograms());
   };
@@ -78,7 +79,7 @@ export function guardBuiltIns(time: VirtualTime): Disposable {
 
 function watch(): void {
   undo = new DisposableStack();
-  undo.use(patchBuiltIns(sharedObjectOf));
+  patchBuiltIns(sharedObjectOf);
   const objects = Object.entries(classes)
     .flatMap(([name, made]): [string, object][] => [
       [name, made],
@@ -102,8 +103,11 @@ function collect(owners: readonly Program[]): void {
 
 const heirs = Object.values(language).map(({ prototype }) => Object.create(prototype) as object);
 
+/** Most events are not a node's. After them, only what could break dsp at once is looked at. */
+const heirsOfArray = [Object.create(Array.prototype) as object];
+
 /** An assignment makes an enumerable property, and `for … in` finds none at almost no cost. */
-function hasEnumerableAddition(): boolean {
-  for (const heir of heirs) for (const key in heir) if (key !== '') return true;
+function hasEnumerableAddition(objects: readonly object[]): boolean {
+  for (const heir of objects) for (const key in heir) if (key !== '') return true;
   return false;
 }

@@ -11,14 +11,19 @@ import { type SharedObject, sharedSetting } from './shared-object.ts';
 type SharedOf = (object: unknown) => SharedObject | undefined;
 type Method = (this: unknown, ...given: never[]) => unknown;
 
-export function patchBuiltIns(sharedOf: SharedOf): Disposable {
-  const undo = new DisposableStack();
+let isPatched = false;
+
+/**
+ * Without a running program they do what the originals do. They stay, because each change makes V8
+ * discard its optimized code.
+ */
+export function patchBuiltIns(sharedOf: SharedOf): void {
+  if (isPatched) return;
+  isPatched = true;
   const { defineProperty } = Object;
   const patch = (object: object, changes: object): void => {
     for (const [key, change] of Object.entries(Object.getOwnPropertyDescriptors(changes))) {
-      const before = Object.getOwnPropertyDescriptor(object, key)!;
       defineProperty(object, key, { ...change, enumerable: false });
-      undo.defer(() => void defineProperty(object, key, before));
     }
   };
   const compile = simulatedFunction();
@@ -28,7 +33,6 @@ export function patchBuiltIns(sharedOf: SharedOf): Disposable {
   patch(Intl.DateTimeFormat.prototype, dateFormats());
   patch(Reflect, { defineProperty: definer(Reflect.defineProperty, sharedOf, () => true) });
   patch(Object, objectFunctions(sharedOf));
-  return undo;
 }
 
 /** A property that is not configurable could never be removed again. */

@@ -82,7 +82,10 @@ export class SharedObject {
     return 'value' in before && key !== sharedSetting && !Object.is(now.value, before.value);
   }
 
-  #accessors(key: PropertyKey, values: ByProgram) {
+  #accessors(
+    key: PropertyKey,
+    values: ByProgram,
+  ): Record<'get' | 'set', (value?: unknown) => unknown> {
     const object = this.#object;
     const before = this.#before.get(key);
     // A lazy getter of Node.js replaces the property when it is called.
