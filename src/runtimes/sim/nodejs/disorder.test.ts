@@ -64,7 +64,7 @@ test('a reply leaves only after a busy wait', async () => {
 test.each([
   ['process.exitCode = 3', 3],
   ['await new Promise(() => {})', 13],
-  ['setInterval(() => {}, 5).unref()', 0],
+  ['setInterval(() => {}, 1).unref()', 0],
 ])('with nothing left to wait for, %s ends with %i', async (source, status) => {
   expect(await endOf(source)).toBe(`n1: exit code ${status}`);
 });

@@ -68,7 +68,14 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
         const { statusCode: status = 0, headers: answered } = received;
         const next = redirects.has(status) && redirect !== 'manual' ? answered.location : undefined;
         if (next === undefined)
-          return resolve(new SimulatedResponse(received, url, followed > 0) as unknown as Response);
+          return resolve(
+            new SimulatedResponse(
+              received,
+              url,
+              followed > 0,
+              host.isOrderly,
+            ) as unknown as Response,
+          );
         received.resume();
         if (redirect === 'error' || followed === redirectsMax)
           return reject(new TypeError('fetch failed', { cause: new Error('unexpected redirect') }));
@@ -87,12 +94,13 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
 
 /** `fetch` has an error of its own for a connection that is closed before the answer. */
 const causeOf = (error: Error): Error =>
-  error.message === 'socket hang up' || error.message === 'aborted'
-    ? Object.assign(
-        withoutTrace(() => new Error('other side closed')),
-        { name: 'SocketError', code: 'UND_ERR_SOCKET' },
-      )
-    : error;
+  error.message === 'socket hang up' ? closedError() : error;
+
+const closedError = (): Error =>
+  Object.assign(
+    withoutTrace(() => new Error('other side closed')),
+    { name: 'SocketError', code: 'UND_ERR_SOCKET' },
+  );
 
 /** Simple requests avoid the cost of a `Request` and its streams. */
 async function outgoing(input: string | URL | Request, init: RequestInit = {}): Promise<Outgoing> {
@@ -174,18 +182,20 @@ class SimulatedResponse extends Base {
   readonly #message: Readable;
   readonly #url: URL;
   readonly #isRedirected: boolean;
+  readonly #isOrderly: boolean;
   readonly #rawHeaders: readonly string[];
   #headers: Headers | undefined;
   #isUsed = false;
   #stream: ReadableStream<Uint8Array<ArrayBuffer>> | undefined;
 
-  constructor(message: IncomingMessage, url: URL, isRedirected: boolean) {
+  constructor(message: IncomingMessage, url: URL, isRedirected: boolean, isOrderly: boolean) {
     const { statusCode: status = 200, statusMessage: statusText = '', rawHeaders } = message;
     super(null, { status, statusText });
     this.#rawHeaders = rawHeaders;
     this.#message = withoutBody.has(status) ? message : decoded(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
+    this.#isOrderly = isOrderly;
     // Without this, an error that arrives before the body is read would be uncaught.
     this.#message.on('error', () => undefined);
   }
@@ -257,16 +267,25 @@ class SimulatedResponse extends Base {
     if (this.#isUsed)
       return Promise.reject(new TypeError('Body is unusable: Body has already been read'));
     this.#isUsed = true;
-    return this.#stream === undefined ? collected(this.#message) : collectedWeb(this.#stream);
+    return this.#stream === undefined
+      ? collected(this.#message, this.#isOrderly)
+      : collectedWeb(this.#stream);
   }
 }
 
-const collected = (message: Readable): Promise<Buffer> =>
+const tornCauseOf = (error: Error): Error => (error.message === 'aborted' ? closedError() : error);
+
+/** Orderly runs have recorded the error of `node:http` for a torn body. */
+const collected = (message: Readable, isOrderly: boolean): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     const fail = (cause: Error): void => {
       const isAborted = cause.name === 'AbortError' || cause.name === 'TimeoutError';
-      reject(isAborted ? cause : new TypeError('terminated', { cause: causeOf(cause) }));
+      reject(
+        isAborted
+          ? cause
+          : new TypeError('terminated', { cause: isOrderly ? cause : tornCauseOf(cause) }),
+      );
     };
     if (message.errored !== null) return fail(message.errored);
     message.on('data', (chunk: Buffer) => chunks.push(chunk));

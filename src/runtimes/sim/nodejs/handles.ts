@@ -14,7 +14,9 @@ export class Handles {
   }
 
   close(handle: object): void {
-    if (this.#owners.delete(handle) && this.isIdle) this.onIdle?.();
+    const owner = this.#owners.get(handle);
+    this.#owners.delete(handle);
+    if (owner !== undefined && !this.#unreferenced.has(owner) && this.isIdle) this.onIdle?.();
   }
 
   ref(owner: object): void {

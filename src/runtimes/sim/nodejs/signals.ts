@@ -38,6 +38,7 @@ export function exitWhenIdle(
   stopsWhenBusy: boolean,
 ): () => void {
   let isWatching = false;
+  let hasWorked = false;
   const watch = (wasIdle: boolean): void =>
     void env.after(idlePollMs, () => {
       const { isIdle } = handles;
@@ -48,7 +49,6 @@ export function exitWhenIdle(
       // Its listeners may begin more work.
       if (isIdle) process.emit('beforeExit', process.exitCode ?? 0);
     });
-  let hasWorked = false;
   return () => {
     hasWorked = true;
     if (!isWatching) watch(false);
