@@ -11,7 +11,7 @@ export function reportFatalErrorsBy(write: (error: DspError) => void): void {
 
 export function endAtOnce(error: DspError): never {
   report(error);
-  // Node.js would add that it waits for the debugger, by which the interrupt came.
+  // The interrupt came through the inspector, so Node.js would print a debugger message.
   closeSync(2);
   // Listeners of `exit` would take this for an exit by a user's code.
   return (process as unknown as { reallyExit(status: number): never }).reallyExit(exitStatus.usage);

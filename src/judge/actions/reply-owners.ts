@@ -7,7 +7,7 @@ import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import type { Strike } from './strikes.ts';
 
-/** How long a worker may take to get to an action. Older ids may be other numbers. */
+/** How long a worker may take to get to an action. A match with an older id may be chance. */
 const backlogNs = 10 * nsPerSecond;
 
 export function withOwners(

@@ -20,7 +20,7 @@ const harmlessWithValue =
 const harmless =
   /^--(max-(old|semi)-space-size.*|stack-(size|trace-limit)|(no-)?(warnings|deprecation|enable-source-maps|network-family-autoselection|experimental-(strip-types|transform-types|sqlite|require-module|detect-module|modules|json-modules|specifier-resolution|fetch))|pending-deprecation|trace-.*|inspect|watch(-preserve-output)?|report-.*|use-(openssl|system|bundled)-ca|openssl-legacy-provider|optimize-for-size|no-node-snapshot|unhandled-rejections)$/;
 
-/** The bundler does their work. */
+/** These loaders are dropped, because the bundler compiles TypeScript itself. */
 const typeScriptLoader =
   /^(tsx|ts-node|@swc-node\/register|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
 

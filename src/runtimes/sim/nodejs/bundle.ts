@@ -80,7 +80,7 @@ const shortened = (file: string): string => {
 
 interface Bundled {
   readonly code: string;
-  /** As JSON. */
+  /** The source map, as JSON. */
   readonly map: string;
   /** The files of dsp that the program imports. */
   readonly modulesOfDsp: readonly string[];

@@ -25,7 +25,7 @@ export interface ClientsHost {
   /** See `Runtime.simulated`. */
   load(path: string): Promise<object>;
   readonly surroundings: Surroundings;
-  /** When it is disposed of, built-in objects are as they were before any program ran. */
+  /** Disposing of it undoes what programs have changed in built-in objects. */
   guard(): Disposable;
   /** Connects the clients to the cluster's network. */
   join(network: SimulatedNetwork, members: readonly NodeId[], streams: Streams): void;

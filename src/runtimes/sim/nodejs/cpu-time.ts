@@ -15,7 +15,7 @@ function turnMs(turns: number): number {
   return turns < 20_000 ? 0.1 : 1;
 }
 
-/** Less is a rounding error. */
+/** A shorter busy time is a rounding error. */
 const busyMsMin = 0.0001;
 
 /** While the program is busy its clocks are ahead of the simulation, which then catches up. */

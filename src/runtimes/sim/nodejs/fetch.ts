@@ -106,7 +106,7 @@ const closedError = (): Error =>
 async function outgoing(input: string | URL | Request, init: RequestInit = {}): Promise<Outgoing> {
   const { method = 'GET', body, signal, redirect = 'follow' } = init;
   const isSimple = body === undefined || body === null || typeof body === 'string';
-  // `Request` has the errors for what is not.
+  // An invalid URL or a GET with a body goes through `Request`, which throws Node's error.
   const isSound = URL.canParse(input as string) && !(body && /^(GET|HEAD)$/i.test(method));
   if (!(input instanceof Request) && isSimple && isSound) {
     const headers = headerMapOf(init.headers);
@@ -200,7 +200,7 @@ class SimulatedResponse extends Base {
     this.#message.on('error', () => undefined);
   }
 
-  /** Most callers never ask for them. */
+  /** Built on first use, because most callers never read the headers. */
   get headers(): Headers {
     if (this.#headers !== undefined) return this.#headers;
     const [raw, headers] = [this.#rawHeaders, new Headers()];
@@ -275,7 +275,7 @@ class SimulatedResponse extends Base {
 
 const tornCauseOf = (error: Error): Error => (error.message === 'aborted' ? closedError() : error);
 
-/** Orderly runs have recorded the error of `node:http` for a torn body. */
+/** Runs before rules 4 recorded the error of `node:http` for a truncated body. */
 const collected = (message: Readable, isOrderly: boolean): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];

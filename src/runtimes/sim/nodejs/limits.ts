@@ -13,9 +13,9 @@ import { userPlace } from './stack-traces.ts';
 import { currentProcess } from '../process/node-process.ts';
 
 export interface Limits {
-  /** Of processor time in one event. */
+  /** The CPU time that one event may take. */
   readonly busySeconds: number;
-  /** Of the whole process. Undefined for what the host and the heap allow. */
+  /** The resident memory of the whole process. Undefined for the default. */
   readonly megabytes: number | undefined;
 }
 
@@ -52,7 +52,7 @@ const watch = `
 /** Watches until it is disposed of. */
 export function enforceLimits(limits: Limits): Disposable {
   watcher ??= new Worker(watch, { eval: true, workerData: state, execArgv: [] })
-    // Without the inspector, only the limits are missing.
+    // If Node.js has no inspector, the run continues without limits.
     .on('error', () => {});
   watcher.unref();
   const limit = limits.megabytes ?? usualMegabytes();
@@ -95,7 +95,7 @@ export function enforceLimits(limits: Limits): Disposable {
   };
 }
 
-/** Below what would end the process without a word. */
+/** The default limit: low enough to trigger before V8 or the kernel kills the process. */
 function usualMegabytes(): number {
   const host = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const bytes = Math.min(

@@ -84,7 +84,7 @@ export interface SimulatedProcess extends EventEmitter {
 const { version, versions, arch, platform, release, features, config, execPath } = process;
 const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
 
-/** The same on every machine, but for what describes Node.js itself. */
+/** Constants, except for the fields that describe the Node.js build. */
 const facts = {
   version,
   versions,

@@ -53,7 +53,7 @@ export const nodeJsProgram =
     }) as typeof program.process;
     const watchForEnd = exitWhenIdle(ending, host.handles, env, !host.isOrderly);
     process.onUncaught = uncaught;
-    // Many handlers only close the server. In an orderly run, a program stays up until then.
+    // Many handlers only close the server. Before rules 4, only a signal enables the idle exit.
     process.onSignal = signalHandler(program.process, watchForEnd);
     if (!host.isOrderly) host.handles.onIdle = watchForEnd;
     const running = nodeJs.start(bundle, process);

@@ -1,5 +1,5 @@
 /**
- * The reads of a stream. TCP keeps no borders between writes: what is sent together may be read in
+ * The reads of a stream. TCP keeps no message boundaries: what is sent together may be read in
  * parts, and what is sent apart may be read at once.
  */
 import type { Frame } from '../../../../nodes/sdk/network.ts';

@@ -58,7 +58,7 @@ export function startProgram<T>(program: Program, evaluate: () => T): T {
   }
 }
 
-/** Follows the changes during a run. When the last run ends, all objects are as they were. */
+/** Tracks programs' changes to built-in objects, and undoes them when the last run ends. */
 export function guardBuiltIns(time: VirtualTime): Disposable {
   let events = 0;
   runs += 1;
@@ -103,7 +103,7 @@ function collect(owners: readonly Program[]): void {
 
 const heirs = Object.values(language).map(({ prototype }) => Object.create(prototype) as object);
 
-/** Most events are not a node's. After them, only what could break dsp at once is looked at. */
+/** After an event that ran no node, only `Array.prototype` and `Object.prototype` are checked. */
 const heirsOfArray = [Object.create(Array.prototype) as object];
 
 /** An assignment makes an enumerable property, and `for … in` finds none at almost no cost. */
