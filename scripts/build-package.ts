@@ -11,7 +11,13 @@ import { execa } from 'execa';
 import { type Plugin, rolldown } from 'rolldown';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const dockerfile = 'src/runtimes/docker/node.Dockerfile';
+/** Sources that dsp builds on the user's machine. */
+const copied = [
+  'src/runtimes/docker/node.Dockerfile',
+  'src/stepping/shared.h',
+  'src/stepping/library',
+  'src/stepping/conductor',
+];
 const entries = ['src/index.ts', 'src/commands/index.ts', 'src/cli/help.ts'];
 const programs = '{src,nodes}/**/{main,*-main}.ts';
 
@@ -21,7 +27,7 @@ export async function buildPackage(folder: string): Promise<void> {
   await Promise.all([
     execa('tsc', options, { cwd: root, preferLocal: true, stdio: 'inherit' }),
     bundle(folder),
-    cp(join(root, dockerfile), join(folder, dockerfile)),
+    ...copied.map((path) => cp(join(root, path), join(folder, path), { recursive: true })),
   ]);
 }
 

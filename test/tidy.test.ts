@@ -55,11 +55,13 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/compose': ['src/core'],
   'src/init': ['src/core', 'src/config', 'src/compose'],
   'src/links': ['src/core'],
+  'src/stepping': ['src/core'],
   'src/definitions': [
     'src/core',
     'src/config',
     'src/compose',
     'src/links',
+    'src/stepping',
     'src/generator',
     'workloads',
     'checkers',
@@ -75,7 +77,14 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   workloads: ['src/core', 'src/generator', 'checkers'],
   nemeses: ['src/core', 'src/generator'],
   'src/runtimes': ['src/core', 'src/links', 'src/store', 'nodes/sdk', 'nodes/sdk/host'],
-  'src/runtimes/sim': ['src/core', 'src/links', 'src/store', 'src/runtimes', 'nodes'],
+  'src/runtimes/sim': [
+    'src/core',
+    'src/links',
+    'src/stepping',
+    'src/store',
+    'src/runtimes',
+    'nodes',
+  ],
   'src/judge': [
     'src/core',
     'src/config',
@@ -87,7 +96,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/report': ['src/core', 'src/store', 'src/runtimes/leftovers', 'nodes/patterns'],
   'src/gate': ['src/core', 'src/store'],
-  'src/doctor': ['src/core', 'src/runtimes'],
+  'src/doctor': ['src/core', 'src/runtimes', 'src/stepping'],
   'src/run': [
     'src/core',
     'src/config',

@@ -8,6 +8,7 @@ import { scheduleOf } from '../core/schedule.ts';
 import { shortened } from '../core/visible-text.ts';
 import { readHistory } from '../store/read-history.ts';
 import { compareRuns, linesInFolder, type Comparison } from '../run/same-run.ts';
+import { serversIn } from '../run/versions.ts';
 import { print, say, type Lines } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { runAll, type RunAllOptions } from './run-all.ts';
@@ -38,20 +39,28 @@ export async function replay(
     keep: false,
     checkDeterminism: false,
     onResult: (result) => {
-      if (exact)
-        tell(comparisonText(compareRuns(linesInFolder(folder), linesInFolder(result.folder))));
+      if (!exact) return;
+      const recorded = serversIn(history.entries);
+      const now = recorded && serversIn(readHistory(result.folder).entries);
+      const isOther = now !== '' && now !== recorded;
+      if (isOther) tell(`recorded with ${shortened(recorded, lineMax)}, and replayed with ${now}`);
+      const comparison = compareRuns(linesInFolder(folder), linesInFolder(result.folder));
+      tell(comparisonText(comparison, isOther));
     },
   });
 }
 
 const lineMax = 300;
 
-function comparisonText(comparison: Comparison): Lines {
+function comparisonText(comparison: Comparison, hasOtherServers: boolean): Lines {
   if (comparison.same)
     return `the same byte for byte as recorded: ${comparison.historyLines} lines of history, ${comparison.traceLines} of traces`;
   const { file, line, recorded, replayed } = comparison.difference;
+  const why = hasOtherServers
+    ? 'only the same version of a database repeats a run exactly'
+    : 'the code has changed since, or the recorded run was stopped';
   return [
-    `not the same as recorded: ${file} differs from line ${line} on; the code has changed since, or the recorded run was stopped`,
+    `not the same as recorded: ${file} differs from line ${line} on; ${why}`,
     `  recorded  ${lineText(recorded)}`,
     `  now       ${lineText(replayed)}`,
   ];

@@ -2,6 +2,7 @@
  * What the simulator knows about a run besides its history. It explains findings and decides no
  * verdict. Times count from the run's origin.
  */
+import type { Statement } from './statements.ts';
 
 /** The faults that the simulator injects by itself, without a nemesis. */
 export interface Injected {
@@ -46,4 +47,6 @@ export interface SimulatedRecord {
   readonly injected?: Injected | undefined;
   /** Only for the actions of the first findings, in the order of their sending. */
   readonly calls?: readonly ActionCall[] | undefined;
+  /** Likewise, in the order in which the databases have read them. */
+  readonly statements?: readonly Statement[] | undefined;
 }

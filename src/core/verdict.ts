@@ -7,6 +7,7 @@
 
 import type { IsolationSummary } from './isolation.ts';
 import type { SequenceStep } from './sequence.ts';
+import type { Interleaving } from './statements.ts';
 
 export type InvalidKind = 'safety' | 'liveness';
 
@@ -97,6 +98,8 @@ export interface Finding {
   readonly clues?: readonly Clue[];
   /** The picture of a finding about actions. */
   readonly sequence?: readonly SequenceStep[];
+  /** Their statements, if the simulator has run their databases. */
+  readonly interleaving?: Interleaving;
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An
    * operation is identified by the index of its invocation, which is its number in all output.

@@ -5,6 +5,7 @@ import type {
   ImageBuild,
   PrepareContext,
   RoleNode,
+  SteppedServer,
 } from '../core/seams/role.ts';
 import type { Address, NodeAddress, NodeStatus, ConnectContext } from '../core/seams/system.ts';
 import type { ProbeName } from '../links/probes-by-name.ts';
@@ -80,6 +81,8 @@ export interface RoleDefinition<
   readonly faults?: boolean | 'links';
   /** A database or the like: `--nemesis restart` strikes it only if it is named [false]. */
   readonly readyMade?: boolean;
+  /** Set by `postgres()`, `redis()` and `mysql()`, whose servers `--runtime sim` can run. */
+  readonly stepped?: SteppedServer;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   /** The working folder of its command outside containers [that of dsp]. */

@@ -11,6 +11,12 @@ type Told = {
   readonly [Name in 'ready' | 'status' | 'settled']?: SystemDefinition[Name] | undefined;
 };
 
+const surroundingsByQuestion = new WeakMap<Asked, Surroundings>();
+
+/** For the `ready` of dsp's own roles. A user's code gets simulated sockets by its imports. */
+export const surroundingsOf = (asked: Asked): Surroundings =>
+  surroundingsByQuestion.get(asked) ?? realSurroundings;
+
 /** Rejects while the node is not ready, and when it has not answered in time. */
 export const statusOf =
   (
@@ -21,6 +27,7 @@ export const statusOf =
   (address, timeoutMs, node, options) => {
     const signal = surroundings.timeout(timeoutMs);
     const asked: Asked = { node, options, signal };
+    surroundingsByQuestion.set(asked, surroundings);
     const answer = async (): Promise<NodeStatus> => {
       if (ready !== undefined) {
         if ((await ready(address, asked)) === false) throw new Error('not ready');

@@ -179,6 +179,10 @@ const roleSchema = z.strictObject(
       (value) => typeof value === 'boolean' || value === 'links',
     ).optional(),
     readyMade: flag,
+    stepped: is(
+      'left as postgres(), redis() or mysql() sets it',
+      (value) => isObject(value) && isFunction((value as { prepared?: unknown }).prepared),
+    ).optional(),
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),
     container: is(

@@ -105,6 +105,7 @@ function roleFrom(
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     readyMade: definition.readyMade,
+    stepped: definition.stepped,
     url: definition.url?.bind(definition),
   });
   const firstProbe = ports && (clientProbe ?? probe);

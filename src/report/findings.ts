@@ -10,6 +10,7 @@ import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { counterexampleOf, drawnCounterexample } from './drawn-counterexample.ts';
+import { drawnInterleaving } from './drawn-interleaving.ts';
 import { drawnPeriods } from './drawn-periods.ts';
 import { drawnSequence } from './drawn-sequence.ts';
 import { drawnTransactions } from './drawn-transactions.ts';
@@ -112,6 +113,7 @@ function toReportFinding(
     faults,
     evidence,
     sequence: drawnSequence(finding, context.logs),
+    interleaving: drawnInterleaving(finding),
     spaceTime: context.spaceTime && spaceTimeOf(moments, context.spaceTime),
   };
 }

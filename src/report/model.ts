@@ -7,6 +7,7 @@
  * bounded in length; they are never markup. A report of 100,000 operations stays at a few
  * megabytes, so the operations are columns (`columns.ts`), and repeated text is stored once.
  */
+import type { Interleaving } from '../core/statements.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import type { FindingEvidence } from './evidence-model.ts';
 import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model.ts';
@@ -213,6 +214,7 @@ export interface ReportFinding {
   readonly evidence: FindingEvidence;
   /** Only for a finding about actions. */
   readonly sequence?: DrawnSequence | undefined;
+  readonly interleaving?: Interleaving | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;
 }

@@ -29,7 +29,7 @@ export function familiesOf(
     .filter(
       (nemesis) =>
         entry !== undefined &&
-        missingCapabilities(entry, kind, nemesis.needs).length === 0 &&
+        missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0 &&
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
         (kind === 'server' || nemesis.isForServers !== true) &&
         suitsWorkload(nemesis, workload) &&

@@ -37,7 +37,7 @@ import type { Cast } from './plan.ts';
 import { waitForQuiet } from './settle.ts';
 import { recoveryTrials, type Trials, trialsOf } from './trials.ts';
 import type { UserCode } from './user-system.ts';
-import { versions } from './versions.ts';
+import { setUpMark } from './versions.ts';
 import { warmUp } from './warm-up.ts';
 
 export interface Stage {
@@ -86,7 +86,7 @@ export async function runPhases(stage: Stage): Promise<void> {
   const trials = trialsOf(plan, cast);
   const run: Running = { ...stage, interpreter, clients, seen, trials, actions };
   stage.onStart(interpreter);
-  interpreter.markPhase('set-up', { ...versions(), toxiproxy: cluster.toxiproxy });
+  interpreter.markPhase('set-up', setUpMark(cluster));
   cluster.nodes.onUnexpectedExit((node, how, error) =>
     interpreter.note(nodeExited, { node, how, ...(rulesOf(plan) >= 2 && present({ error })) }),
   );

@@ -21,7 +21,7 @@ import type { System } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { soleRole } from '../core/topology.ts';
 import { needsConfig } from '../definitions/own-check.ts';
-import { missingCapabilities, kindOf } from '../runtimes/capabilities.ts';
+import { missingCapabilities } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
 import { suitsWorkload, whyUseless } from './families.ts';
@@ -230,7 +230,7 @@ function refuseUselessNemeses({ system, workload, nemeses }: Cast): void {
 
 function refuseMissingCapabilities(plan: Plan, cast: Cast): void {
   for (const nemesis of cast.nemeses) {
-    const missing = missingCapabilities(cast.runtime, kindOf(cast.system), nemesis.needs);
+    const missing = missingCapabilities(cast.runtime, cast.system, nemesis.needs);
     if (missing.length === 0) continue;
     throw usageError(
       `--nemesis: ${nemesis.family} needs ${missing.join(', ')}, which the runtime ${plan.runtime} cannot do to ${cast.system.name}`,
@@ -241,7 +241,7 @@ function refuseMissingCapabilities(plan: Plan, cast: Cast): void {
 
 function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): string {
   const able = Object.entries<RuntimeEntry>(runtimes)
-    .filter(([, runtime]) => missingCapabilities(runtime, kindOf(system), needs).length === 0)
+    .filter(([, runtime]) => missingCapabilities(runtime, system, needs).length === 0)
     .filter(([, runtime]) => runtime.refuses(system, plan) === undefined)
     .map(([name]) => `--runtime ${name}`);
   return `${able.join(' or ') || 'no runtime can'}; dsp doctor says what each can do`;

@@ -2,13 +2,16 @@
  * Records the calls of the actions that the findings of a simulated run are about. Following async
  * contexts and reading stacks is slow, so the run is repeated for it, and only after it has failed.
  */
+import { eachEntry } from '../core/history/entry-columns.ts';
+import { actionsIn } from '../core/history/performed-actions.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Finding } from '../core/verdict.ts';
 import { actionTeller } from '../judge/actions/action-story.ts';
 import { actionsOf } from '../judge/actions/action.ts';
+import { neighboursOf } from '../judge/actions/neighbours.ts';
 import { loadSource } from '../judge/load-source.ts';
 import { traceCalls } from '../runtimes/sim/nodejs/calls/trace-calls.ts';
-import { writeCalls } from '../store/simulated-record.ts';
+import { writeCalls, writeStatements } from '../store/simulated-record.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import type { Definitions } from './definitions.ts';
 import { budgetOf } from './judgements.ts';
@@ -22,8 +25,8 @@ const findingsMax = 20;
 const callsMax = 5000;
 
 /**
- * Writes `calls.json`, and returns the verdict with the stories that the calls tell. If the run
- * does not repeat, the calls are those of another run, and nothing changes.
+ * Writes `calls.json` and `statements.json`, and returns the verdict with the stories that they
+ * tell. If the run does not repeat, they are those of another run, and nothing changes.
  */
 export async function withCalls(
   verdict: VerdictFile,
@@ -34,14 +37,20 @@ export async function withCalls(
   const findings = verdict.findings.filter(isAboutActions).slice(0, findingsMax);
   if (findings.length === 0) return verdict;
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
-  const ids = findings.flatMap((finding) => actionsOf(finding, input.history).map(({ id }) => id));
+  const performed = actionsIn(eachEntry(input.history));
+  const ids = findings.flatMap((finding) => {
+    const actions = actionsOf(finding, input.history);
+    return [...actions.map(({ id }) => id), ...neighboursOf(finding, actions, performed)];
+  });
   const traced = await traceCalls(ids, (useClock) =>
     simulate(plan, definitions, { signal, useClock }),
   );
   if (!compareRuns(linesInFolder(folder), linesOf(traced.result)).same) return verdict;
   const calls = traced.calls.slice(0, callsMax);
   writeCalls(folder, calls);
-  const tell = actionTeller({ ...input, calls });
+  const statements = traced.statements.slice(0, callsMax);
+  writeStatements(folder, statements);
+  const tell = actionTeller({ ...input, calls, statements });
   const retold = (finding: Finding): Finding =>
     (isAboutActions(finding) ? tell(finding) : undefined) ?? finding;
   return {

@@ -7,6 +7,7 @@ import type { ProcessId, RecordedHistory } from '../core/history/entry.ts';
 import type { HostId } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
 import { nsPerMs } from '../core/time.ts';
+import { roleOf, topologyOf } from '../core/topology.ts';
 import type { Traced } from '../core/trace.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { Delivery } from '../runtimes/sim/network/network.ts';
@@ -52,9 +53,12 @@ export async function recordMessages(
   if (moments.length === 0) return;
   const periods = periodsAround(moments);
   const messages: Message[] = [];
+  const [{ roles }, topology] = [definitions.systems[plan.system]!, topologyOf(plan)];
+  const isDatabase = (host: string): boolean =>
+    roles[roleOf(topology, host as HostId)?.name ?? '']?.stepped !== undefined;
   const record = (delivery: Delivery): void => {
     if (isOfInterest(delivery, periods) && messages.length < messagesMax)
-      messages.push(messageOf(delivery));
+      messages.push(messageOf(delivery, isDatabase(delivery.from) || isDatabase(delivery.to)));
   };
   if (kept === undefined) await simulate(plan, definitions, { onDelivery: record });
   else kept.forEach(record);
@@ -107,10 +111,13 @@ function periodsAround(moments: readonly number[]): Period[] {
   return periods;
 }
 
-const messageOf = ({ from, to, sentMs, arrivedMs, frame }: Delivery): Message => ({
+const messageOf = (
+  { from, to, sentMs, arrivedMs, frame }: Delivery,
+  isPrivate: boolean,
+): Message => ({
   sentNs: Math.round(sentMs * nsPerMs),
   arrivedNs: arrivedMs === undefined ? null : Math.round(arrivedMs * nsPerMs),
   from: from as HostId,
   to: to as HostId,
-  ...describeFrame(frame),
+  ...describeFrame(frame, isPrivate),
 });

@@ -80,12 +80,21 @@ export type NodeKind = 'program' | 'server';
 
 export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program' : 'server');
 
-/** The faults among these that the runtime cannot inject into nodes of this kind. */
+/** A database in the simulator writes to the real disk. */
+const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
+  plannedRoles.some(({ name, faults }) => faults && roles[name]!.stepped !== undefined);
+
+/** The faults among these that the runtime cannot inject into this system, or nodes of this kind. */
 export const missingCapabilities = (
-  { capabilities, programCapabilities, serverCapabilities }: RuntimeTraits,
-  kind: NodeKind,
+  { capabilities, programCapabilities, serverCapabilities, isVirtual }: RuntimeTraits,
+  target: NodeKind | System,
   needs: readonly Capability[],
 ): readonly Capability[] => {
+  const kind = typeof target === 'string' ? target : kindOf(target);
   const more = kind === 'program' ? programCapabilities : serverCapabilities;
-  return needs.filter((need) => !capabilities.has(need) && !more.has(need));
+  const lacksDisks = isVirtual && typeof target !== 'string' && hasRealDisks(target);
+  return needs.filter(
+    (need) =>
+      (lacksDisks && need.startsWith('disks.')) || !(capabilities.has(need) || more.has(need)),
+  );
 };

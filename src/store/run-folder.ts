@@ -35,6 +35,7 @@ export const runFiles = {
   messages: 'messages.jsonl',
   injected: 'injected.json',
   calls: 'calls.json',
+  statements: 'statements.json',
   traces: 'traces.json',
 } as const;
 

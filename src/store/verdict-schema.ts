@@ -20,6 +20,18 @@ const step = object({
   untimed: z.literal(true, 'true').exactOptional(),
   stressed: z.literal(true, 'true').exactOptional(),
 });
+const row = object({
+  timeNs: z.number('a number'),
+  column: count.exactOptional(),
+  text,
+  parameters: text.exactOptional(),
+  result: text.exactOptional(),
+  connection: text.exactOptional(),
+  place: text.exactOptional(),
+  note: text.exactOptional(),
+  trouble: text.exactOptional(),
+});
+const interleaving = object({ columns: texts, rows: z.array(row, 'a list of rows') });
 const finding = object({
   type: findingName,
   title: text.exactOptional(),
@@ -28,6 +40,7 @@ const finding = object({
   story: texts.exactOptional(),
   clues: z.array(clue, 'a list of clues').exactOptional(),
   sequence: z.array(step, 'a list of steps').exactOptional(),
+  interleaving: interleaving.exactOptional(),
   entries: z.array(count, 'a list of indexes'),
   details: z.unknown().exactOptional(),
 });

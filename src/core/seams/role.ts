@@ -39,6 +39,7 @@ export interface Role extends Program {
   readonly stopGraceSeconds?: number;
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
+  readonly stepped?: SteppedServer;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   url?(address: Address): string;
@@ -57,6 +58,19 @@ export interface Role extends Program {
    * example, whether all know a leader.
    */
   readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
+}
+
+/**
+ * How the simulator runs the native server of a ready-made role: the real program, whose processes
+ * and threads take turns in virtual time.
+ */
+export interface SteppedServer {
+  readonly protocol: 'postgresql' | 'mysql' | 'redis';
+  /** Its passwords, which are kept out of logs and reports. */
+  readonly secrets: readonly string[];
+  readonly refusesRoot?: boolean;
+  /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
+  prepared(options: OptionValues): { readonly version: string; readonly template?: string };
 }
 
 export type HealthRequest<Answer> = (

@@ -106,6 +106,8 @@ export interface Cluster extends AsyncDisposable {
   afterSetUp?(): Promise<void>;
   /** The proxy behind the links, for the report: `toxiproxy 2.12.0` or `embedded`. */
   readonly toxiproxy: string;
+  /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */
+  readonly servers?: Readonly<Record<string, string>>;
   /** Which network the nodes are in, for the log, where a runtime has several. */
   readonly network?: string;
   /**

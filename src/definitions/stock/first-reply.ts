@@ -1,17 +1,20 @@
 /** One request on a new connection: enough for a readiness check, without a driver. */
-import { connect } from 'node:net';
+import { addAbortSignal } from 'node:stream';
 import type { Address } from '../../core/seams/system.ts';
 import { formatAddress } from '../../links/addresses.ts';
+import type { Asked } from '../define-system.ts';
+import { surroundingsOf } from '../status.ts';
 
 /** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */
 export function firstReply(
   { host, port }: Address,
   request: Uint8Array | string,
   isComplete: (reply: string) => boolean,
-  signal: AbortSignal,
+  asked: Asked,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
-    const socket = connect({ host, port, signal }).setEncoding('latin1');
+    const socket = surroundingsOf(asked).connect({ host, port }).setEncoding('latin1');
+    addAbortSignal(asked.signal, socket);
     let reply = '';
     socket.on('data', (chunk: string) => {
       reply += chunk;

@@ -6,9 +6,9 @@ import type { Environment } from '../define-system.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';
-import { scratchFolder } from './scratch-folder.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
-import { cachedTemplate } from './template-cache.ts';
+import { cachedTemplate } from '../../core/template-cache.ts';
 
 export interface Accounts {
   readonly rootPassword: string;
@@ -20,6 +20,7 @@ interface Content {
   readonly accounts: Accounts;
   readonly settings: Settings;
   readonly init: SqlOptions['init'];
+  readonly isSimulated?: boolean;
 }
 
 export async function mysqlTemplate(
@@ -115,7 +116,10 @@ const failure = (output: string): Error =>
     ? usageError
     : environmentError)(`MySQL did not start: ${errorIn(output)}`);
 
-async function populate({ accounts, init }: Content, setup: Setup): Promise<void> {
+/** Just before the simulator's first day, or `NOW()` in `init` would lie decades in the future. */
+const simulatedDate = '--init-command=SET timestamp = 946684740';
+
+async function populate({ accounts, init, isSimulated }: Content, setup: Setup): Promise<void> {
   const client = ['mysql', '--user=root', '--default-character-set=utf8mb4', '--binary-mode'];
   const created = await runTool(client, setup, accountStatements(accounts).join(';\n'));
   if (!created.ok)
@@ -123,6 +127,7 @@ async function populate({ accounts, init }: Content, setup: Setup): Promise<void
   const { rootPassword, database } = accounts;
   const asRoot = { ...setup, environment: { ...setup.environment, MYSQL_PWD: rootPassword } };
   const inDatabase = [...client, ...(database === undefined ? [] : [`--database=${database}`])];
+  if (isSimulated) inDatabase.push(simulatedDate);
   for (const path of initFiles(init))
     await (path.endsWith('.sh') ? runInitScript(path, asRoot) : runSql(path, inDatabase, asRoot));
 }

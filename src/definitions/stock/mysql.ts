@@ -1,5 +1,6 @@
 /** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
 import { usageError } from '../../core/errors.ts';
+import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initMounts } from './init-files.ts';
 import { findMysql } from './mysql-programs.ts';
@@ -11,6 +12,7 @@ import {
   type Accounts,
 } from './mysql-template.ts';
 import { checkOptions, portOf, settingsOf, type SqlOptions } from './options.ts';
+import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
@@ -32,6 +34,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
   const accounts = accountsOf(given);
   const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
   const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
+  const stepped = { protocol: 'mysql', secrets: [rootPassword, other.password ?? ''] } as const;
   return {
     image: given.image ?? 'mysql:8.4',
     ports: { client: port },
@@ -39,17 +42,25 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     probe: 'mysql',
     readyMade: true,
     dataFolder: '/var/lib/mysql',
-    ...fromTemplate(given, async (settings, signal) => {
+    ...fromTemplate(given, stepped, async ({ settings: asked, isSimulated, signal }) => {
       const server = findMysql(given.image);
+      if (isSimulated) refuseUnsteppable(server);
+      const settings = isSimulated ? { ...smallFiles, ...asked } : asked;
+      const content = { accounts, settings, init, ...(isSimulated && { isSimulated }) };
       return {
-        template: await mysqlTemplate(server, { accounts, settings, init }, signal),
+        version: shortVersion(await versionOf(server, signal), 'MySQL'),
+        template: await mysqlTemplate(server, content, signal),
         command: ({ listenHost, temporaryFolder }, dataFolder) => [
           ...serverCommand(server, settings, dataFolder, temporaryFolder),
           ...flagsOf({ 'bind-address': listenHost, port }),
+          ...(isSimulated ? whenStepped : []),
         ],
       };
     }),
-    environment: ({ runtime }) => (runtime === 'docker' ? variablesOf(accounts) : {}),
+    environment({ runtime }) {
+      if (runtime === 'sim') return { DSP_TRAP_CYCLE_COUNTER: '1' };
+      return runtime === 'docker' ? variablesOf(accounts) : {};
+    },
     // Given only flags, each image starts its own server: mysqld or mariadbd.
     container: ({ options }) => ({
       command: flagsOf(settingsOf(given, options)),
@@ -59,6 +70,17 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     url: (address) => urlOf('mysql', address, { ...other, database }),
   };
 }
+
+/** Each simulated run copies the template, and starts the server. */
+const smallFiles = { 'loose-innodb-log-file-size': '8M', 'innodb-buffer-pool-size': '32M' };
+
+const whenStepped = [
+  // The kernel would work between the server's turns.
+  '--innodb-use-native-aio=0',
+  // Its handler of SIGSEGV would replace the one that answers for the cycle counter.
+  '--skip-stack-trace',
+  '--socket=',
+];
 
 function accountsOf({ user = 'root', password, rootPassword, database }: MysqlOptions): Accounts {
   if (user === 'root') return { rootPassword: rootPassword ?? password ?? '', database };

@@ -1,14 +1,16 @@
 /** Finds PostgreSQL and initialises a data folder in the way that its official image does. */
-import { appendFileSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/installed.ts';
+import { asOtherUser } from '../../core/other-user.ts';
+import { steppingTools } from '../../stepping/build.ts';
 import type { Environment } from '../define-system.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import type { Settings, SqlOptions } from './options.ts';
-import { scratchFolder } from './scratch-folder.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
-import { cachedTemplate } from './template-cache.ts';
+import { cachedTemplate } from '../../core/template-cache.ts';
 
 export interface Account {
   readonly user: string;
@@ -20,6 +22,7 @@ interface Content {
   readonly account: Account;
   readonly settings: Settings;
   readonly init: SqlOptions['init'];
+  readonly isSimulated?: boolean;
 }
 
 /** The path of the server. Among several versions, the one in the image's tag is preferred. */
@@ -38,14 +41,20 @@ export function findPostgres(image = ''): string {
   );
 }
 
+let hostLocale: string | undefined;
+
+/** The image's locale where it is installed: it decides the order of strings. */
+async function localeOfHost(signal: AbortSignal): Promise<string> {
+  const { output } = await runTool(['locale', '-a'], { signal });
+  return /^en_US\.utf-?8$/im.exec(output)?.[0] ?? 'C.UTF-8';
+}
+
 export async function postgresTemplate(
   server: string,
   content: Content,
   signal: AbortSignal,
 ): Promise<string> {
-  const locales = await runTool(['locale', '-a'], { signal });
-  // The image's locale where it is installed: it decides the order of strings.
-  const locale = /^en_US\.utf-?8$/im.exec(locales.output)?.[0] ?? 'C.UTF-8';
+  const locale = (hostLocale ??= await localeOfHost(signal));
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version, locale };
   return cachedTemplate('postgres', inputs, async (dataFolder) => {
@@ -61,9 +70,19 @@ export async function postgresTemplate(
       TZ: 'UTC',
     };
     const setup = { signal, environment, path: [dirname(server)] };
-    await initdb(content.account, locale, dataFolder, { ...setup, workingFolder: scratch.path });
-    await populate(content, scratch.path, setup);
+    const clock = content.isSimulated ? await simulatedDate(scratch.path) : [];
+    await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
+    await populate(content, scratch.path, setup, clock);
   });
+}
+
+/**
+ * Variables under which the server's date is just before the simulator's, or rows that `init`
+ * stamps with `now()` would lie decades in the future. The link has a path without spaces.
+ */
+async function simulatedDate(workingFolder: string): Promise<readonly string[]> {
+  symlinkSync((await steppingTools()).library, join(workingFolder, 'library.so'));
+  return ['LD_PRELOAD=./library.so'];
 }
 
 /** The variables that configure the official image, and that init scripts read. */
@@ -76,19 +95,13 @@ export const variablesOf = ({ user, password, database }: Account): Environment 
 export const flagsOf = (settings: Settings): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
-/**
- * PostgreSQL refuses to run as root. In a user namespace the caller has the id 65534 and keeps
- * its own files, which also works where the caller is only root of another user namespace.
- */
-export const asOtherUser = ['unshare', '--map-user=65534', '--map-group=65534'] as const;
-
 const unlessRoot = (): readonly string[] => (process.getuid?.() === 0 ? asOtherUser : []);
 
 /** Only names the socket. With 5432, `psql -h localhost` in a script could reach a real server. */
 const setupPort = '1';
 
 async function initdb(
-  { user, password }: Account,
+  { account: { user, password }, isSimulated }: Content,
   locale: string,
   dataFolder: string,
   setup: Setup & { readonly workingFolder: string },
@@ -103,19 +116,26 @@ async function initdb(
     '--encoding=UTF8',
     `--locale=${locale}`,
     '--no-sync',
+    // Each simulated run copies the template.
+    ...(isSimulated ? ['--wal-segsize=1'] : []),
   ];
   const { ok, output } = await runTool([...unlessRoot(), 'initdb', ...flags], setup);
   if (!ok) throw environmentError(`PostgreSQL's initdb failed: ${errorIn(output)}`);
   appendFileSync(join(dataFolder, 'pg_hba.conf'), `host all all all ${method}\n`);
 }
 
-async function populate(content: Content, socketFolder: string, setup: Setup): Promise<void> {
+async function populate(
+  content: Content,
+  socketFolder: string,
+  setup: Setup,
+  variables: readonly string[],
+): Promise<void> {
   const { account, settings, init } = content;
   const own = { listen_addresses: '', port: setupPort, unix_socket_directories: socketFolder };
   const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
   const server = {
-    command: ['env', '-C', socketFolder, ...unlessRoot(), 'postgres', ...flags],
+    command: [...unlessRoot(), 'env', '-C', socketFolder, ...variables, 'postgres', ...flags],
     stopSignal: 'INT' as const,
     isReady: async () => (await runTool(inPostgres, setup)).ok,
     failure: (output: string) =>

@@ -1,18 +1,21 @@
 /** `postgres()`: a ready-made role with one PostgreSQL server. */
+import { asOtherUser } from '../../core/other-user.ts';
 import type { ServerNode } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
+import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
+import type { Asked } from '../define-system.ts';
 import { firstReply } from './first-reply.ts';
 import { initMounts } from './init-files.ts';
-import { checkOptions, portOf, settingsOf, type SqlOptions } from './options.ts';
+import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
 import {
-  asOtherUser,
   findPostgres,
   flagsOf,
   postgresTemplate,
   variablesOf,
   type Account,
 } from './postgres-template.ts';
+import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
@@ -31,6 +34,7 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
   const { user = 'postgres', password = '', database = user, init } = given;
   const account: Account = { user, password, database };
   const port = portOf('postgres', settingsOf(given, {})['port'] ?? 5432);
+  const stepped = { protocol: 'postgresql', secrets: [password], refusesRoot: true } as const;
   return {
     image: given.image ?? 'postgres:17',
     ports: { client: port },
@@ -39,22 +43,22 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     // As in the official image. After SIGTERM it would wait until all its clients have left.
     stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
-    ...fromTemplate(given, async (settings, signal) => {
+    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal }) => {
       const server = findPostgres(given.image);
+      if (isSimulated) refuseUnsteppable(server);
+      const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
+      const content = { account, settings, init, ...(isSimulated && { isSimulated }) };
       return {
-        template: await postgresTemplate(server, { account, settings, init }, signal),
-        command: (node, dataFolder) =>
-          isolated(node, dataFolder, [
-            server,
-            ...flagsOf(settings),
-            ...flagsOf({
-              port,
-              listen_addresses: node.listenHost,
-              unix_socket_directories: '',
-              // The default, POSIX shared memory, would stay in /dev/shm after a kill.
-              dynamic_shared_memory_type: 'sysv',
-            }),
-          ]),
+        version,
+        template: await postgresTemplate(server, content, signal),
+        command(node, dataFolder) {
+          const own = { port, listen_addresses: node.listenHost, unix_socket_directories: '' };
+          const command = [server, ...flagsOf(settings), ...flagsOf(own)];
+          if (isSimulated) return [...command, ...flagsOf(whenStepped(version)), '-D', dataFolder];
+          // The default, POSIX shared memory, would stay in /dev/shm after a kill.
+          const memory = flagsOf({ dynamic_shared_memory_type: 'sysv' });
+          return isolated(node, dataFolder, [...command, ...memory]);
+        },
       };
     }),
     // PGDATA is explicit because its default differs between versions of the image.
@@ -65,10 +69,18 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
       files: initMounts(init),
       startPeriodMs,
     }),
-    ready: (address, { signal }) => acceptsSessions(address, account, signal),
+    ready: (address, asked) => acceptsSessions(address, account, asked),
     url: (address) => urlOf('postgres', address, account),
   };
 }
+
+/** Shared memory that ends with the server, and no reads that complete between its turns. */
+const whenStepped = (version: string): Settings => ({
+  shared_memory_type: 'mmap',
+  dynamic_shared_memory_type: 'mmap',
+  huge_pages: 'off',
+  ...(Number.parseInt(version.split(' ')[1]!, 10) >= 18 && { io_method: 'sync' }),
+});
 
 /**
  * Runs the server as a user other than root, in namespaces whose processes and System V shared
@@ -94,12 +106,12 @@ exec "$@" -D db`;
 async function acceptsSessions(
   address: Address,
   { user, database }: Account,
-  signal: AbortSignal,
+  asked: Asked,
 ): Promise<void> {
   const message = Buffer.from(`\0\0\0\0\0\x03\0\0user\0${user}\0database\0${database}\0\0`);
   message.writeInt32BE(message.length);
   const isComplete = (reply: string): boolean => !reply.startsWith('E') || reply.endsWith('\0\0');
-  const reply = await firstReply(address, message, isComplete, signal);
+  const reply = await firstReply(address, message, isComplete, asked);
   const fields = reply.slice(5).split('\0');
   if (fields.includes(`C${cannotConnectNow}`))
     throw new Error(fields.find((field) => field.startsWith('M'))?.slice(1));

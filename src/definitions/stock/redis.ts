@@ -4,9 +4,12 @@ import { resolve } from 'node:path';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/installed.ts';
 import type { Address, OptionValues } from '../../core/seams/system.ts';
+import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
+import type { Asked } from '../define-system.ts';
 import { firstReply } from './first-reply.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
+import { shortVersion, versionOf } from './setup.ts';
 import { urlOf } from './url.ts';
 
 export interface RedisOptions extends StockOptions {
@@ -26,26 +29,35 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
   const configured = [...directivesIn(file), ...argumentsFor({})];
   const port = portOf('redis', valueOf('--port', configured) ?? 6379);
   const password = valueOf('--requirepass', configured);
+  let version = 'Redis';
   return {
     image: given.image ?? 'redis:8',
     ports: { client: port },
     probe: 'redis',
     readyMade: true,
     dataFolder: '/data',
-    prepare({ runtime }) {
-      if (runtime === 'process') findRedis(given.image);
+    stepped: { protocol: 'redis', secrets: [password ?? ''], prepared: () => ({ version }) },
+    async prepare({ runtime, signal }) {
+      if (runtime === 'docker') return;
+      const server = findRedis(given.image);
+      if (runtime !== 'sim') return;
+      refuseUnsteppable(server);
+      version = shortVersion(await versionOf(server, signal), 'Redis');
     },
     command({ runtime, options, listenHost, dataFolder }) {
       if (runtime === 'docker') return [];
-      const flags = flagsOf({ ...ownSettings, port, bind: listenHost, dir: dataFolder });
+      const own = { ...ownSettings, port, bind: listenHost, dir: dataFolder };
+      const flags = flagsOf(runtime === 'sim' ? { ...own, ...whenStepped } : own);
       return [findRedis(given.image), ...argumentsFor(options), ...flags];
     },
+    // With more arenas, the figures in INFO would depend on the number of processors.
+    environment: ({ runtime }) => (runtime === 'sim' ? oneArena : {}),
     // Given only arguments, each image starts its own server: redis-server or valkey-server.
     container: ({ options }) =>
       file === undefined
         ? { command: argumentsFor(options) }
         : { command: argumentsFor(options, fileInContainer), files: { [fileInContainer]: file } },
-    ready: (address, { signal }) => hasLoaded(address, password, signal),
+    ready: (address, asked) => hasLoaded(address, password, asked),
     url: (address) => urlOf('redis', address, { password }),
   };
 }
@@ -59,6 +71,10 @@ const ownSettings = {
   logfile: '',
   unixsocket: '',
 };
+
+/** These threads would take no turns, or spin while they wait. */
+const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1, dir: 'data' };
+const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
 
 const fileInContainer = '/etc/dsp-redis.conf';
 
@@ -94,13 +110,13 @@ function findRedis(image = ''): string {
 async function hasLoaded(
   address: Address,
   password: string | undefined,
-  signal: AbortSignal,
+  asked: Asked,
 ): Promise<void> {
   const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
   const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;
   const request = commands.map((words) => `*${words.length}\r\n${words.map(bulk).join('')}`);
   const isComplete = (reply: string): boolean => reply.split('\r\n').length > commands.length;
-  const reply = await firstReply(address, request.join(''), isComplete, signal);
+  const reply = await firstReply(address, request.join(''), isComplete, asked);
   const refusal = /^-((?:LOADING|DENIED) .*)/m.exec(reply);
   if (refusal !== null) throw new Error(refusal[1]);
 }

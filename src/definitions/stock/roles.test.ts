@@ -8,7 +8,7 @@ import type { RoleDefinition } from '../define-role.ts';
 import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
 import { redis } from './redis.ts';
-import { scratchFolder } from './scratch-folder.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
 
 test.each([
   [postgres(), 'postgres://postgres@db:5432/postgres'],

@@ -1,5 +1,6 @@
 /** Runs the programs that build a template: a server's tools, and the server itself for a while. */
 import { spawn } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../../core/errors.ts';
@@ -40,11 +41,23 @@ export async function runTool(
   return outcome;
 }
 
-/** The output of `--version`. */
+const versions = new Map<string, string>();
+
+/** The output of `--version`. It is kept, because a campaign asks before each of its runs. */
 export async function versionOf(program: string, signal: AbortSignal): Promise<string> {
+  const key = `${statSync(program).mtimeMs} ${program}`;
+  if (versions.has(key)) return versions.get(key)!;
   const { ok, output } = await runTool([program, '--version'], { signal });
-  if (ok) return output.trim();
-  throw environmentError(`${program} --version failed: ${errorIn(output)}`);
+  if (!ok) throw environmentError(`${program} --version failed: ${errorIn(output)}`);
+  versions.set(key, output.trim());
+  return output.trim();
+}
+
+/** `PostgreSQL 15.14`, from the output of `--version`. */
+export function shortVersion(output: string, otherwise: string): string {
+  const name = /PostgreSQL|MariaDB|Valkey/.exec(output)?.[0] ?? otherwise;
+  const number = /(?:\) |v=|Ver )(\d[\w.]*)/.exec(output)?.[1];
+  return number === undefined ? name : `${name} ${number}`;
 }
 
 /** Runs an init script with bash, as the images do. */

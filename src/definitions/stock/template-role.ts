@@ -1,13 +1,16 @@
 /** `prepare` and `command` of a role whose nodes start from a copy of a template. */
 import { join } from 'node:path';
 import { harnessError } from '../../core/errors.ts';
-import type { ServerNode } from '../../core/seams/role.ts';
+import type { RuntimeName, ServerNode, SteppedServer } from '../../core/seams/role.ts';
+import type { OptionValues } from '../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initFiles } from './init-files.ts';
 import { settingsOf, type Settings, type SqlOptions } from './options.ts';
 
 export interface Prepared {
   readonly template: string;
+  /** `PostgreSQL 15.14`. */
+  readonly version: string;
   /** Starts the server on `dataFolder`, the node's copy of the template. */
   command(node: ServerNode, dataFolder: string): readonly string[];
 }
@@ -15,23 +18,40 @@ export interface Prepared {
 /** In a container there is no template: the image initialises an empty disk and runs `init`. */
 export const startPeriodMs = 60_000;
 
+export interface Preparation {
+  readonly settings: Settings;
+  /** The template is for the simulator, and must not contain the host's date. */
+  readonly isSimulated: boolean;
+  readonly signal: AbortSignal;
+}
+
 export function fromTemplate(
   given: SqlOptions,
-  prepare: (settings: Settings, signal: AbortSignal) => Promise<Prepared>,
-): Required<Pick<RoleDefinition, 'prepare' | 'command'>> {
+  stepped: Omit<SteppedServer, 'prepared'>,
+  prepare: (preparation: Preparation) => Promise<Prepared>,
+): Required<Pick<RoleDefinition, 'prepare' | 'command' | 'stepped'>> {
   // One definition serves all runs of a campaign, whose options may give different settings.
-  const bySettings = new Map<string, Prepared>();
+  const all = new Map<string, Prepared>();
+  const keyOf = (runtime: RuntimeName, options: OptionValues): string =>
+    JSON.stringify([runtime, settingsOf(given, options)]);
+  const preparedFor = (runtime: RuntimeName, options: OptionValues): Prepared => {
+    const prepared = all.get(keyOf(runtime, options));
+    if (prepared === undefined) throw harnessError('a ready-made role was not prepared');
+    return prepared;
+  };
   return {
+    stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
     async prepare({ runtime, options, signal }) {
       initFiles(given.init);
       const settings = settingsOf(given, options);
-      if (runtime === 'process')
-        bySettings.set(JSON.stringify(settings), await prepare(settings, signal));
+      if (runtime === 'docker') return;
+      const prepared = await prepare({ settings, isSimulated: runtime === 'sim', signal });
+      all.set(keyOf(runtime, options), prepared);
     },
     command(node) {
       if (node.runtime === 'docker') return [];
-      const prepared = bySettings.get(JSON.stringify(settingsOf(given, node.options)));
-      if (prepared === undefined) throw harnessError(`the role ${node.role} was not prepared`);
+      const prepared = preparedFor(node.runtime, node.options);
+      if (node.runtime === 'sim') return prepared.command(node, node.dataFolder);
       const copy = join(node.dataFolder, 'db');
       return ['sh', '-c', copyOnce, 'sh', prepared.template, copy, ...prepared.command(node, copy)];
     },

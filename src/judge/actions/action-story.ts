@@ -4,7 +4,8 @@
  */
 import { durationText } from '../../core/duration.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
-import { actionsIn } from '../../core/history/performed-actions.ts';
+import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
+import { present } from '../../core/present.ts';
 import type { SequenceStep } from '../../core/sequence.ts';
 import type { ActionCall } from '../../core/simulated-record.ts';
 import type { Finding } from '../../core/verdict.ts';
@@ -20,6 +21,8 @@ import {
 } from './action.ts';
 import { callStory, strikeAt } from './call-story.ts';
 import { commonFault } from './common-fault.ts';
+import { interleavingOf } from './interleaving.ts';
+import { neighboursOf } from './neighbours.ts';
 import { type Outlook, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
@@ -27,13 +30,15 @@ import { type Strike, strikesIn } from './strikes.ts';
 
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
+  let performed: readonly PerformedAction[] | undefined;
   let strikes: readonly Strike[] | undefined;
   // The comparison reads the whole history, so only the first finding of each type gets it.
   const firsts = new Map<string, number | undefined>();
   return (finding) => {
     const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
-    strikes ??= withOwners(strikesIn(input), actionsIn(eachEntry(input.history)));
+    const all = (performed ??= actionsIn(eachEntry(input.history)));
+    strikes ??= withOwners(strikesIn(input), all);
     const { type, entries } = finding;
     if (!firsts.has(type)) firsts.set(type, entries[0]);
     const { story, steps } = told(
@@ -43,9 +48,22 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
       input,
       firsts.get(type) === entries[0],
     );
-    return { ...finding, story, sequence: arranged(steps) };
+    const interleaving =
+      input.statements &&
+      interleavingOf(
+        actions.map(({ id }) => id),
+        neighboursOf(finding, actions, all),
+        input.statements,
+        steps,
+        (id) => nameOf(id, all),
+      );
+    return { ...finding, story, sequence: arranged(steps), ...present({ interleaving }) };
   };
 }
+
+/** `deposit 17`. */
+const nameOf = (id: number, performed: readonly PerformedAction[]): string =>
+  `${performed.find((each) => each.id === id)?.action ?? 'action'} ${id}`;
 
 /** The terminal shows three sentences, so there are no more. */
 function told(

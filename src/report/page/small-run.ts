@@ -34,7 +34,7 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
   const label = el('h2', { class: 'whole-run' }, `The original run: ${sizeOf(context.report)}`);
   if (frame !== undefined)
     banner
-      .querySelector(':scope > :is(.scene, .sequence, .particulars)')
+      .querySelector(':scope > :is(.scene, .interleaving, .sequence, .particulars)')
       ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }

@@ -5,6 +5,7 @@ import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { counted, moment } from './format.ts';
 import { anomalyMeaning } from './glossary.ts';
+import { interleavingTable } from './interleaving.ts';
 import { scene } from './scene.ts';
 import { sequenceFigure } from './sequence.ts';
 
@@ -23,8 +24,17 @@ export function story(
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     aside,
-    finding.sequence === undefined ? scene(context, finding) : sequenceFigure(finding.sequence),
+    ...picturesOf(context, finding),
   ];
+}
+
+/** The statements say more than the messages that carry them, so those are folded away. */
+function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | undefined)[] {
+  const { sequence, interleaving } = finding;
+  if (sequence === undefined) return [scene(context, finding)];
+  if (interleaving === undefined) return [sequenceFigure(sequence)];
+  const summary = el('summary', {}, 'Requests, replies and logs');
+  return [interleavingTable(interleaving), el('details', {}, summary, sequenceFigure(sequence))];
 }
 
 /** The lines of a log that a sentence quotes stand below it. */

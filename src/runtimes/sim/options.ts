@@ -30,9 +30,10 @@ const numbers = {
 >;
 
 const split = 'sim.split-share';
+const hold = 'sim.hold-share';
 const busy = 'sim.busy-seconds';
 const memory = 'sim.memory-megabytes';
-const [usualSplitShare, usualBusySeconds] = [0.05, 10];
+const [usualSplitShare, usualHoldShare, usualBusySeconds] = [0.05, 0.05, 10];
 
 /** Every option with its description. */
 export const simOptions: Options = {
@@ -47,14 +48,19 @@ export const simOptions: Options = {
     ]),
   ),
   [split]: `the share of a Node.js program's reads that get only a part of what has arrived (${usualSplitShare}; calm: 0)`,
-  [busy]: `how long a Node.js program may compute without a pause, in processor time (${usualBusySeconds})`,
+  [hold]: `the share of a database's writes and statements in transactions that are held back for up to 0.2 s (${usualHoldShare}; calm: 0)`,
+  [busy]: `how long a Node.js program or a database may compute without a pause, in processor time (${usualBusySeconds})`,
   [memory]: 'how much memory a run of Node.js programs may take (by the limit of the heap)',
 };
 
-export function splitShareOf(options: Options): number {
-  const text = options[split];
-  if (text !== undefined) return numberOf(split, text, 1, usualSplitShare);
-  return ['calm', 'fair'].includes(options[base] ?? options[weather] ?? '') ? 0 : usualSplitShare;
+export const splitShareOf = (options: Options): number => shareOf(split, options, usualSplitShare);
+
+export const holdShareOf = (options: Options): number => shareOf(hold, options, usualHoldShare);
+
+function shareOf(name: string, options: Options, usual: number): number {
+  const text = options[name];
+  if (text !== undefined) return numberOf(name, text, 1, usual);
+  return ['calm', 'fair'].includes(options[base] ?? options[weather] ?? '') ? 0 : usual;
 }
 
 export function limitsOf(options: Options): Limits {
@@ -68,6 +74,7 @@ export function limitsOf(options: Options): Limits {
 /** The conditions of a run with these options; throws a usage error for any invalid value. */
 export function conditionsOf(options: Options, seed: string): Conditions {
   splitShareOf(options);
+  holdShareOf(options);
   limitsOf(options);
   const given = Object.entries(numbers).flatMap(([name, { field, max }]) =>
     options[name] === undefined

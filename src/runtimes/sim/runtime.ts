@@ -32,12 +32,14 @@ import { outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
 import { Simulation, type SimulatedProgram } from './simulation.ts';
+import type { Databases } from './stepped/databases.ts';
 
 /** Why this system's nodes cannot be simulated; undefined if they can. */
 export function notSimulated(system: System): string | undefined {
   if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   for (const { name, nodes } of topology.roles) {
+    if (system.roles[name]!.stepped !== undefined) continue;
     const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
     if (mayStartNodeJs(program)) continue;
     const how = program === undefined ? 'has no command' : `is started by ${program}`;
@@ -51,6 +53,7 @@ export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clie
   readonly program: SimulatedProgram;
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
   readonly links?: Pick<Links, 'probe' | 'closedPorts'>;
+  readonly databases?: Databases;
   /** Called once, before any node starts. */
   join(simulation: Simulation, resources: AsyncDisposableStack): void;
 }
@@ -105,6 +108,7 @@ function openBackend(
   resources: AsyncDisposableStack,
 ): Backend {
   const clock = virtualClock(time);
+  const databases = resources.use(programs.databases);
   const output = resources.use(
     options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
   );
@@ -132,7 +136,8 @@ function openBackend(
   resources.defer(() => simulation.network.over());
   resources.use(handleUncaughtErrors());
   resources.defer(time.start());
-  const emptyDisk = async (node: NodeId) => simulation.replaceDisk(node);
+  const emptyDisk = async (node: NodeId) =>
+    databases?.byNode.get(node)?.emptyDisk() ?? simulation.replaceDisk(node);
   return {
     launch: launchIn(simulation, onExit, logs),
     health: { ...programs.health, clock },
@@ -154,6 +159,7 @@ function openBackend(
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
       lost: programs.lost,
+      ...(databases?.byNode.size && { servers: databases.versions }),
     },
     beforeStop: turnOfEventLoop,
   };

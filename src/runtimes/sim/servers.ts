@@ -1,4 +1,4 @@
-/** Unmodified Node.js servers as the nodes of a simulated cluster. */
+/** Unmodified Node.js programs and databases as the nodes of a simulated cluster. */
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
 import type { NodeId } from '../../core/ids.ts';
@@ -26,11 +26,18 @@ import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { limitsOf, splitShareOf } from './options.ts';
-import { simulatedHost, type SimulatedPlace, ipAddressAt } from './nodejs/simulated-host.ts';
+import {
+  simulatedHost,
+  type SimulatedPlace,
+  ipAddressAt,
+  networkOf,
+} from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
+import { openDatabases } from './stepped/databases.ts';
+import { ServerProcess } from './stepped/server-process.ts';
 
 /** `clients` is the host of the code that talks to the servers. */
 export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
@@ -52,16 +59,25 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     },
   });
   const addresses = clientsBy(spec, (node) => addressAt(node, roleAt(spec, node).ports));
+  const nodeJs = nodeJsProgram(
+    (node) => commands.get(node)!,
+    (env, process) =>
+      simulatedHost(process, place(), {
+        ...env,
+        disk: simulation.disk(env.node),
+        occupy: (durationMs) => process.occupy(durationMs),
+      }),
+  );
+  const stepped = nodes.filter((node) => !commands.has(node));
+  const databases = await openDatabases(spec, stepped, (error) => lost.abort(error));
   return {
-    program: nodeJsProgram(
-      (node) => commands.get(node)!,
-      (env, process) =>
-        simulatedHost(process, place(), {
-          ...env,
-          disk: simulation.disk(env.node),
-          occupy: (durationMs) => process.occupy(durationMs),
-        }),
-    ),
+    async program(env, settings, process) {
+      const database = databases.byNode.get(env.node);
+      if (database === undefined) return nodeJs(env, settings, process);
+      const network = networkOf(process, simulation.network, nodes);
+      new ServerProcess(database, env, process, network).start();
+    },
+    databases,
     lost: lost.signal,
     connect: addresses.connect,
     ...(addresses.clientAddresses && { clientAddresses: addresses.clientAddresses }),
@@ -104,10 +120,11 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
   };
 }
 
-/** The programs of the nodes. */
+/** The programs of the nodes that are not stepped. */
 async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
   const { nodes } = spec.topology;
-  const commands = nodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
+  const own = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
+  const commands = own.map(async (id): Promise<[NodeId, NodeCommand]> => {
     const { ports, workingFolder = '.' } = roleAt(spec, id);
     const folders = { dataFolder: `/var/lib/${id}`, temporaryFolder: `/tmp/${id}` };
     const { command, environment } = launchSpec(spec, id, {

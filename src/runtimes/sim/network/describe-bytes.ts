@@ -1,4 +1,5 @@
 /** Summarizes a part of a byte stream for the message diagram, in the words of its protocol. */
+import { requestDescriber } from '../../../links/replies/describe-request.ts';
 import type { FrameDescription } from './describe-frame.ts';
 import type { StreamPart } from './stream-part.ts';
 
@@ -18,6 +19,12 @@ export function describeBytes({ bytes, isLast }: StreamPart): FrameDescription {
   const [head, body] = end === -1 ? [text, ''] : [text.slice(0, end), text.slice(end + 4)];
   const isChunked = /\r\ntransfer-encoding: chunked/i.test(head);
   return { kind: short(kind), text: shown(isChunked ? joined(body) : body, bytes.length) };
+}
+
+/** A statement without its literals, or else a size. */
+export function describePrivateBytes({ bytes, isLast }: StreamPart): FrameDescription {
+  if (bytes.length === 0 && isLast) return { kind: 'end', text: '' };
+  return { kind: 'bytes', text: requestDescriber()(bytes) ?? `${bytes.length} bytes` };
 }
 
 /** The body without the sizes of its chunks. */

@@ -37,6 +37,8 @@ export class NodeProcess implements NetworkProcess {
   onUncaught: OnUncaught;
   /** Set by programs that may handle signals. False if this one has no handler. */
   onSignal: (name: string) => boolean = () => false;
+  /** Set by programs that hold something outside of the simulation. */
+  onEnd: (() => void) | undefined;
   /** Set by the simulation. */
   endBySignal: (name: string) => void = () => this.end();
   readonly host: NodeId;
@@ -101,6 +103,7 @@ export class NodeProcess implements NetworkProcess {
   end(): void {
     this.#state = 'dead';
     this.#waiting = [];
+    this.onEnd?.();
   }
 
   #runWaiting(): void {

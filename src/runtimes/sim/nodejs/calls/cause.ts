@@ -7,6 +7,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { relative } from 'node:path';
 import { isFileOfDsp } from '../../../../core/origin.ts';
+import type { Statement } from '../../../../core/statements.ts';
+import type { Writable } from '../../../../core/writable.ts';
 import type { Conversation, TracedCall } from './conversation.ts';
 
 /** The state of one traced simulation. */
@@ -19,6 +21,14 @@ export interface Tracer {
   readonly conversations: Map<number, Conversation>;
   /** The number of promises that actions have created. */
   promises: number;
+  /** All statements of the databases, and the number of connections to them. */
+  readonly statements: TracedStatement[];
+  connections: number;
+}
+
+/** The action and the place are those of its call, which may change until the call has ended. */
+export interface TracedStatement extends Writable<Omit<Statement, 'action' | 'place'>> {
+  readonly call: TracedCall | undefined;
 }
 
 export interface Cause {

@@ -52,14 +52,27 @@ export class Conversation {
       if (requestEnd <= this.#bytes.arrived) call.arrivedNs ??= nowNs;
   }
 
-  answered(bytes: Uint8Array, nowNs: number): void {
-    const oldest = this.#pending.find(({ replyStart }) => replyStart === undefined);
-    if (oldest?.call.arrivedNs !== undefined) {
-      oldest.replyStart = this.#bytes.answered;
-      oldest.call.answeredNs = nowNs;
-      oldest.call.reply = replyWords(bytes);
+  /** The call that has sent the byte before this offset. */
+  callAt(endOffset: number): TracedCall | undefined {
+    return this.#pending.find(({ requestEnd }) => requestEnd >= endOffset)?.call;
+  }
+
+  /** A caller that reads the protocol may name the `last` call that these bytes answer. */
+  answered(bytes: Uint8Array, nowNs: number, last?: TracedCall): void {
+    const unanswered = this.#pending.filter(({ replyStart }) => replyStart === undefined);
+    const count = last === undefined ? 1 : unanswered.findIndex(({ call }) => call === last) + 1;
+    for (const pending of unanswered.slice(0, count)) {
+      if (pending.call.arrivedNs === undefined) continue;
+      pending.replyStart = this.#bytes.answered;
+      pending.call.answeredNs = nowNs;
+      pending.call.reply = count === 1 ? replyWords(bytes) : undefined;
     }
-    this.#bytes.answered += bytes.length;
+    this.sentMore(bytes.length);
+  }
+
+  /** Bytes of the accepting end that begin no reply. */
+  sentMore(length: number): void {
+    this.#bytes.answered += length;
   }
 
   received(length: number, nowNs: number): void {

@@ -8,14 +8,16 @@
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../../core/present.ts';
 import type { ActionCall } from '../../../../core/simulated-record.ts';
+import type { Statement } from '../../../../core/statements.ts';
 import { causes, notePlace, type Tracer } from './cause.ts';
 import type { TracedCall } from './conversation.ts';
+import { relevantStatements } from './relevant-statements.ts';
 
 /** `run` makes the simulation. It passes the simulation's clock to `useClock` before it starts. */
 export async function traceCalls<T>(
   actions: readonly number[],
   run: (useClock: (nowNs: () => number) => void) => Promise<T>,
-): Promise<{ readonly result: T; readonly calls: ActionCall[] }> {
+): Promise<{ readonly result: T; readonly calls: ActionCall[]; readonly statements: Statement[] }> {
   const wanted = new Set(actions);
   const tracer: Tracer = {
     wanted,
@@ -23,11 +25,17 @@ export async function traceCalls<T>(
     calls: new Set(),
     conversations: new Map(),
     promises: 0,
+    statements: [],
+    connections: 0,
   };
   using _ = watchPromises(tracer);
   const result = await causes.run({ tracer }, () => run((nowNs) => void (tracer.nowNs = nowNs)));
   const calls = [...tracer.calls].filter(({ action }) => wanted.has(action!)).map(recordOf);
-  return { result, calls: calls.toSorted((a, b) => a.sentNs - b.sentNs) };
+  return {
+    result,
+    calls: calls.toSorted((a, b) => a.sentNs - b.sentNs),
+    statements: relevantStatements(tracer),
+  };
 }
 
 interface Owner {

@@ -126,7 +126,10 @@ export function watchAccepted(socket: object, diallerPort: number): SocketWatch 
   };
 }
 
-function takeConversation({ conversations }: Tracer, port: number): Conversation | undefined {
+export function takeConversation(
+  { conversations }: Tracer,
+  port: number,
+): Conversation | undefined {
   const conversation = conversations.get(port);
   conversations.delete(port);
   return conversation;

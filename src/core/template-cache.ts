@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { environmentError } from '../../core/errors.ts';
+import { environmentError } from './errors.ts';
 import { scratchFolder } from './scratch-folder.ts';
 
 /**

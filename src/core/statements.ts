@@ -1,0 +1,58 @@
+/** The statements that the databases of a simulated run have executed, and their picture. */
+
+/** A statement of SQL or a command of Redis. Times count from the run's origin. */
+export interface Statement {
+  /** The `id` of the action that it is known to belong to. */
+  readonly action?: number;
+  /** For a statement of no action, such as a worker's: the `id` that is among its values. */
+  readonly mentions?: number;
+  readonly from: string;
+  readonly to: string;
+  /** Numbered in the order of their opening. */
+  readonly connection: number;
+  readonly text: string;
+  readonly parameters: readonly string[];
+  /** The line of the user's code that it comes from: `server.js:40`. */
+  readonly place?: string;
+  /** When the server read it. */
+  readonly arrivedNs: number;
+  /** How long the simulator had held it back before that. */
+  readonly heldNs?: number;
+  /** Absent, like `result`, if the server never answered. */
+  readonly endedNs?: number;
+  readonly result?: string;
+  readonly isError?: true;
+  /** The client never got the result. */
+  readonly isReplyLost?: true;
+  readonly waitedFor?: LockWait;
+}
+
+export interface LockWait {
+  readonly connection: number;
+  /** The holder's statement, such as `COMMIT`; or `error`, `disconnection` or `deadlock`. */
+  readonly until: string;
+}
+
+/** The statements of a few actions side by side, in the order in which they were executed. */
+export interface Interleaving {
+  /** `deposit 17`. */
+  readonly columns: readonly string[];
+  readonly rows: readonly InterleavingRow[];
+}
+
+export interface InterleavingRow {
+  readonly timeNs: number;
+  /** Absent for a fault or a note, which go across all columns. */
+  readonly column?: number;
+  readonly text: string;
+  /** `$1 = 3, $2 = 'paid'`. */
+  readonly parameters?: string;
+  readonly result?: string;
+  /** `api-1 → db, connection 3`. */
+  readonly connection?: string;
+  readonly place?: string;
+  /** Waits and holds. */
+  readonly note?: string;
+  /** An error, or a lost reply. */
+  readonly trouble?: string;
+}

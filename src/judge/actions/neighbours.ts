@@ -1,0 +1,31 @@
+/** The actions that may have interfered with those of a finding. */
+import type { PerformedAction } from '../../core/history/performed-actions.ts';
+import type { Finding } from '../../core/verdict.ts';
+import type { Action } from './action.ts';
+
+/**
+ * For a wrong state or result that names one action: up to two others on its key, those that ran at
+ * the same time first, and then the last ones before it. Returns their ids.
+ */
+export function neighboursOf(
+  { type }: Finding,
+  actions: readonly Action[],
+  performed: readonly PerformedAction[],
+): number[] {
+  const [action] = actions;
+  if (actions.length !== 1 || !['assertion-failed', 'invariant-broken'].includes(type)) return [];
+  const { id, key, fromNs, toNs } = action!;
+  const before = performed.filter(
+    (each) => each.key === key && each.id !== id && each.callNs <= toNs,
+  );
+  // A read explains nothing, and it is usually of the same kind as the action that failed.
+  const isOtherKind = (each: PerformedAction): boolean => each.action !== action!.invoke.f;
+  const weight = (each: PerformedAction): number =>
+    2 * Number(isOtherKind(each)) + Number(each.returnNs >= fromNs);
+  return before
+    .slice(-20)
+    .toReversed()
+    .toSorted((a, b) => weight(b) - weight(a))
+    .slice(0, 2)
+    .map((each) => each.id);
+}
