@@ -75,6 +75,9 @@ export interface ConductorSpec {
   readonly busySeconds: number;
 }
 
+/** The path under which a server finds its `folder`. It is the same in every run. */
+export const ownFolder = '/proc/self/fd/3';
+
 const [requestBytes, eventBytes] = [48, 16];
 
 export class Conductor implements AsyncDisposable {

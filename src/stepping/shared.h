@@ -87,9 +87,14 @@ static inline void wake_process(int process) {
   FOR_EACH_TASK(task) if (task->process == process) make_ready(task);
 }
 
+enum { ALL_PROCESSES = 0 };
+
 /* A task that is woken in vain finds no event, and parks again. */
-static inline void wake_pollers(void) {
-  FOR_EACH_TASK(task) if (task->is_polling) make_ready(task);
+static inline void wake_pollers(int process) {
+  FOR_EACH_TASK(task) {
+    if (task->is_polling && (process == ALL_PROCESSES || task->process == process))
+      make_ready(task);
+  }
 }
 
 static inline void wake_waiters(const void *address) {

@@ -79,7 +79,6 @@ const whenStepped = [
   '--innodb-use-native-aio=0',
   // Its handler of SIGSEGV would replace the one that answers for the cycle counter.
   '--skip-stack-trace',
-  '--socket=',
 ];
 
 function accountsOf({ user = 'root', password, rootPassword, database }: MysqlOptions): Accounts {

@@ -73,7 +73,7 @@ const ownSettings = {
 };
 
 /** These threads would take no turns, or spin while they wait. */
-const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1, dir: 'data' };
+const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
 const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
 
 const fileInContainer = '/etc/dsp-redis.conf';

@@ -15,8 +15,9 @@
 struct connection {
   uint32_t number;
   int fd;
-  /* The task that has read from it last, which is asked first. */
+  /* The task that has read from it last, and its process. Servers do not pass sockets on. */
   struct task *reader;
+  int process;
   /* Input for which the socket had no room yet, and the END or CLOSE that follows it. */
   char *queued;
   size_t length, written;
@@ -66,7 +67,7 @@ void open_connection(const struct request *request) {
   if (epoll_ctl(outputs, EPOLL_CTL_ADD, fd, &readable) != 0) fail("epoll_ctl");
   connections = resize(connections, ++count * sizeof *connections);
   connections[count - 1] = (struct connection){.number = request->connection, .fd = fd};
-  wake_pollers();
+  wake_pollers(FIRST_VIRTUAL_ID);
 }
 
 static bool has_unread_input(int fd) {
@@ -81,18 +82,27 @@ static bool is_polling(const struct task *task) {
 /* True if the input is read, or the server has ended. */
 static bool offer_input(struct connection *connection, struct task *task) {
   if (!is_polling(task)) return false;
+  int process = task->process;
+  if (connection->process != ALL_PROCESSES && process != connection->process) return false;
   give_turn(task);
   if (count == 0) return true;
   if (has_unread_input(connection->fd)) return false;
   connection->reader = task;
+  connection->process = process;
   return true;
 }
 
-/* Which task polls which socket is not known. Asking the last reader first saves most turns. */
+static struct task *newest_task(void) {
+  struct task *newest = NULL;
+  FOR_EACH_TASK(task) if (is_polling(task) && (!newest || task->id > newest->id)) newest = task;
+  return newest;
+}
+
+/* Which task polls which socket is not known. Asking the likeliest first saves most turns. */
 static void wake_reader(struct connection *connection) {
-  struct task *last = connection->reader;
-  if (offer_input(connection, last)) return;
-  FOR_EACH_TASK(task) if (task != last && offer_input(connection, task)) return;
+  struct task *likeliest = connection->reader == NULL ? newest_task() : connection->reader;
+  if (offer_input(connection, likeliest)) return;
+  FOR_EACH_TASK(task) if (task != likeliest && offer_input(connection, task)) return;
 }
 
 /* True if the server has got anything new. */
@@ -106,12 +116,11 @@ static bool write_input(struct connection *connection) {
     wake_reader(connection);
     return true;
   }
+  if (!connection->is_closing && !connection->is_ending) return false;
+  wake_pollers(connection->process);
+  connection->is_ending = false;
   if (connection->is_closing) forget(connection);
-  else if (connection->is_ending) {
-    shutdown(connection->fd, SHUT_WR);
-    connection->is_ending = false;
-  } else return false;
-  wake_pollers();
+  else shutdown(connection->fd, SHUT_WR);
   return true;
 }
 
@@ -166,7 +175,7 @@ bool exchange_bytes(void) {
   bool has_made_room = total >= LARGE_OUTPUT_BYTES || (total > 0 && shared->has_full_socket);
   shared->has_full_socket = false;
   if (shared->tasks[0].is_reaped) return false;
-  if (has_made_room) wake_pollers();
+  if (has_made_room) wake_pollers(ALL_PROCESSES);
   for (size_t i = 0; i < count; i++)
     if (write_input(&connections[i])) return true;
   return has_made_room;

@@ -139,8 +139,8 @@ REPLACES ssize_t send(int fd, const void *bytes, size_t length, int flags) {
 }
 
 REPLACES ssize_t write(int fd, const void *bytes, size_t length) {
-  /* One task wakes another with one byte to a pipe, or with eight to an eventfd. */
-  if (self != NULL && (length == 1 || length == 8)) wake_pollers();
+  /* One thread wakes another with one byte to a pipe, or with eight to an eventfd. */
+  if (self != NULL && (length == 1 || length == 8)) wake_pollers(self->process);
   return note_written(REAL(write)(fd, bytes, length), length);
 }
 

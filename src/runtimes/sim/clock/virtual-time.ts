@@ -5,6 +5,7 @@
  * Promises that depend on the host (a file, a signal) are not waited for, so code that runs in
  * virtual time must not use them.
  */
+import { AsyncResource } from 'node:async_hooks';
 // Not the global one, whose calls by a node are reported as a bypass of Env.
 import { setImmediate } from 'node:timers';
 import { type Cancel, type Clock, nsPerMs, type TrueTimeNs } from '../../../core/time.ts';
@@ -132,8 +133,10 @@ export class VirtualTime {
       if (hasRun) events += 1;
       if (immediates > 0) return;
       if (hasRun) queueTurn();
-      else this.#wake = queueTurn;
+      else this.#wake = wake;
     };
+    // A node may wake the loop, and all later events would count as that node's.
+    const wake = AsyncResource.bind(queueTurn);
     queueTurn();
     return () => {
       isRunning = false;

@@ -22,7 +22,7 @@ const harmless =
 
 /** These loaders are dropped, because the bundler compiles TypeScript itself. */
 const typeScriptLoader =
-  /^(tsx|ts-node|@swc-node\/register|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
+  /^(tsx|ts-node|@swc-node\/register|@oxc-node\/core|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
 
 /** Throws a usage error for an option whose effect is not simulated. `who` names the role. */
 export function nodeOptionsOf(words: readonly string[], who: string): NodeOptions {

@@ -1,4 +1,5 @@
 /** The arguments of sockets, as Node.js accepts them. */
+import type { OnReadOpts } from 'node:net';
 import { codedError } from './system-error.ts';
 
 export interface SocketOptions {
@@ -6,7 +7,7 @@ export interface SocketOptions {
   readonly highWaterMark?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly fd?: number | undefined;
-  readonly onread?: object | undefined;
+  readonly onread?: OnReadOpts | undefined;
 }
 
 export interface ConnectOptions extends SocketOptions {

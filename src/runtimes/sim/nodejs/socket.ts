@@ -15,6 +15,7 @@ import {
 import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
 import { type NodeJsHost, outside } from './host.ts';
 import { freeParser, type WithParser } from './http-parser.ts';
+import { readInto } from './onread.ts';
 import { Segments } from './segments.ts';
 import { SendWindow } from './send-window.ts';
 import {
@@ -79,7 +80,6 @@ export class SimulatedSocket extends Duplex {
   constructor(host: NodeJsHost, options: SocketOptions) {
     const { allowHalfOpen = false, highWaterMark, signal } = options;
     if (options.fd !== undefined) host.refuse('a socket on a file descriptor');
-    if (options.onread !== undefined) host.refuse("a socket's option onread");
     super({
       allowHalfOpen,
       decodeStrings: false,
@@ -88,6 +88,7 @@ export class SimulatedSocket extends Duplex {
       ...(signal === undefined ? {} : { signal }),
     });
     this.#host = host;
+    if (options.onread) readInto(this, options.onread);
   }
 
   /** Serves a connection that a listener has accepted. */

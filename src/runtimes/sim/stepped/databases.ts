@@ -8,7 +8,7 @@ import { addressAt, roleAt } from '../../../core/roles.ts';
 import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import { asOtherUser } from '../../../core/other-user.ts';
 import { steppingTools, wayOut } from '../../../stepping/build.ts';
-import { Conductor } from '../../../stepping/conductor.ts';
+import { Conductor, ownFolder } from '../../../stepping/conductor.ts';
 import { refuseUnsteppable } from '../../../stepping/steppable.ts';
 import { launchSpec } from '../../launch-spec.ts';
 import { temporaryFolder } from '../../leftovers/temporary-folder.ts';
@@ -36,7 +36,8 @@ export async function openDatabases(
     const server = roleAt(spec, node).stepped!;
     const { version, template } = server.prepared(spec.options);
     const { path: folder } = opening.use(temporaryFolder());
-    const { dataFolder, ...launch } = launchIn(folder, spec, node);
+    const [launch, dataFolder] = [launchOf(spec, node), join(folder, 'data')];
+    mkdirSync(join(folder, 'tmp'));
     const fillDisk = (): void => {
       mkdirSync(dataFolder, { mode: 0o700 });
       if (template !== undefined) cpSync(template, dataFolder, { recursive: true });
@@ -61,21 +62,19 @@ export async function openDatabases(
 }
 
 /** The server gets none of dsp's variables, because they differ between runs. */
-function launchIn(folder: string, spec: ClusterSpec, node: NodeId) {
-  const folders = { dataFolder: join(folder, 'data'), temporaryFolder: join(folder, 'tmp') };
-  mkdirSync(folders.temporaryFolder);
+function launchOf(spec: ClusterSpec, node: NodeId) {
   const { command = [], environment } = launchSpec(spec, node, {
     runtime: 'sim',
     listenHost: '0.0.0.0',
     clientAddress: addressAt(node, roleAt(spec, node).ports),
     ipAddressOf: (each) => ipAddressAt(spec.topology.nodes.indexOf(each)),
-    ...folders,
+    dataFolder: join(ownFolder, 'data'),
+    temporaryFolder: join(ownFolder, 'tmp'),
   });
   const words = found(command);
   refuseUnsteppable(words[0]!);
   const { LD_LIBRARY_PATH } = process.env;
   return {
-    dataFolder: folders.dataFolder,
     command: words,
     environment: { TZ: 'UTC', ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }), ...environment },
   };

@@ -1,0 +1,41 @@
+/** The option `onread` of a socket: its data goes into the program's buffer, and not the stream. */
+import type { OnReadOpts } from 'node:net';
+import type { Duplex } from 'node:stream';
+
+export function readInto(socket: Duplex, { buffer, callback }: OnReadOpts): void {
+  const [push, pause, resume] = [
+    socket.push.bind(socket),
+    socket.pause.bind(socket),
+    socket.resume.bind(socket),
+  ];
+  const unread: (Buffer | null)[] = [];
+  let isPaused = false;
+  const deliver = (): void => {
+    while (!isPaused && unread.length > 0 && !socket.destroyed) {
+      const bytes = unread.shift()!;
+      if (bytes === null) return void push(null);
+      const target = typeof buffer === 'function' ? buffer() : buffer;
+      const count = bytes.copy(target);
+      if (count < bytes.length) unread.unshift(bytes.subarray(count));
+      if (callback.call(socket, count, target) === false) isPaused = true;
+    }
+  };
+  socket.push = (bytes: Buffer | null) => {
+    unread.push(bytes);
+    deliver();
+    return unread.length === 0;
+  };
+  socket.pause = () => {
+    isPaused = true;
+    return pause();
+  };
+  socket.resume = () => {
+    isPaused = false;
+    process.nextTick(() => {
+      deliver();
+      if (unread.length === 0) socket._read(0);
+      socket.read(0);
+    });
+    return resume();
+  };
+}
