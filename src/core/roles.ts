@@ -23,6 +23,10 @@ export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
 export const readyMadeRoles = ({ roles }: Pick<System, 'roles'>): readonly string[] =>
   Object.keys(roles).filter((name) => roles[name]!.readyMade);
 
+/** Whether the simulator would run a real database for it. */
+export const hasSteppedRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).some(({ stepped }) => stepped !== undefined);
+
 /** The name of a role in messages and in `--image`: the system's, if it declares no roles. */
 export const nameOfRole = ({ name, plannedRoles }: System, role: string): string =>
   plannedRoles === undefined ? name : role;

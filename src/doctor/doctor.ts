@@ -1,9 +1,10 @@
 /**
- * Checks whether dsp can run on this machine. Nothing is installed or changed; every finding
- * suggests a remedy.
+ * Checks whether dsp can run on this machine. Nothing is installed, and only dsp's cache is
+ * changed; every finding suggests a remedy.
  */
 import { messageOf } from '../core/errors.ts';
 import { probeClocks } from './clocks.ts';
+import { probeDatabases } from './databases.ts';
 import { probeDisk } from './disk.ts';
 import { probeLoopback } from './loopback.ts';
 import { probeServedDisks } from './served-disks.ts';
@@ -46,6 +47,7 @@ const probes: Readonly<Record<string, Probe>> = {
   docker: probeDocker,
   clocks: probeClocks,
   disks: probeServedDisks,
+  databases: probeDatabases,
   runtimes: probeRuntimes,
 };
 

@@ -5,9 +5,10 @@
 import { eachEntry } from '../core/history/entry-columns.ts';
 import { actionsIn } from '../core/history/performed-actions.ts';
 import type { Plan } from '../core/plan.ts';
+import { hasSteppedRoles } from '../core/roles.ts';
 import type { Finding } from '../core/verdict.ts';
 import { actionTeller } from '../judge/actions/action-story.ts';
-import { actionsOf } from '../judge/actions/action.ts';
+import { actionsOf, candidatesOf } from '../judge/actions/action.ts';
 import { neighboursOf } from '../judge/actions/neighbours.ts';
 import { loadSource } from '../judge/load-source.ts';
 import { traceCalls } from '../runtimes/sim/nodejs/calls/trace-calls.ts';
@@ -38,8 +39,9 @@ export async function withCalls(
   if (findings.length === 0) return verdict;
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
   const performed = actionsIn(eachEntry(input.history));
+  const hasDatabases = hasSteppedRoles(definitions.systems[plan.system]!);
   const ids = findings.flatMap((finding) => {
-    const actions = actionsOf(finding, input.history);
+    const actions = (hasDatabases ? candidatesOf : actionsOf)(finding, input.history);
     return [...actions.map(({ id }) => id), ...neighboursOf(finding, actions, performed)];
   });
   const traced = await traceCalls(ids, (useClock) =>

@@ -32,7 +32,7 @@ export const tidyUp: Pass = {
 };
 
 /** Thread t uses node t modulo the number of nodes that serve clients, and must keep its node. */
-function renumbered(plan: ScheduledPlan): ScheduledPlan {
+export function renumbered(plan: ScheduledPlan): ScheduledPlan {
   const { operations } = plan.schedule;
   const used = [
     ...new Set(operations.flatMap(({ thread }) => (typeof thread === 'number' ? thread : []))),

@@ -1,6 +1,7 @@
 /** Reduces a recorded run that failed to the smallest plan with the same failure. */
 import { usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import { hasSteppedRoles } from '../core/roles.ts';
 import { scheduleOf } from '../core/schedule.ts';
 import type { Finding } from '../core/verdict.ts';
 import { judgeRun } from '../run/judge.ts';
@@ -12,6 +13,7 @@ import { hasVerdict } from '../store/run-folder.ts';
 import { openWorker } from '../workers/worker.ts';
 import { evidenceOf, type Evidence } from './evidence.ts';
 import { guesses } from './guesses.ts';
+import { renumbered } from './renumber.ts';
 import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
@@ -72,26 +74,34 @@ export async function shrinkWith(
   { definitions, trials, budgetMs, signal: ended, onProgress }: Omit<ShrinkRunOptions, 'stopNow'>,
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
-  const { nodesMin } = checkPlan(start, definitions).system;
-  const trial = { worker, failure, trials, signal: ended };
-  const part = start.runtime === 'sim' ? await failingPart(failed, trial) : undefined;
+  const { system, workload } = checkPlan(start, definitions);
+  const trial = { worker, failure, trials, signal: ended, isSlow: hasSteppedRoles(system) };
+  // Every client makes a trial after the load. Those of idle clients would race with each other,
+  // and the search would end with twenty trials in place of two actions.
+  const dropsIdleClients = start.runtime === 'sim' && workload.inspections !== undefined;
+  const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
+  const part = start.runtime === 'sim' ? await failingPart(failed, asRun, trial) : undefined;
   const often = part === undefined ? await howOften(start, trial) : 'mostly';
   if (often === undefined) return undefined;
   const signal =
     budgetMs === undefined ? ended : AbortSignal.any([ended, AbortSignal.timeout(budgetMs)]);
-  const stillFails = (candidate: ScheduledPlan, smallest: ScheduledPlan) =>
-    tryCandidate(candidate, often, { ...trial, signal, smallest });
-  const isCut = part !== undefined;
-  const shrunk = await shrink(part ?? start, { nodesMin, isCut, stillFails, signal, onProgress });
-  return { ...shrunk, isSmaller: shrunk.smallest !== start };
+  const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
+    const failing = await tryCandidate(asRun(candidate), often, { ...trial, signal, smallest });
+    return failing && { ...candidate, seed: failing.seed };
+  };
+  const options = { nodesMin: system.nodesMin, isCut: part !== undefined, stillFails, onProgress };
+  const shrunk = await shrink(part ?? start, { ...options, signal });
+  const isSmaller = shrunk.smallest !== start;
+  return { ...shrunk, smallest: isSmaller ? asRun(shrunk.smallest) : start, isSmaller };
 }
 
 async function failingPart(
   { start, evidence }: FailedRun,
+  asRun: (plan: ScheduledPlan) => ScheduledPlan,
   trial: Trials,
 ): Promise<ScheduledPlan | undefined> {
   for (const guess of guesses(start, evidence)) {
-    const failing = await tryCandidate(guess, 'once', trial);
+    const failing = await tryCandidate(asRun(guess), 'once', trial);
     if (failing !== undefined) return failing;
   }
   return undefined;

@@ -20,6 +20,8 @@ export interface Trials {
   readonly trials: number;
   readonly signal: AbortSignal;
   readonly smallest?: ScheduledPlan;
+  /** Whether even a small simulated run takes about a second, as with a database. */
+  readonly isSlow?: boolean;
 }
 
 /**
@@ -42,11 +44,13 @@ export async function howOften(
 export async function tryCandidate(
   candidate: ScheduledPlan,
   often: HowOften,
-  { worker, failure, trials, signal, smallest = candidate }: Trials,
+  { worker, failure, trials, signal, smallest = candidate, isSlow = false }: Trials,
 ): Promise<ScheduledPlan | undefined> {
   const simulated = candidate.runtime === 'sim';
   const mode = simulated ? 'simulate' : 'run';
-  const others = isWorthMore(candidate, smallest) ? otherSeeds(candidate) : [];
+  const others = isWorthMore(candidate, smallest)
+    ? otherSeeds(candidate, isSlow ? 1 : seedsMore)
+    : [];
   const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
   const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
   let failures = 0;
@@ -70,10 +74,11 @@ const isWorthMore = (candidate: ScheduledPlan, smallest: ScheduledPlan): boolean
   return length <= operationsFew || length <= smallest.schedule.operations.length * (1 - boldShare);
 };
 
-function otherSeeds(plan: ScheduledPlan): ScheduledPlan[] {
+function otherSeeds(plan: ScheduledPlan, count: number): ScheduledPlan[] {
   const base = plan.seed.replace(seedSuffix, '');
   const seeds = Array.from({ length: seedsMore }, (_, n) => `${base}~${n + 1}`);
-  return seeds.filter((seed) => seed !== plan.seed).map((seed) => withSeed(plan, seed));
+  const others = seeds.filter((seed) => seed !== plan.seed).slice(0, count);
+  return others.map((seed) => withSeed(plan, seed));
 }
 
 const withSeed = (plan: ScheduledPlan, seed: string): ScheduledPlan => ({ ...plan, seed });

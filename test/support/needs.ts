@@ -8,7 +8,9 @@ import { spawnSync } from 'node:child_process';
 export type Need =
   | 'chromium'
   | 'clocks'
+  | 'compiler'
   | 'compose'
+  | 'conda'
   | 'disks'
   | 'docker'
   | 'etcd'

@@ -58,7 +58,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
       };
     }),
     environment({ runtime }) {
-      if (runtime === 'sim') return { DSP_TRAP_CYCLE_COUNTER: '1' };
+      if (runtime === 'sim') return { DSP_MEASURES_CLOCKS: '1' };
       return runtime === 'docker' ? variablesOf(accounts) : {};
     },
     // Given only flags, each image starts its own server: mysqld or mariadbd.

@@ -35,7 +35,7 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
   // The comparison reads the whole history, so only the first finding of each type gets it.
   const firsts = new Map<string, number | undefined>();
   return (finding) => {
-    const actions = actionsOf(finding, input.history);
+    const actions = actionsOf(finding, input.history, input.statements);
     if (actions.length === 0) return undefined;
     const all = (performed ??= actionsIn(eachEntry(input.history)));
     strikes ??= withOwners(strikesIn(input), all);

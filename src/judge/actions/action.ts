@@ -3,8 +3,10 @@ import { durationText } from '../../core/duration.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../core/history/entry.ts';
 import { actionFindings } from '../../core/sequence.ts';
+import type { Statement } from '../../core/statements.ts';
 import type { Finding } from '../../core/verdict.ts';
 import { answerTo } from '../circumstances.ts';
+import { haveRaced } from './race.ts';
 
 export interface Action {
   readonly invoke: Entry;
@@ -40,17 +42,33 @@ export interface Copy {
 
 const candidatesMax = 50;
 
-/** One action, or two that overlapped, or none for other findings. */
-export function actionsOf({ type, entries }: Finding, history: History): Action[] {
+/** All that the finding names, of which `actionsOf` chooses. */
+export function candidatesOf({ type, entries }: Finding, history: History): Action[] {
   if (!actionFindings.has(type)) return [];
   const named = entries
     .slice(0, candidatesMax)
     .flatMap((index) => actionAt(eachEntry(history, index).next().value, history) ?? []);
-  if (type !== 'invariant-broken') return named.slice(0, 1);
+  return type === 'invariant-broken' ? named : named.slice(0, 1);
+}
+
+/**
+ * One action, or two that overlapped, or none for other findings. Where the statements are known,
+ * two that raced in the database come first.
+ */
+export function actionsOf(
+  finding: Finding,
+  history: History,
+  statements: readonly Statement[] = [],
+): Action[] {
+  const named = candidatesOf(finding, history);
   const pairs = named.flatMap((one, i) =>
     named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
   );
-  const pair = pairs.find((both) => both.every(({ outcome }) => outcome === 'ok')) ?? pairs[0];
+  const acknowledged = pairs.filter((both) => both.every(({ outcome }) => outcome === 'ok'));
+  const pair =
+    acknowledged.find(([one, other]) => haveRaced(one!.id, other!.id, statements)) ??
+    acknowledged[0] ??
+    pairs[0];
   return (pair ?? named.slice(0, 2)).toSorted((a, b) => a.invoke.index - b.invoke.index);
 }
 

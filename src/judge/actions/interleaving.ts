@@ -101,11 +101,11 @@ function rowsOf(
   return [first, { ...again, ...outcomeOf(statement), isContinued: true }];
 }
 
-function outcomeOf({ text, result, isError, isReplyLost }: Statement) {
+function outcomeOf({ from, text, result, isError, isReplyLost }: Statement) {
   const troubles = [
     result === undefined && 'no reply',
     isError && `error ${result}`,
-    isReplyLost && 'the client never got this reply',
+    isReplyLost && `${from} never got this reply`,
   ].filter(Boolean);
   // PostgreSQL answers BEGIN with BEGIN.
   const isEcho =

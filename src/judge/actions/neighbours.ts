@@ -5,7 +5,8 @@ import type { Action } from './action.ts';
 
 /**
  * For a wrong state or result that names one action: up to two others on its key, those that ran at
- * the same time first, and then the last ones before it. Returns their ids.
+ * the same time first, and then the last ones before it. Only those that ran at the same time can
+ * have overwritten an action that is lost. Returns their ids.
  */
 export function neighboursOf(
   { type }: Finding,
@@ -13,11 +14,13 @@ export function neighboursOf(
   performed: readonly PerformedAction[],
 ): number[] {
   const [action] = actions;
-  if (actions.length !== 1 || !['assertion-failed', 'invariant-broken'].includes(type)) return [];
+  const isLost = type === 'acknowledged-but-lost';
+  const isWrong = type === 'assertion-failed' || type === 'invariant-broken';
+  if (actions.length !== 1 || !(isLost || isWrong)) return [];
   const { id, key, fromNs, toNs } = action!;
-  const before = performed.filter(
-    (each) => each.key === key && each.id !== id && each.callNs <= toNs,
-  );
+  const before = performed
+    .filter((each) => each.key === key && each.id !== id && each.callNs <= toNs)
+    .filter((each) => isWrong || each.returnNs >= fromNs);
   // A read explains nothing, and it is usually of the same kind as the action that failed.
   const isOtherKind = (each: PerformedAction): boolean => each.action !== action!.invoke.f;
   const weight = (each: PerformedAction): number =>

@@ -18,8 +18,25 @@ static microseconds slept;
 
 void note_real_wait(int milliseconds) { slept += milliseconds * 1000LL; }
 
-static microseconds wall_now(void) { return shared ? shared->wall : template_date + slept; }
-static microseconds monotonic_now(void) { return shared ? shared->monotonic : slept; }
+/*
+ * MariaDB measures its clocks when it starts, and reads one that stands still for most of a second.
+ * So its clocks start a little behind, and catch up as they are read.
+ */
+static microseconds lag;
+
+void start_clocks_behind(void) { lag = 100000; }
+
+void catch_up_clocks(void) { lag = 0; }
+
+static microseconds next_lag(void) { return lag == 0 ? 0 : (lag -= 5); }
+
+static microseconds wall_now(void) {
+  return shared == NULL ? template_date + slept : shared->wall - next_lag();
+}
+
+static microseconds monotonic_now(void) {
+  return shared == NULL ? slept : shared->monotonic - next_lag();
+}
 
 /* Rounds up, and treats a time that is centuries away as never. */
 microseconds from_timespec(const struct timespec *time) {
@@ -48,7 +65,8 @@ REPLACES int clock_gettime(clockid_t clock, struct timespec *time) {
 }
 
 REPLACES int gettimeofday(struct timeval *restrict time, void *restrict zone) {
-  *time = (struct timeval){wall_now() / PER_SECOND, wall_now() % PER_SECOND};
+  microseconds now = wall_now();
+  *time = (struct timeval){now / PER_SECOND, now % PER_SECOND};
   if (zone != NULL) memset(zone, 0, sizeof(struct timezone));
   return 0;
 }

@@ -43,6 +43,8 @@ microseconds deadline_after(microseconds duration);
 microseconds deadline_at(const struct timespec *time);
 bool is_due(microseconds deadline);
 void note_real_wait(int milliseconds);
+void start_clocks_behind(void);
+void catch_up_clocks(void);
 
 /* chance.c */
 void trap_cycle_counter(void);

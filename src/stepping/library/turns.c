@@ -34,7 +34,10 @@ __attribute__((constructor)) static void join_conductor(void) {
   if (mapped == MAP_FAILED) abort();
   close(SHARED_FD);
   shared = mapped;
-  if (getenv("DSP_TRAP_CYCLE_COUNTER") != NULL) trap_cycle_counter();
+  if (getenv("DSP_MEASURES_CLOCKS") != NULL) {
+    trap_cycle_counter();
+    start_clocks_behind();
+  }
   wait_for_first_turn(&shared->tasks[0]);
 }
 
@@ -57,6 +60,7 @@ static bool has_deliverable_signal(const sigset_t *mask) {
 /* Signals are blocked between turns, so that their handlers run in a turn too. */
 bool park(microseconds deadline, enum wait_kind kind) {
   sigset_t mask = block_signals();
+  catch_up_clocks();
   self->deadline = deadline;
   self->is_polling = kind == FOR_DESCRIPTORS;
   self->state = PARKED;

@@ -8,8 +8,15 @@ const sensitive =
 /** Whether the text names something secret, so that the values beside it may be secret too. */
 export const isSensitive = (text: string): boolean => sensitive.test(text);
 
-const literal =
-  /'(?:[^'\\]|\\.|'')*'?|(\$(?!\d)\w*\$).*?(?:\1|$)|(?<=(?:\b(?:by|password|requirepass|masterauth)|[=(,]) {0,3})"(?:[^"\\]|\\.)*"(?!\s*[.,)]\s*"|\.)|(?<=\)=)\(.*\)/gis;
+/** In double quotes are MySQL's strings, but also names; those are mostly joined by dots. */
+const literals = [
+  /'(?:[^'\\]|\\.|'')*'?/,
+  /(\$(?!\d)\w*\$).*?(?:\1|$)/,
+  /(?<=(?:\b(?:by|password|requirepass|masterauth) {1,3}|[=(,] {0,3}))"(?:[^"\\]|\\.)*"(?!\.)/,
+  // The values in PostgreSQL's `Key (name)=(value)`.
+  /(?<=\)=)\(.*\)/,
+];
+const literal = new RegExp(literals.map(({ source }) => source).join('|'), 'gis');
 
 /** Hides all literals of a sensitive statement or log entry, and known passwords in any other. */
 export function withoutSecrets(text: string, secrets: readonly string[]): string {
