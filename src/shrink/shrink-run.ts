@@ -2,7 +2,7 @@
 import { usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { hasSteppedRoles } from '../core/roles.ts';
-import { scheduleOf } from '../core/schedule.ts';
+import { isFault, scheduleOf } from '../core/schedule.ts';
 import type { Finding } from '../core/verdict.ts';
 import { judgeRun } from '../run/judge.ts';
 import { readHistory } from '../store/read-history.ts';
@@ -75,18 +75,26 @@ export async function shrinkWith(
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
   const { system, workload } = checkPlan(start, definitions);
-  const trial = { worker, failure, trials, signal: ended, isSlow: hasSteppedRoles(system) };
+  const trial = { worker, failure, trials, signal: ended };
+  // With a database even a small run takes a second, so other seeds are spent on the guesses.
+  const isSlow = hasSteppedRoles(system);
   // Every client makes a trial after the load. Those of idle clients would race with each other,
   // and the search would end with twenty trials in place of two actions.
   const dropsIdleClients = start.runtime === 'sim' && workload.inspections !== undefined;
   const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
-  const part = start.runtime === 'sim' ? await failingPart(failed, asRun, trial) : undefined;
+  const part =
+    start.runtime === 'sim' ? await failingPart(failed, asRun, isSlow, trial) : undefined;
   const often = part === undefined ? await howOften(start, trial) : 'mostly';
   if (often === undefined) return undefined;
   const signal =
     budgetMs === undefined ? ended : AbortSignal.any([ended, AbortSignal.timeout(budgetMs)]);
   const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
-    const failing = await tryCandidate(asRun(candidate), often, { ...trial, signal, smallest });
+    const failing = await tryCandidate(asRun(candidate), often, {
+      ...trial,
+      signal,
+      smallest,
+      ...(isSlow && { seedsMore: 2 }),
+    });
     return failing && { ...candidate, seed: failing.seed };
   };
   const options = { nodesMin: system.nodesMin, isCut: part !== undefined, stillFails, onProgress };
@@ -98,10 +106,13 @@ export async function shrinkWith(
 async function failingPart(
   { start, evidence }: FailedRun,
   asRun: (plan: ScheduledPlan) => ScheduledPlan,
+  isSlow: boolean,
   trial: Trials,
 ): Promise<ScheduledPlan | undefined> {
   for (const guess of guesses(start, evidence)) {
-    const failing = await tryCandidate(asRun(guess), 'once', trial);
+    const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;
+    const seeds = isSlow && { seedsMore: isTiny ? 8 : 1 };
+    const failing = await tryCandidate(asRun(guess), 'once', { ...trial, ...seeds });
     if (failing !== undefined) return failing;
   }
   return undefined;

@@ -20,8 +20,8 @@ export interface Trials {
   readonly trials: number;
   readonly signal: AbortSignal;
   readonly smallest?: ScheduledPlan;
-  /** Whether even a small simulated run takes about a second, as with a database. */
-  readonly isSlow?: boolean;
+  /** How many other seeds a simulated candidate may get [4]. */
+  readonly seedsMore?: number;
 }
 
 /**
@@ -44,13 +44,11 @@ export async function howOften(
 export async function tryCandidate(
   candidate: ScheduledPlan,
   often: HowOften,
-  { worker, failure, trials, signal, smallest = candidate, isSlow = false }: Trials,
+  { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: Trials,
 ): Promise<ScheduledPlan | undefined> {
   const simulated = candidate.runtime === 'sim';
   const mode = simulated ? 'simulate' : 'run';
-  const others = isWorthMore(candidate, smallest)
-    ? otherSeeds(candidate, isSlow ? 1 : seedsMore)
-    : [];
+  const others = isWorthMore(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
   const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
   const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
   let failures = 0;
@@ -67,18 +65,16 @@ export async function tryCandidate(
 const operationsFew = 60;
 /** A candidate that removes at least this share is worth additional runs. */
 const boldShare = 1 / 8;
-const seedsMore = 4;
 
 const isWorthMore = (candidate: ScheduledPlan, smallest: ScheduledPlan): boolean => {
   const { length } = candidate.schedule.operations;
   return length <= operationsFew || length <= smallest.schedule.operations.length * (1 - boldShare);
 };
 
-function otherSeeds(plan: ScheduledPlan, count: number): ScheduledPlan[] {
+function otherSeeds(plan: ScheduledPlan, seedsMore: number): ScheduledPlan[] {
   const base = plan.seed.replace(seedSuffix, '');
   const seeds = Array.from({ length: seedsMore }, (_, n) => `${base}~${n + 1}`);
-  const others = seeds.filter((seed) => seed !== plan.seed).slice(0, count);
-  return others.map((seed) => withSeed(plan, seed));
+  return seeds.filter((seed) => seed !== plan.seed).map((seed) => withSeed(plan, seed));
 }
 
 const withSeed = (plan: ScheduledPlan, seed: string): ScheduledPlan => ({ ...plan, seed });

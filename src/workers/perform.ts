@@ -1,4 +1,5 @@
 /** Performs one task in this process. Crashes and hangs are handled by the parent process. */
+import { childrenCpuSeconds } from '../core/children-cpu.ts';
 import { present } from '../core/present.ts';
 import { type Definitions, definitionsFor } from '../run/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
@@ -18,16 +19,17 @@ export interface Stops {
  * cannot be created.
  */
 export async function perform(task: Task, stops: Stops): Promise<Performance> {
-  const before = process.cpuUsage();
+  const [before, ofChildrenBefore] = [process.cpuUsage(), childrenCpuSeconds()];
   const definitions = await definitionsFor(task.plan, process.cwd());
   const { verdict, folder } = await (task.mode === 'simulate'
     ? simulated(task, definitions, stops)
     : runIn(task, definitions, stops));
   const { user, system } = process.cpuUsage(before);
+  const ofDatabases = task.mode === 'simulate' ? childrenCpuSeconds() - ofChildrenBefore : 0;
   return {
     verdict: briefly(verdict),
     ...(folder === undefined ? {} : { folder }),
-    cpuSeconds: (user + system) / 1e6,
+    cpuSeconds: (user + system) / 1e6 + ofDatabases,
     memoryMegabytes: Math.round(process.memoryUsage.rss() / 2 ** 20),
   };
 }

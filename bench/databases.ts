@@ -1,0 +1,97 @@
+/**
+ * Real databases in the simulator: `npm run bench:databases -- [SERVICE…]`, by default the whole
+ * gallery. It needs PostgreSQL, Redis, and `npm install` in `examples/services`.
+ *
+ * First the cost of one run, in CPU seconds of dsp and all its servers. Then, for each service, a
+ * plain campaign until its first failure: simulated, and as processes.
+ */
+import { globSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { configSchema } from '../src/config/schema.ts';
+import { loadConfig } from '../src/config/load.ts';
+import { settingsOf } from '../src/config/settings.ts';
+import { childrenCpuSeconds } from '../src/core/children-cpu.ts';
+import { definitionsWith } from '../src/run/definitions.ts';
+import { makePlan } from '../src/run/plan.ts';
+import { simulate } from '../src/run/simulate.ts';
+import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
+import { isStreamPart } from '../src/runtimes/sim/network/stream-part.ts';
+import { requestDescriber } from '../src/links/replies/describe-request.ts';
+import { openDatabases } from '../src/runtimes/sim/stepped/databases.ts';
+import { topologyOf } from '../src/core/topology.ts';
+import type { NodeId } from '../src/core/ids.ts';
+import type { ClusterSpec } from '../src/core/seams/runtime.ts';
+import { builtDsp } from './built-dsp.ts';
+
+const gallery = join(import.meta.dirname, '../examples/services');
+const all = globSync(`${gallery}/*/dsp.config.ts`).map((path) => basename(dirname(path)));
+const services = process.argv.length > 2 ? process.argv.slice(2) : all.toSorted();
+
+await measureOneRun();
+for (const service of services) {
+  const simulated = await untilFound(service, 'sim');
+  const real = await untilFound(service, 'process');
+  console.log(
+    `${service}: simulated ${simulated.text}; as processes ${real.text}; ${(real.seconds / simulated.seconds).toFixed(1)} times sooner (goal 5)`,
+  );
+}
+
+async function cpuSecondsOf(work: () => Promise<unknown>): Promise<number> {
+  const [own, children] = [process.cpuUsage(), childrenCpuSeconds()];
+  await work();
+  const { user, system } = process.cpuUsage(own);
+  return (user + system) / 1e6 + childrenCpuSeconds() - children;
+}
+
+/** The fixed `lost-update`, without faults, after a first run that loads and compiles. */
+async function measureOneRun(): Promise<void> {
+  const definitions = definitionsWith(await loadConfig(undefined, join(gallery, 'lost-update')));
+  const given = { runtime: 'sim', system: 'wallets', workload: 'deposits', seed: '1' };
+  const option = { fixed: 'true', 'sim.conditions': 'calm' };
+  const config = configSchema.parse({ ...given, option, timeLimit: 15, concurrency: 20 });
+  const plan = makePlan(settingsOf(config), definitions);
+  let statements = 0;
+  await simulate(plan, definitions, {
+    onDelivery({ to, frame }) {
+      const words = to === 'db' && isStreamPart(frame) ? requestDescriber()(frame.bytes) : '';
+      if (words && words !== 'login') statements += 1;
+    },
+  });
+  const seconds = await cpuSecondsOf(() => simulate(plan, definitions));
+  console.log(`${Math.round(statements / seconds)} statements per CPU second (goal 2000)`);
+
+  const system = definitions.systems['wallets']!;
+  const { signal } = new AbortController();
+  await system.roles['db']!.prepare!({ runtime: 'sim', role: 'db', options: {}, signal });
+  const spec = { system, topology: topologyOf(plan), seed: '1', options: {} } as ClusterSpec;
+  const startFresh = async (): Promise<void> => {
+    await using databases = await openDatabases(spec, ['db' as NodeId], () => {});
+    const { conductor } = databases.byNode.get('db' as NodeId)!;
+    conductor.step({ kind: 'start' }, { wallUs: 1e15, monotonicUs: 1e9, chance: 0 });
+  };
+  const rounds = 10;
+  const total = await cpuSecondsOf(async () => {
+    for (let round = 0; round < rounds; round++) await startFresh();
+  });
+  console.log(
+    `a fresh PostgreSQL, and its removal: ${(total / rounds).toFixed(2)} CPU s (goal 0.15)`,
+  );
+}
+
+/** Without a folder for the failed run, which would repeat it twice. */
+async function untilFound(service: string, runtime: string) {
+  using out = temporaryFolder();
+  const flags = `--runtime ${runtime} --seed 1 --seeds 10 --stop-at-first --workers 1 --keep none`;
+  const command = builtDsp('campaign', ...flags.split(' '), '--out', out.path);
+  const [beganMs, before] = [performance.now(), childrenCpuSeconds()];
+  const options = { cwd: join(gallery, service), reject: false };
+  const { exitCode } = await execa(process.execPath, command, options);
+  const seconds = (performance.now() - beganMs) / 1000;
+  const cpu =
+    runtime === 'sim' ? ` (${(childrenCpuSeconds() - before).toFixed(0)} CPU s, goal 20)` : '';
+  return {
+    seconds,
+    text: `${exitCode === 1 ? 'found in' : 'NOT FOUND in'} ${seconds.toFixed(0)} s${cpu}`,
+  };
+}

@@ -1,0 +1,219 @@
+/** Real databases under the simulator. `DSP_TEST_SIZE=50` makes 100 seeds of each. */
+import {
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { installedPaths } from '../../src/core/installed.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { condaPrograms, databaseProject, hasDatabases } from '../support/database-project.ts';
+import { launcher } from '../support/dsp.ts';
+import type { OwnProject } from '../support/own-project.ts';
+import { scaled } from '../support/size.ts';
+
+let project: OwnProject;
+const conda = condaPrograms();
+const ofConda = { PATH: [conda, process.env['PATH']].join(delimiter), DATABASE_IMAGE: 'valkey' };
+const words = (text: string): string[] => text.split(' ');
+const start = (args: readonly string[], env: Record<string, string> = {}) =>
+  execa(process.execPath, [launcher, ...args], {
+    cwd: project.folder,
+    reject: false,
+    all: true,
+    env,
+  });
+const run = (flags: string, env?: Record<string, string>) =>
+  start(words(`test --seed 1 --quiet ${flags}`), env);
+const latest = (name = ''): string => join(project.folder, 'results/latest', name);
+const lines = (name: string) => readFileSync(latest(name), 'utf8').trim().split('\n');
+const alone = '--config servers.config.ts --system';
+
+const scriptFlags = (system: string, statements: readonly string[]): string[] => [
+  ...words(`test --seed 1 --quiet ${alone} ${system} --workload script --nemesis none`),
+  ...words('--concurrency 1 --time-limit 0.1 --operation-timeout-ms 9000000'),
+  `--option=script=${JSON.stringify(statements)}`,
+];
+
+/** The results of the statements, when they first ran. */
+async function resultsOf(system: string, ...statements: readonly string[]): Promise<unknown[]> {
+  const { all } = await start(scriptFlags(system, statements));
+  const first = lines('history.jsonl').find((line) => /"type":"ok","f":"script"/.test(line));
+  expect(first, all).toBeDefined();
+  return JSON.parse(first!).value;
+}
+
+describe.skipIf(!hasDatabases())('a database in the simulator', () => {
+  beforeAll(async () => void (project = await databaseProject()), 600_000);
+  afterAll(() => project[Symbol.dispose]());
+
+  const faults = '--nemesis kill,pause,lost-reply,clock,restart --option restart.target=db';
+  test.for([
+    ['postgres', 'PostgreSQL', {}],
+    ['redis', 'Redis', {}],
+    ['mysql', 'MariaDB', {}],
+    ['postgres', 'PostgreSQL', ofConda],
+    ['redis', 'Valkey', ofConda],
+  ] as const)(
+    'repeats its runs under faults: %s, %s',
+    { timeout: 1_800_000 },
+    async ([system, name, env], { skip }) => {
+      skip(env === ofConda && conda === undefined);
+      const flags = `--workload ${system}-mix --rate 50 ${faults} --check-determinism`;
+      const { exitCode, all } = await run(`${alone} ${system} ${flags} --repeat ${scaled(2)}`, env);
+      expect(exitCode, all).toBe(0);
+      expect(lines('history.jsonl').join()).toMatch(new RegExp(`"servers":\\["db: ${name} \\d`));
+    },
+  );
+
+  test('PostgreSQL has virtual timeouts, a template of the same day, and large results', async () => {
+    expect(
+      await resultsOf(
+        'postgres',
+        "SELECT now() - made BETWEEN '0 s' AND '2 min' AS fresh FROM stamps",
+        'SELECT pg_sleep(100)',
+        "SET statement_timeout = '60 s'",
+        'SELECT pg_sleep(100)',
+        "SELECT 1 AS one FROM (SELECT repeat('x', 3000000)) AS large; SELECT inet_client_addr()",
+      ),
+    ).toEqual([
+      [{ fresh: true }],
+      [{ pg_sleep: '' }],
+      [],
+      ['canceling statement due to statement timeout', null],
+      [{ inet_client_addr: '10.0.1.1' }],
+    ]);
+  });
+
+  test('keys of Redis expire, and MariaDB sleeps, in virtual time', async () => {
+    const commands = ['SET|a|1|EX|60', 'BLPOP|b|59', 'GET|a', 'BLPOP|b|2', 'GET|a'];
+    expect(await resultsOf('redis', ...commands)).toEqual(['OK', null, '1', null, null]);
+    const age = 'SELECT TIMESTAMPDIFF(MINUTE, made, NOW()) AS minutes FROM stamps';
+    expect((await resultsOf('mysql', 'DO SLEEP(600)', age))[1]).toEqual([{ minutes: 11 }]);
+  });
+
+  test.each(['pg', 'mysql2', 'ioredis'])(
+    'keeps what %s has committed through kills',
+    async (driver) => {
+      const { exitCode, all } = await run(
+        `--system with-${driver} --nemesis kill --option kill.target=db`,
+      );
+      expect(exitCode, all).toBe(0);
+      const recoveries = /automatic recovery|crash recovery|DB loaded from/i;
+      expect(lines('nodes/db/stderr.log').join('\n')).toMatch(recoveries);
+    },
+  );
+
+  test('loses what was committed when its disk is emptied', async () => {
+    const flags = '--nemesis kill --option kill.target=db --option kill.disk=empty';
+    const { exitCode, all } = await run(
+      `--system with-ioredis ${flags} --recovery-bound-seconds 3`,
+    );
+    expect([exitCode, all]).toEqual([1, expect.stringContaining('acknowledged and is lost')]);
+  });
+
+  test.each(words('pg postgres knex drizzle typeorm prisma mysql2 ioredis redis'))(
+    'shows the statements of a lost update through %s, and no password',
+    async (driver) => {
+      const flags = '--nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2';
+      const { exitCode, all } = await run(`--system with-${driver} ${flags}`);
+      expect(exitCode, all).toBe(1);
+      const verdict = JSON.parse(lines('verdict.json').join('')) as { findings: Finding[] };
+      const { columns, rows } = verdict.findings[0]!.interleaving!;
+      expect(columns.length).toBeGreaterThan(1);
+      const write = rows.find(({ text }) => /^(UPDATE|H?SET) /i.test(text))!;
+      expect(`${write.text} ${write.parameters}`).toMatch(/'(\d+ )+'/);
+      expect(rows.map(({ place }) => place).join()).toContain(`drivers/${driver}.js:`);
+      const files = globSync(`${latest()}/**`).filter((path) => statSync(path).isFile());
+      expect(files.filter((path) => readFileSync(path, 'utf8').includes('hunter2'))).toEqual([]);
+    },
+  );
+
+  test('a failure shrinks to two requests, whose replay names another version', async () => {
+    await run(
+      '--system with-pg --nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2',
+    );
+    const { all } = await start(words('shrink latest --quiet'));
+    expect(all).toMatch(/after +0 faults, [0-2] operations?,/);
+    expect(lines('history.jsonl').filter((line) => line.includes('"invoke"')).length).toBeLessThan(
+      8,
+    );
+    expect((await start(words('replay latest --quiet'))).all).toContain('the same byte for byte');
+    if (conda === undefined) return;
+    const other = await start(words('replay latest --quiet'), ofConda);
+    expect(other.all).toMatch(/recorded with db: PostgreSQL [\d.]+, and replayed with db: Post/);
+  });
+
+  test.each([
+    [
+      'postgres',
+      'WITH RECURSIVE r AS (SELECT 1 UNION ALL TABLE r) SELECT count(*) FROM r',
+      /db \(PostgreSQL .*\) has computed for 1 s without a pause, for WITH RECURSIVE/,
+    ],
+    ['redis', 'EVAL|while true do end|0', /has computed for 1 s without a pause, for EVAL/],
+    ['postgres', "COPY stamps TO PROGRAM 'true'", /runs a shell command, for COPY stamps/],
+  ])('ends without a verdict when %s gets %s', async (system, statement, message) => {
+    const { exitCode, all } = await start([
+      ...scriptFlags(system, [statement]),
+      '--option=sim.busy-seconds=1',
+    ]);
+    expect([exitCode, all]).toEqual([64, expect.stringMatching(message)]);
+    expect(all).toContain('--runtime process');
+  });
+
+  test('has no faults of disks, and --nemesis all leaves them out', async () => {
+    const { exitCode, all } = await run('--system with-pg --nemesis power-loss');
+    expect([exitCode, all]).toEqual([64, expect.stringContaining('--runtime process')]);
+    const planned = await start(words('campaign --system with-pg --nemesis all --dry-run'));
+    expect(planned.all).toContain('lost-reply');
+    expect(planned.all).not.toMatch(/disk|power/);
+  });
+
+  test('needs a compiler, and says so', async () => {
+    const [bin, cache] = ['bin', 'cache'].map((name) => join(project.elsewhere, name)) as [
+      string,
+      string,
+    ];
+    mkdirSync(bin);
+    symlinkSync(installedPaths('redis-server')[0]!, join(bin, 'redis-server'));
+    const { exitCode, all } = await run(`${alone} redis --workload redis-mix`, {
+      PATH: bin,
+      XDG_CACHE_HOME: cache,
+    });
+    expect([exitCode, all]).toEqual([
+      69,
+      expect.stringMatching(/needs a C compiler.*\n.*--runtime process/),
+    ]);
+  });
+
+  test('leaves no process and no folder when dsp is killed', async () => {
+    const temporary = join(project.elsewhere, 'tmp');
+    mkdirSync(temporary);
+    const args = words(`test ${alone} postgres --workload postgres-mix --time-limit 3000`);
+    const running = start(args, { TMPDIR: temporary });
+    const servers = (): string[] => globSync(`${temporary}/*/*/data/postmaster.pid`);
+    await vi.waitUntil(() => servers().length > 0, { timeout: 120_000 });
+    const folder = join(servers()[0]!, '../..');
+    const users = (): string[] =>
+      readdirSync('/proc').filter((pid) => /^\d+$/.test(pid) && worksIn(pid, folder));
+    expect(users().length).toBeGreaterThan(1);
+    running.kill('SIGKILL');
+    await running;
+    await vi.waitUntil(() => users().length === 0, { timeout: 60_000 });
+    expect(globSync(`${temporary}/*/*.folder-*`)).toEqual([]);
+  });
+});
+
+function worksIn(pid: string, folder: string): boolean {
+  try {
+    return readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
+  } catch {
+    return false;
+  }
+}
