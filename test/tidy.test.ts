@@ -221,7 +221,7 @@ const banned: readonly {
     in: /^(src|nodes)\//,
     // One listens where its API says, as the real one does; the others in a container or simulated.
     except:
-      /^src\/links\/embedded\/|^src\/runtimes\/(docker\/docker-run\.ts$|sim\/(servers\.ts$|nodejs\/))/,
+      /^src\/links\/embedded\/|^src\/runtimes\/(docker\/docker-run\.ts$|sim\/(servers\.ts$|nodejs\/|stepped\/))/,
   },
   {
     what: 'an HTTP server that web pages can drive: `src/core/http.ts` makes one that they cannot',

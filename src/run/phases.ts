@@ -126,9 +126,11 @@ async function loadAndAfter(run: Running): Promise<void> {
   // Runs during the load, because it takes a moment and the first fault comes later.
   const portsSought = cluster.undeclaredPorts?.();
   try {
+    cluster.onLoad?.(true);
     await underLoad(run);
     for (const sought of (await portsSought) ?? []) interpreter.note(undeclaredPort, sought);
   } finally {
+    cluster.onLoad?.(false);
     await phase(run, 'heal', healGenerator(cast.nemeses), stopNow);
   }
   if (!signal.aborted && plan.schedule?.calm !== false) {

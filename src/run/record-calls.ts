@@ -42,7 +42,7 @@ export async function withCalls(
   const hasDatabases = hasSteppedRoles(definitions.systems[plan.system]!);
   const ids = findings.flatMap((finding) => {
     const actions = (hasDatabases ? candidatesOf : actionsOf)(finding, input.history);
-    return [...actions.map(({ id }) => id), ...neighboursOf(finding, actions, performed)];
+    return actions.map(({ id }) => id).concat(neighboursOf(finding, actions, performed));
   });
   const traced = await traceCalls(ids, (useClock) =>
     simulate(plan, definitions, { signal, useClock }),

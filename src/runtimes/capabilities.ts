@@ -84,7 +84,7 @@ export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program'
 const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
   plannedRoles.some(({ name, faults }) => faults && roles[name]!.stepped !== undefined);
 
-/** The faults among these that the runtime cannot inject into this system, or nodes of this kind. */
+/** The faults among these that the runtime cannot inject into this system or kind of node. */
 export const missingCapabilities = (
   { capabilities, programCapabilities, serverCapabilities, isVirtual }: RuntimeTraits,
   target: NodeKind | System,

@@ -1,12 +1,15 @@
 /** Where in the load of a run its failure first showed. */
 import { z } from 'zod';
 import { type Key, phaseProcess, type RecordedHistory } from '../core/history/entry.ts';
+import { actionFindings } from '../core/sequence.ts';
 import { type Finding, lastEntryOf } from '../core/verdict.ts';
 
 export interface Evidence {
   /** Of its operations and trace events, since the load began; ascending, and possibly none. */
   readonly timesNs: readonly number[];
   readonly keys: ReadonlySet<Key>;
+  /** It shows only after the load, when `once` and `invariants` are called. */
+  readonly isInspected?: boolean;
 }
 
 const traced = z.object({ events: z.array(z.object({ timeNs: z.number() })) });
@@ -25,5 +28,8 @@ export function evidenceOf(findings: readonly Finding[], history: RecordedHistor
     timesNs.push(timeNs);
     if (key !== undefined) keys.add(key);
   }
-  return { timesNs: timesNs.map((ns) => Math.max(0, ns - loadNs)).toSorted((a, b) => a - b), keys };
+  const inLoad = timesNs.map((ns) => Math.max(0, ns - loadNs)).toSorted((a, b) => a - b);
+  const { type = '' } = finding ?? {};
+  const isInspected = actionFindings.has(type) && type !== 'assertion-failed';
+  return { timesNs: inLoad, keys, ...(isInspected && { isInspected }) };
 }

@@ -45,3 +45,14 @@ test('no guess is as large as the run, and without evidence in the load there is
     expect(guess.operations.length).toBeLessThan(operations.length);
   expect([around(), around(40e9)]).toEqual([[], []]);
 });
+
+test('guesses keep the phases after the load if `once` or an invariant has found the failure', () => {
+  const calmOf = (isInspected: boolean) =>
+    guesses(plan, { timesNs: [11e9], keys: new Set([0]), isInspected }).map(
+      (each) => each.schedule.calm,
+    );
+  expect([new Set(calmOf(true)), new Set(calmOf(false))]).toEqual([
+    new Set([true]),
+    new Set([false]),
+  ]);
+});

@@ -13,7 +13,8 @@ const marginNs = 0.3 * nsPerSecond;
 const aftermathNs = 5 * nsPerSecond;
 
 /** The smallest first. Each has fewer operations than the plan. */
-export function guesses(plan: ScheduledPlan, { timesNs, keys }: Evidence): ScheduledPlan[] {
+export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[] {
+  const { timesNs, keys, isInspected = false } = evidence;
   const { operations } = plan.schedule;
   const faults = operations.filter(isFault);
   const inLoad = timesNs.filter((ns) => ns <= (operations.at(-1)?.atNs ?? 0));
@@ -21,9 +22,11 @@ export function guesses(plan: ScheduledPlan, { timesNs, keys }: Evidence): Sched
   if (firstNs === undefined) return [];
   const cause = faults.findLast(({ f, atNs }) => f === 'start' && atNs <= firstNs);
   // Final reads show a loss long after the fault that caused it.
-  const calm = plan.schedule.calm && inLoad.length < timesNs.length;
+  const calm = plan.schedule.calm && (isInspected || inLoad.length < timesNs.length);
   const healed = faults.find(({ f, atNs }) => f === 'stop' && atNs > firstNs);
-  const lastNs = calm ? (healed?.atNs ?? firstNs) : inLoad.at(-1)!;
+  // An invariant names many actions, of which the first few usually suffice.
+  const afterNs = isInspected ? firstNs + marginNs : (healed?.atNs ?? firstNs);
+  const lastNs = calm ? afterNs : inLoad.at(-1)!;
   const fromNs = Math.max(0, (cause?.atNs ?? firstNs) - marginNs);
   const around = between(operations, fromNs, lastNs + marginNs);
   const named = new Set(timesNs.map((ns) => ns - fromNs));

@@ -1,4 +1,4 @@
-/** Whether a program can be stepped: glibc's dynamic linker must load it, or nothing is preloaded. */
+/** Whether a program can be stepped: only glibc's dynamic linker preloads the library. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import { environmentError } from '../core/errors.ts';
@@ -6,7 +6,7 @@ import { wayOut } from './build.ts';
 
 /** The ELF header and the program headers are at the start of the file. */
 const headBytes = 4096;
-const interpreterType = 3;
+const [headerBytes, interpreterType] = [56, 3];
 
 export function refuseUnsteppable(program: string): void {
   const why = whyUnsteppable(program);
@@ -22,13 +22,9 @@ export function whyUnsteppable(program: string): string | undefined {
   if (head.toString('latin1', 0, 2) === '#!') return 'it is a script';
   if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01')
     return 'it is not a 64-bit Linux program';
-  const [first, size, count] = [
-    head.readUInt32LE(32),
-    head.readUInt16LE(54),
-    head.readUInt16LE(56),
-  ];
-  const headers = bytesAt(program, first, Math.min(size * count, headBytes));
-  for (let at = 0; size > 0 && at + 56 <= headers.length; at += size) {
+  const [first, count] = [head.readUInt32LE(32), head.readUInt16LE(56)];
+  const headers = bytesAt(program, first, Math.min(headerBytes * count, headBytes));
+  for (let at = 0; at + headerBytes <= headers.length; at += headerBytes) {
     if (headers.readUInt32LE(at) !== interpreterType) continue;
     const [path] = bytesAt(program, headers.readUInt32LE(at + 8), headBytes)
       .toString()

@@ -35,15 +35,15 @@ const latest = (name = ''): string => join(project.folder, 'results/latest', nam
 const lines = (name: string) => readFileSync(latest(name), 'utf8').trim().split('\n');
 const alone = '--config servers.config.ts --system';
 
-const scriptFlags = (system: string, statements: readonly string[]): string[] => [
-  ...words(`test --seed 1 --quiet ${alone} ${system} --workload script --nemesis none`),
-  ...words('--concurrency 1 --time-limit 0.1 --operation-timeout-ms 9000000'),
-  `--option=script=${JSON.stringify(statements)}`,
-];
+const runScript = (system: string, statements: readonly string[], more = '') => {
+  const load = '--concurrency 1 --time-limit 0.1 --operation-timeout-ms 3000000';
+  const flags = `${alone} ${system} --workload script --nemesis none ${load}${more}`;
+  return run(flags, { SCRIPT: JSON.stringify(statements) });
+};
 
 /** The results of the statements, when they first ran. */
 async function resultsOf(system: string, ...statements: readonly string[]): Promise<unknown[]> {
-  const { all } = await start(scriptFlags(system, statements));
+  const { all } = await runScript(system, statements);
   const first = lines('history.jsonl').find((line) => /"type":"ok","f":"script"/.test(line));
   expect(first, all).toBeDefined();
   return JSON.parse(first!).value;
@@ -127,7 +127,7 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
       const verdict = JSON.parse(lines('verdict.json').join('')) as { findings: Finding[] };
       const { columns, rows } = verdict.findings[0]!.interleaving!;
       expect(columns.length).toBeGreaterThan(1);
-      const write = rows.find(({ text }) => /^(UPDATE|H?SET) /i.test(text))!;
+      const write = rows.find(({ text }) => /^(UPDATE |H?SET (?!TRANSACTION))/i.test(text))!;
       expect(`${write.text} ${write.parameters}`).toMatch(/'(\d+ )+'/);
       expect(rows.map(({ place }) => place).join()).toContain(`drivers/${driver}.js:`);
       const files = globSync(`${latest()}/**`).filter((path) => statSync(path).isFile());
@@ -159,10 +159,7 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     ['redis', 'EVAL|while true do end|0', /has computed for 1 s without a pause, for EVAL/],
     ['postgres', "COPY stamps TO PROGRAM 'true'", /runs a shell command, for COPY stamps/],
   ])('ends without a verdict when %s gets %s', async (system, statement, message) => {
-    const { exitCode, all } = await start([
-      ...scriptFlags(system, [statement]),
-      '--option=sim.busy-seconds=1',
-    ]);
+    const { exitCode, all } = await runScript(system, [statement], ' --option sim.busy-seconds=1');
     expect([exitCode, all]).toEqual([64, expect.stringMatching(message)]);
     expect(all).toContain('--runtime process');
   });

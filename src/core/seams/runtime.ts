@@ -104,6 +104,8 @@ export interface Cluster extends AsyncDisposable {
    * counts as durable, because an installation is usually old when the power fails.
    */
   afterSetUp?(): Promise<void>;
+  /** Called when the load begins and ends, for a runtime that injects faults by itself. */
+  onLoad?(isRunning: boolean): void;
   /** The proxy behind the links, for the report: `toxiproxy 2.12.0` or `embedded`. */
   readonly toxiproxy: string;
   /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */

@@ -70,14 +70,12 @@ const ofWorkers = (id: number, all: readonly Statement[]): Column[] =>
 const holderOf = ({ waitedFor, endedNs = 0 }: Statement, all: readonly Statement[]) =>
   all.findLast((each) => each.connection === waitedFor?.connection && each.arrivedNs <= endedNs);
 
-type Row = InterleavingRow & { readonly isContinued?: true };
-
-/** A statement that has waited gets a second row, at the time of its result. */
+/** A statement that has waited gets a second row, without a connection, for its result. */
 function rowsOf(
   statement: Statement,
   column: number,
   holderName: (waiter: Statement) => string,
-): Row[] {
+): InterleavingRow[] {
   const { from, to, text, place, arrivedNs, heldNs, endedNs = arrivedNs, waitedFor } = statement;
   const parameters = statement.parameters.map((value, i) => `$${i + 1} = ${value}`).join(', ');
   const notes = [
@@ -98,7 +96,7 @@ function rowsOf(
       : `, at the other's ${waitedFor.until}`;
   const note = `goes on after ${durationText(endedNs - arrivedNs)}${until}`;
   const again = { timeNs: endedNs, column, text: `${/\S*/.exec(text)![0]} …`, note };
-  return [first, { ...again, ...outcomeOf(statement), isContinued: true }];
+  return [first, { ...again, ...outcomeOf(statement) }];
 }
 
 function outcomeOf({ from, text, result, isError, isReplyLost }: Statement) {
@@ -116,12 +114,11 @@ function outcomeOf({ from, text, result, isError, isReplyLost }: Statement) {
   });
 }
 
-/** A waiter goes on after the statement that has released its lock, in the same instant. */
-function inOrder(rows: readonly Row[]): InterleavingRow[] {
-  const rank = ({ isContinued, trouble }: Row): number => (isContinued ? (trouble ? 1 : 2) : 0);
-  return rows
-    .toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b))
-    .map(({ isContinued: _, ...row }) => row);
+/** In one instant, a waiter goes on after the statement or the error that has released its lock. */
+function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
+  const rank = ({ connection, trouble }: InterleavingRow): number =>
+    connection === undefined ? (trouble ? 1 : 2) : 0;
+  return rows.toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b));
 }
 
 function limited(rows: readonly InterleavingRow[]): readonly InterleavingRow[] {

@@ -159,10 +159,22 @@ function openBackend(
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
       lost: programs.lost,
-      ...(databases?.byNode.size && { servers: databases.versions }),
+      ...(databases?.byNode.size && withDatabases(databases, simulation.network)),
     },
     beforeStop: turnOfEventLoop,
   };
+}
+
+/**
+ * Connections then break by themselves only under load. Otherwise a migration, or a `once` with
+ * hundreds of queries, would fail through no mistake of the user.
+ */
+function withDatabases(
+  { versions }: Databases,
+  network: SimulatedNetwork,
+): Pick<Cluster, 'servers' | 'onLoad'> {
+  network.allowLosses(false);
+  return { servers: versions, onLoad: (isRunning) => network.allowLosses(isRunning) };
 }
 
 /** The number of lines in which an error message is looked for. */

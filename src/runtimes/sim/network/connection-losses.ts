@@ -19,6 +19,8 @@ const msPerHour = 3_600_000;
 export class ConnectionLosses {
   /** The losses until now, without those of probes and of the controller's connections. */
   readonly resets: InjectedReset[] = [];
+  /** While it is false, the times of losses pass without one. */
+  isActive = true;
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #perHour: number;
@@ -47,6 +49,10 @@ export class ConnectionLosses {
   }
 
   readonly #break = (connection: SimulatedConnection): void => {
+    if (!this.isActive) {
+      this.release(connection);
+      return this.schedule(connection);
+    }
     const { from, to } = connection.forward;
     const { process, state } = connection.dialler;
     if (from !== 'controller' && process.isProbe !== true && state !== 'closed') {

@@ -88,6 +88,11 @@ export class SimulatedNetwork {
     return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
   }
 
+  /** Whether connections break by themselves, if the conditions say so. */
+  allowLosses(isAllowed: boolean): void {
+    this.#losses.isActive = isAllowed;
+  }
+
   link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink {
     const outgoing = this.#links.get(from) ?? new Map<SimulatedHostId, SimulatedLink>();
     const existing = outgoing.get(to);

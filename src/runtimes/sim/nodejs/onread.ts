@@ -2,7 +2,8 @@
 import type { OnReadOpts } from 'node:net';
 import type { Duplex } from 'node:stream';
 
-export function readInto(socket: Duplex, { buffer, callback }: OnReadOpts): void {
+export function readInto(socket: Duplex, onread: OnReadOpts): void {
+  const { buffer } = onread;
   const [push, pause, resume] = [
     socket.push.bind(socket),
     socket.pause.bind(socket),
@@ -17,7 +18,8 @@ export function readInto(socket: Duplex, { buffer, callback }: OnReadOpts): void
       const target = typeof buffer === 'function' ? buffer() : buffer;
       const count = bytes.copy(target);
       if (count < bytes.length) unread.unshift(bytes.subarray(count));
-      if (callback.call(socket, count, target) === false) isPaused = true;
+      const goesOn: unknown = onread.callback.call(socket, count, target);
+      if (goesOn === false) isPaused = true;
     }
   };
   socket.push = (bytes: Buffer | null) => {

@@ -14,6 +14,13 @@ export interface TracedCall extends Writable<Omit<ActionCall, 'action' | 'place'
   reply?: string | undefined;
   /** The tracer's count of promises when it was sent. */
   readonly promises: number;
+  /** Whose promises its reply has settled first, in their order. */
+  owners?: Owner[];
+}
+
+export interface Owner {
+  readonly action: number;
+  readonly place: string | undefined;
 }
 
 interface Pending {

@@ -3,6 +3,7 @@ import { clientsHost } from '../../../../core/ids.ts';
 import { present } from '../../../../core/present.ts';
 import type { Statement } from '../../../../core/statements.ts';
 import type { TracedStatement, Tracer } from './cause.ts';
+import type { Owner } from './conversation.ts';
 
 const [transactionMax, mentionsMax] = [20, 4];
 
@@ -15,7 +16,8 @@ export function relevantStatements({ statements: all, wanted, calls }: Tracer): 
     for (const each of transactionOf(statement, byConnection.get(statement.connection)!))
       chosen.set(each, chosen.get(each) ?? mentions);
   };
-  const own = all.filter(({ call }) => wanted.has(call?.action ?? Number.NaN));
+  const owners = ownersOf(all);
+  const own = all.filter((each) => wanted.has(owners.get(each)?.action ?? Number.NaN));
   for (const statement of own) chosen.set(statement, undefined);
   for (const { waitedFor, endedNs = 0 } of own)
     chooseTransaction(
@@ -28,7 +30,26 @@ export function relevantStatements({ statements: all, wanted, calls }: Tracer): 
     const found = ofWorkers.filter((each) => each.arrivedNs >= fromNs && hasValue(each, id));
     for (const statement of found.slice(0, mentionsMax)) chooseTransaction(statement, id);
   }
-  return all.filter((each) => chosen.has(each)).map((each) => recordOf(each, chosen.get(each)));
+  return all
+    .filter((each) => chosen.has(each))
+    .map((each) => recordOf(each, owners.get(each), chosen.get(each)));
+}
+
+/**
+ * A driver may send the commands of several actions in one write. It then settles one promise for
+ * each, in their order.
+ */
+function ownersOf(all: readonly TracedStatement[]): ReadonlyMap<TracedStatement, Owner> {
+  const owners = new Map<TracedStatement, Owner>();
+  for (const [call, statements] of Map.groupBy(all, (each) => each.call)) {
+    if (call?.action === undefined) continue;
+    const settled = call.owners?.slice(0, statements.length) ?? [];
+    const isShared =
+      settled.length === statements.length && new Set(settled.map(({ action }) => action)).size > 1;
+    const ofCall = { action: call.action, place: call.place };
+    statements.forEach((each, index) => owners.set(each, isShared ? settled[index]! : ofCall));
+  }
+  return owners;
 }
 
 const isOfWorker = ({ call, from }: TracedStatement): boolean =>
@@ -53,8 +74,12 @@ function transactionOf(
   return [...before.slice(start), ...after.slice(0, after.findIndex(ends) + 1 || undefined)];
 }
 
-function recordOf({ call, ...statement }: TracedStatement, mentions?: number): Statement {
+function recordOf(
+  { call, ...statement }: TracedStatement,
+  owner: Owner | undefined,
+  mentions: number | undefined,
+): Statement {
   const isLost = statement.result !== undefined && call !== undefined && call.end !== 'replied';
-  const known = present({ action: call?.action, mentions, place: call?.place });
+  const known = present({ action: owner?.action, mentions, place: owner?.place });
   return { ...known, ...statement, ...(isLost && { isReplyLost: true }) };
 }

@@ -10,7 +10,7 @@ import { present } from '../../../../core/present.ts';
 import type { ActionCall } from '../../../../core/simulated-record.ts';
 import type { Statement } from '../../../../core/statements.ts';
 import { causes, notePlace, type Tracer } from './cause.ts';
-import type { TracedCall } from './conversation.ts';
+import type { Owner, TracedCall } from './conversation.ts';
 import { relevantStatements } from './relevant-statements.ts';
 
 /** `run` makes the simulation. It passes the simulation's clock to `useClock` before it starts. */
@@ -38,14 +38,10 @@ export async function traceCalls<T>(
   };
 }
 
-interface Owner {
-  readonly action: number;
-  readonly place: string | undefined;
-  readonly number: number;
-}
+const ownersMax = 64;
 
 function watchPromises(tracer: Tracer): Disposable {
-  const owners = new WeakMap<object, Owner>();
+  const owners = new WeakMap<object, Owner & { readonly number: number }>();
   const stop = promiseHooks.createHook({
     init(promise) {
       if (causes.getStore()?.tracer !== tracer) return;
@@ -58,6 +54,7 @@ function watchPromises(tracer: Tracer): Disposable {
       const { call, atNs } = causes.getStore()?.handling ?? {};
       if (owner === undefined || call === undefined) return;
       if (atNs !== tracer.nowNs() || owner.number > call.promises) return;
+      if ((call.owners ??= []).length < ownersMax) call.owners.push(owner);
       if (owner.action !== call.action || !call.isPlaceSure) call.place = owner.place;
       call.action = owner.action;
       if (tracer.wanted.has(owner.action)) tracer.calls.add(call);

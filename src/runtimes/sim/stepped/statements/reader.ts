@@ -22,7 +22,7 @@ export interface Listener {
   identified(session: number): void;
 }
 
-/** Reads both directions of one connection, in any chunks. It throws on bytes that it cannot read. */
+/** Reads both directions of one connection, in any chunks. Throws on unreadable bytes. */
 export interface Reader {
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
