@@ -27,6 +27,7 @@ import { type Outlook, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
+import { workerSentence } from './worker-story.ts';
 
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
@@ -86,6 +87,9 @@ function told(
       ? stepsOfHistory(each)
       : stepsOfCalls(each, calls[i]!, own?.calls ?? [], strikes),
   );
+  const ofWorker =
+    type === 'took-effect-twice' && workerSentence(action.id, input.statements ?? []);
+  if (ofWorker) return { story: [ofWorker, [request, ...copied].join(' ')], steps };
   if (type === 'took-effect-twice' && own?.calls.length === 2)
     return { story: [...own.sentences, [request, ...copied].join(' ')], steps };
   const ofCalls = new Set(calls.flat().map((call) => strikeAt(call, strikes)));

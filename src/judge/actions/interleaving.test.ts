@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Statement } from '../../core/statements.ts';
 import { interleavingOf } from './interleaving.ts';
 import { haveRaced } from './race.ts';
+import { workerSentence } from './worker-story.ts';
 
 const ms = 1e6;
 const statement = (action: number, atMs: number, text: string, more: Partial<Statement> = {}) => ({
@@ -74,4 +75,18 @@ test('two actions have raced if each read before the other committed', () => {
     statement(2, 9, 'COMMIT'),
   ];
   expect([3, 5].map((at) => haveRaced(1, 2, readingAt(at)))).toEqual([true, false]);
+});
+
+test("a worker's write is named if it has changed a row twice with the same values", () => {
+  const write = { mentions: 7, from: 'worker', parameters: ['7'], result: 'INSERT 1' };
+  const first = statement(1, 0, 'INSERT INTO t', { ...write, isReplyLost: true });
+  const after = (more: Partial<Statement>) =>
+    workerSentence(7, [first, statement(1, 30, 'INSERT INTO t', { ...write, ...more })]);
+  expect(after({})).toBe(
+    'worker ran INSERT INTO t with the value 7 and never got the reply; 30 ms later worker ran it again.',
+  );
+  expect([after({ result: 'INSERT 0' }), after({ parameters: ['7', '8'] })]).toEqual([
+    undefined,
+    undefined,
+  ]);
 });

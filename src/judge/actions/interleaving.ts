@@ -3,6 +3,7 @@ import { durationText } from '../../core/duration.ts';
 import { present } from '../../core/present.ts';
 import type { SequenceStep } from '../../core/sequence.ts';
 import type { Interleaving, InterleavingRow, Statement } from '../../core/statements.ts';
+import { haveRaced } from './race.ts';
 
 const [columnsMax, rowsMax] = [3, 60];
 
@@ -37,7 +38,9 @@ export function interleavingOf(
         ? { name: from, statements: all.filter((each) => each.connection === connection) }
         : ofAction(action),
     );
-  const candidates = [...own, ...workers, ...holders, ...neighbours.map(ofAction)];
+  const racers = neighbours.filter((id) => actions.some((one) => haveRaced(one, id, all)));
+  const others = (racers.length > 0 ? racers : neighbours).map(ofAction);
+  const candidates = [...own, ...workers, ...holders, ...others];
   const columns = [...new Map(candidates.map((column) => [column.name, column])).values()]
     .filter(({ statements }) => statements.length > 0)
     .slice(0, columnsMax);

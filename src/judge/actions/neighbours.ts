@@ -4,7 +4,7 @@ import type { Finding } from '../../core/verdict.ts';
 import type { Action } from './action.ts';
 
 /**
- * For a wrong state or result that names one action: up to two others on its key, those that ran at
+ * For a wrong state or result that names one action: a few others on its key, those that ran at
  * the same time first, and then the last ones before it. Only those that ran at the same time can
  * have overwritten an action that is lost. Returns their ids.
  */
@@ -29,6 +29,6 @@ export function neighboursOf(
     .slice(-20)
     .toReversed()
     .toSorted((a, b) => weight(b) - weight(a))
-    .slice(0, 2)
+    .slice(0, 8)
     .map((each) => each.id);
 }

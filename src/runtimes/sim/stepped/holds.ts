@@ -2,6 +2,7 @@
  * Holds some statements back, so that others overtake their transaction. For the server and its
  * client this is only a slow packet, but it comes where a race is most likely to be lost.
  */
+import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { Random } from '../../../core/random.ts';
 
 const opening = /(?:^|[;,] )(?:BEGIN|START TRANSACTION|WATCH|MULTI)\b/i;
@@ -34,4 +35,29 @@ export class Holds {
     if (fraction >= this.#share) return 0;
     return holdMsMin * (holdMsMax / holdMsMin) ** (fraction / this.#share);
   }
+}
+
+/**
+ * Runs each action after its hold and after those before it, and tells it how long it has waited.
+ * Holds overlap: if they added up, a busy connection would fall ever further behind.
+ */
+export function heldQueue(
+  clock: Pick<Env, 'after' | 'monotonicNow'>,
+): (holdMs: number, act: (heldMs: number) => void) => void {
+  const waiting: { readonly sinceMs: number; isDue: boolean; act(heldMs: number): void }[] = [];
+  const runDue = (): void => {
+    while (waiting[0]?.isDue === true) {
+      const first = waiting.shift()!;
+      first.act(clock.monotonicNow() - first.sinceMs);
+    }
+  };
+  return (holdMs, act) => {
+    const entry = { sinceMs: clock.monotonicNow(), isDue: holdMs === 0, act };
+    waiting.push(entry);
+    if (entry.isDue) return runDue();
+    clock.after(holdMs, () => {
+      entry.isDue = true;
+      runDue();
+    });
+  };
 }

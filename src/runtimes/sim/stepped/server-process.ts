@@ -16,7 +16,7 @@ import type { NetworkConnection } from '../network/network.ts';
 import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
 import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import { Holds } from './holds.ts';
+import { heldQueue, Holds } from './holds.ts';
 import { type Recorder, recorderOf } from './statements/recorder.ts';
 import { withoutSecrets } from './statements/secrets.ts';
 
@@ -69,7 +69,7 @@ export class ServerProcess {
     const [address, clientPort] = [this.#network.addressOf(from), end.diallerPort];
     const holds = new Holds(this.#env.random, this.#database.holdShare);
     const describe = requestDescriber();
-    const inOrder = this.#queue();
+    const inOrder = heldQueue(this.#env);
     this.#connections.set(connection, end);
     this.#recorder?.opened(connection, from, clientPort);
     this.#step({ kind: 'open', connection, argument: port, address, clientPort });
@@ -82,26 +82,12 @@ export class ServerProcess {
       frame: (part) => {
         if (!isStreamPart(part)) return;
         const words = part.bytes.length === 0 ? undefined : describe(part.bytes);
-        const heldMs = holds.holdMs(words, this.#env.monotonicNow());
-        inOrder(heldMs, () => {
+        inOrder(holds.holdMs(words, this.#env.monotonicNow()), (heldMs) => {
           if (part.isReset === true) return close();
           this.#deliver(connection, part, words, heldMs);
         });
       },
       closed: () => inOrder(0, close),
-    };
-  }
-
-  /** Runs each action after its delay, and after those that were queued before it. */
-  #queue(): (delayMs: number, act: () => void) => void {
-    const waiting: (readonly [delayMs: number, act: () => void])[] = [];
-    const runFirst = (): void => {
-      waiting.shift()![1]();
-      if (waiting.length > 0) this.#env.after(waiting[0]![0], runFirst);
-    };
-    return (delayMs, act) => {
-      if (delayMs === 0 && waiting.length === 0) act();
-      else if (waiting.push([delayMs, act]) === 1) this.#env.after(delayMs, runFirst);
     };
   }
 

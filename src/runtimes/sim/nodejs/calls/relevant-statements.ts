@@ -7,6 +7,9 @@ import type { Owner } from './conversation.ts';
 
 const [transactionMax, mentionsMax] = [20, 4];
 
+/** What clients of Redis send when they connect. */
+const handshake = /^(AUTH|HELLO|CLIENT|INFO|PING)\b/;
+
 /** Their own, those of the transactions that they waited for, and workers' that have their ids. */
 export function relevantStatements({ statements: all, wanted, calls }: Tracer): Statement[] {
   const byConnection = Map.groupBy(all, ({ connection }) => connection);
@@ -31,7 +34,7 @@ export function relevantStatements({ statements: all, wanted, calls }: Tracer): 
     for (const statement of found.slice(0, mentionsMax)) chooseTransaction(statement, id);
   }
   return all
-    .filter((each) => chosen.has(each))
+    .filter((each) => chosen.has(each) && !handshake.test(each.text))
     .map((each) => recordOf(each, owners.get(each), chosen.get(each)));
 }
 

@@ -139,7 +139,7 @@ export class Recorder {
     const { text, isError = false, blockedBy } = result;
     // A message may quote a value of the statement.
     const safe = isError && isSensitive ? text.replace(/["'].*/s, hidden) : text;
-    statement.result = shortened(safe, resultCharsMax);
+    statement.result = shortened(safe.replaceAll(/\s+/g, ' '), resultCharsMax);
     statement.endedNs = this.#tracer.nowNs();
     if (isError) statement.isError = true;
     const blocker = blockedBy && this.#connections.values().find((c) => c.session === blockedBy);
