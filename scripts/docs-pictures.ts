@@ -31,6 +31,12 @@ await symlink(root, join(shop, 'node_modules/dsp-harness'));
 await symlink(join(root, 'node_modules/express'), join(shop, 'node_modules/express'));
 const lostReply = '--nemesis lost-reply --option sim.conditions=calm --time-limit 5';
 await dsp(`test --runtime sim ${lostReply} --seed 2 --no-shrink --quiet`, shop);
+// Needs PostgreSQL, and `npm install` in the gallery.
+const race = '--nemesis none --time-limit 1 --option sim.conditions=calm --seed 1';
+await dsp(
+  `test --runtime sim ${race} --no-shrink --quiet --out ${scratch}/sql`,
+  join(root, 'examples/services/lost-update'),
+);
 
 const pictures: readonly (readonly [name: string, report: string, part: string])[] = [
   ['stale-read', 'run/latest/report.html', '.counterexample'],
@@ -38,6 +44,7 @@ const pictures: readonly (readonly [name: string, report: string, part: string])
   ['cycle', 'cycle.html', '.evidence'],
   ['two-holders', 'lease/latest/report.html', '.periods'],
   ['retried-commit', 'shop/results/latest/report.html', '.sequence'],
+  ['interleaving', 'sql/latest/report.html', '.interleaving'],
 ];
 const browser = await chromium.launch({
   executablePath: process.env['DSP_CHROMIUM'] ?? '/usr/bin/chromium',

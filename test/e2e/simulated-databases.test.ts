@@ -135,6 +135,12 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     },
   );
 
+  test.each(words('pg-boss graphile-worker bullmq redis-semaphore'))('runs %s', async (library) => {
+    const flags = `--system with-${library} --nemesis pause --check-determinism --time-limit 1.5`;
+    const { exitCode, all } = await run(flags);
+    expect(exitCode, all).toBe(0);
+  });
+
   test('a failure shrinks to two requests, whose replay names another version', async () => {
     await run(
       '--system with-pg --nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2',

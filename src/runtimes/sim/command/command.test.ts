@@ -17,11 +17,15 @@ const scripts = {
   loop: 'npm run loop',
   nest: 'nest start',
 };
-mkdirSync(join(folder, 'dist'));
+for (const name of ['dist', 'node_modules/.bin'])
+  mkdirSync(join(folder, name), { recursive: true });
 for (const [name, text] of Object.entries({
   'package.json': `\uFEFF${JSON.stringify({ main: 'dist/main.js', scripts })}`,
   'dist/main.js': '',
   'app.ts': '',
+  'node_modules/.bin/knex': '#!/usr/bin/env node\n',
+  'node_modules/.bin/shim': '#!/bin/sh\n  exec node  "$basedir/../../app.ts" "$@"\n',
+  'node_modules/.bin/native': '\x7fELF',
   'a.env': 'ONE=a\r\nTWO="a # b"\r\nSET=file\r\nNODE_OPTIONS=--import=./third.js\r\n',
   'b.env': 'export ONE=b',
 }))
@@ -36,6 +40,8 @@ test.each([
   ['node --import ./b.js --require=./a.js dist/main', 'dist/main.js', [], ['./a.js', './b.js']],
   ['node --import tsx --loader ts-node/esm app.ts', 'app.ts', [], []],
   ['npx -y tsx app.ts a', 'app.ts', ['a'], []],
+  ['npx knex migrate:latest', 'node_modules/.bin/knex', ['migrate:latest'], []],
+  ['npx shim up', 'app.ts', ['up'], []],
   ['yarn dev', 'app.ts', [], []],
   ['node --run dev -- a', 'app.ts', ['a'], []],
   ['npm start', 'dist/main.js', ['--port', '80', 'a b'], ['./first.js']],
@@ -67,6 +73,7 @@ test.each([
   ['npm run built', 'runs the script "prebuilt" first'],
   ['npm run none', 'which package.json does not have'],
   ['npm run loop', 'is started by npm'],
+  ['npx native', 'is started by native'],
   ['npm run nest', 'is started by nest'],
 ])('%s is refused', (line, words) => {
   expect(() => parsed(line)).toThrow(words);

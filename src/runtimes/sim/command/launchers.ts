@@ -1,6 +1,6 @@
 /** Finds the call of Node.js behind a command such as `npm start` or `tsx server.ts`. */
-import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { shellWords } from '../../../core/shell-words.ts';
 import { usageError } from '../../../core/errors.ts';
 
@@ -44,10 +44,24 @@ export function nodeCallOf(
     return { words: without(rest, /^(watch|--no-cache|--clear-screen.*)$/), env };
   if (likeNode.has(program))
     return { words: without(rest, /^(-T|--transpile-only|--esm|--swc|--files)$/), env };
+  const script = packageManagers.has(program) ? undefined : programOfPackage(program, cwd);
+  if (script !== undefined) return { words: [script, ...rest], env };
   if (!packageManagers.has(program) || depth === scriptsMax)
     throw refused(`${who} is started by ${first}, and ${onlyNodeJs}`);
-  const [script = '', ...given] = without(without(rest, /^(-s|--silent|run|run-script)$/), /^--$/);
-  return next(scriptCall(script, without(given, /^--$/), { env, cwd, who }), 1);
+  const [called = '', ...given] = without(without(rest, /^(-s|--silent|run|run-script)$/), /^--$/);
+  return next(scriptCall(called, without(given, /^--$/), { env, cwd, who }), 1);
+}
+
+/** The file of an installed package's command, such as `knex`, if it is a program for Node.js. */
+function programOfPackage(name: string, folder: string): string | undefined {
+  const link = join(folder, 'node_modules', '.bin', name);
+  if (name === '' || !existsSync(link))
+    return dirname(folder) === folder ? undefined : programOfPackage(name, dirname(folder));
+  const text = readFileSync(link, 'latin1');
+  if (/^#!.*\bnode\b/.test(text)) return realpathSync(link);
+  // pnpm writes a shell script in place of a link.
+  const target = /^\s*exec node +"\$basedir\/(.*?)"/m.exec(text)?.[1];
+  return target && join(dirname(link), target);
 }
 
 /** Leaves out the words at the start that match. */

@@ -69,7 +69,9 @@ export function nodeJsOn(host: NodeJsHost, own: Own, file: string): SimulatedNod
       globals: scope.globals,
       import: importHere,
     } as typeof scope & { import: unknown });
-  makers.set('module', () => nodeModuleOf(loading)).set('vm', () => vmOf(host, evaluate));
+  makers
+    .set('module', () => nodeModuleOf(loading, importLater))
+    .set('vm', () => vmOf(host, evaluate));
   return {
     module: load,
     start: (bundle, process) =>

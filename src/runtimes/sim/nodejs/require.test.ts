@@ -10,6 +10,8 @@ beforeAll(() => {
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
   write('first.cjs', "exports.second = require('./second.cjs'); exports.date = new Date();");
   write('second.cjs', "exports.first = require('./first.cjs'); exports.os = require('os');");
+  write('package.json', '{}');
+  write('loader.js', 'module.exports = (name) => import(name);');
   write('some.json', '{ "a": 1 }');
   write('module.mjs', 'export const a = 1;');
   write('addon.node', '');
@@ -34,6 +36,13 @@ describe('require of a name that is computed', () => {
       console.log(first.second.first === first, first === require('./first.cjs'));
       console.log(first.date.getFullYear(), first.second.os.hostname(), require('./some.json').a);`);
     expect(log).toEqual(['n1: true true', 'n1: 2000 n1 1']);
+  });
+
+  test('gives such a file the simulated import(), as a migration tool needs', async () => {
+    const { log } = await run(`
+      const { default: plugin } = await require('./loader' + '.js')('./plugin.mjs');
+      console.log(plugin.name, plugin.year, Object.keys(require.extensions).join());`);
+    expect(log).toEqual(['n1: n1 2000 .js,.json,.node']);
   });
 
   test('throws what Node.js does for a package that is not installed', async () => {

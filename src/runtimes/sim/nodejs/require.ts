@@ -7,7 +7,7 @@
 import module, { createRequire, isBuiltin } from 'node:module';
 import { dirname, extname } from 'node:path';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { BundleHost } from './bundle.ts';
 import { bundleFor } from './bundles.ts';
 import { nativeAddOn } from './ending.ts';
@@ -55,7 +55,7 @@ export function importOf({ host, builtin }: Loading, hostOf: (file: string) => B
 }
 
 /** `node:module` of one program. */
-export function nodeModuleOf(loading: Loading): NodeModule {
+export function nodeModuleOf(loading: Loading, importFrom: BundleHost['import']): NodeModule {
   const loaded = new Map<string, Module>();
   const requireFrom = (place: string | URL): Require => {
     const real = createRequire(place);
@@ -67,14 +67,21 @@ export function nodeModuleOf(loading: Loading): NodeModule {
       const made: Module = { exports: {}, id: file, filename: file };
       loaded.set(file, made);
       try {
-        evaluate(made, requireFrom(file), loading);
+        evaluate(made, requireFrom(file), importFrom, loading);
       } catch (error) {
         loaded.delete(file);
         throw error;
       }
       return made.exports;
     };
-    return Object.assign(require, { resolve: real.resolve, cache: {}, main: undefined });
+    // Tools such as Knex look here for what can be loaded. Hooks that they add have no effect.
+    const extensions = { '.js'() {}, '.json'() {}, '.node'() {} };
+    return Object.assign(require, {
+      resolve: real.resolve,
+      cache: {},
+      main: undefined,
+      extensions,
+    });
   };
   // These lead to dsp's own modules.
   const exported = Object.entries(module).filter(
@@ -107,22 +114,34 @@ function resolved(real: NodeJS.Require, name: string): string {
   }
 }
 
-function evaluate(made: Module, require: Require, { host, scope }: Loading): void {
+/** What stands before it tells a call of `import` from a method with that name. */
+const importCall = /(?<=(?:\b(?:await|return)|=>|[=(:?&|[])\s*)\bimport\(/g;
+
+function evaluate(
+  made: Module,
+  require: Require,
+  importFrom: BundleHost['import'],
+  { host, scope }: Loading,
+): void {
   const file = made.filename;
   if (extname(file) === '.node') nativeAddOn(file);
   const code = readFileSync(file, 'utf8');
   if (extname(file) === '.json') return void (made.exports = JSON.parse(code));
   if (isModule(file))
     host.refuse(`${file}, an ES module whose name is only known when the program runs,`);
-  const body = code.replace(/^#!.*/, '');
+  const body = code.replace(/^#!.*/, '').replace(importCall, '$dsp.import(');
+  const own = {
+    ...scope,
+    import: (name: unknown) => importFrom({ url: pathToFileURL(file).href }, name),
+  };
   const wrapped = `function (exports, require, module, __filename, __dirname) { ${body}\n}`;
-  const run = scoped(wrapped, file)(scope) as (...given: readonly unknown[]) => void;
+  const run = scoped(wrapped, file)(own) as (...given: readonly unknown[]) => void;
   run.call(made.exports, made.exports, require, made, file, dirname(file));
 }
 
 function isModule(file: string): boolean {
   if (extname(file) !== '.js') return extname(file) === '.mjs';
-  const found = module.findPackageJSON(file);
+  const found = module.findPackageJSON(pathToFileURL(file));
   if (found === undefined) return false;
   return (JSON.parse(readFileSync(found, 'utf8')) as { type?: string }).type === 'module';
 }
