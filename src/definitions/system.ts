@@ -105,7 +105,8 @@ function roleFrom(
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     readyMade: definition.readyMade,
-    stepped: definition.stepped,
+    // A list is not the command of a ready-made role: the user has replaced the server.
+    stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
     url: definition.url?.bind(definition),
   });
   const firstProbe = ports && (clientProbe ?? probe);

@@ -14,7 +14,7 @@ services:
     working_dir: /app/no-idempotency-key
     command: node payments.js
     environment:
-      DATABASE_FILE: /data/payments.db
+      CHARGES_FILE: /data/charges.jsonl
     ports: ['4000']
     volumes:
       - payments:/data

@@ -1,23 +1,27 @@
-/** A mock of a payment provider. Faults kill it too, so it keeps its charges in a file. */
-import { DatabaseSync } from 'node:sqlite';
+/** A mock of a payment provider. It keeps its charges in a file, which survives a kill. */
+import { appendFileSync, readFileSync } from 'node:fs';
 import express from 'express';
 
-const db = new DatabaseSync(process.env.DATABASE_FILE);
-db.exec(`PRAGMA journal_mode = WAL;
-  CREATE TABLE IF NOT EXISTS charges (id INTEGER PRIMARY KEY, key UNIQUE, "order", amount)`);
-
-// A key that is known returns its first charge. Charges without a key never conflict.
-const insert = db.prepare(`INSERT INTO charges (key, "order", amount) VALUES (?, ?, ?)
-  ON CONFLICT (key) DO UPDATE SET key = key RETURNING *`);
+const file = process.env.CHARGES_FILE;
+appendFileSync(file, '');
+const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean);
+const charges = lines.map((line) => JSON.parse(line));
 
 const app = express().use(express.json());
 
 app.post('/charges', (request, response) => {
-  const { order, amount } = request.body;
-  const [charge] = insert.all(request.get('idempotency-key') ?? null, order, amount);
+  const key = request.get('idempotency-key');
+  // A key that is known returns its first charge. Charges without a key never conflict.
+  let charge = key && charges.find((each) => each.key === key);
+  if (!charge) {
+    const { order, amount } = request.body;
+    charge = { id: charges.length + 1, key, order, amount };
+    appendFileSync(file, `${JSON.stringify(charge)}\n`);
+    charges.push(charge);
+  }
   response.status(201).json(charge);
 });
 
-app.get('/charges', (_, response) => response.json(db.prepare('SELECT * FROM charges').all()));
+app.get('/charges', (_, response) => response.json(charges));
 
 app.listen(4000);

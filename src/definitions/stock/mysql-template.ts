@@ -2,13 +2,13 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
+import { cachedTemplate } from '../../core/template-cache.ts';
 import type { Environment } from '../define-system.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';
-import { scratchFolder } from '../../core/scratch-folder.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
-import { cachedTemplate } from '../../core/template-cache.ts';
 
 export interface Accounts {
   readonly rootPassword: string;

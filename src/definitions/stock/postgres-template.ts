@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/installed.ts';
 import { asOtherUser } from '../../core/other-user.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
+import { cachedTemplate } from '../../core/template-cache.ts';
 import { steppingTools } from '../../stepping/build.ts';
 import type { Environment } from '../define-system.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import type { Settings, SqlOptions } from './options.ts';
-import { scratchFolder } from '../../core/scratch-folder.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
-import { cachedTemplate } from '../../core/template-cache.ts';
 
 export interface Account {
   readonly user: string;
