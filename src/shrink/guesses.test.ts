@@ -56,3 +56,15 @@ test('guesses keep the phases after the load if `once` or an invariant has found
     new Set([false]),
   ]);
 });
+
+test('a later fault gets a guess of its own if the failure showed only after the load', () => {
+  const hasPauseAlone = (isInspected: boolean): boolean =>
+    guesses(plan, { timesNs: [3e9], keys: new Set([0]), isInspected }).some(
+      ({ schedule }) =>
+        schedule.operations
+          .filter(isFault)
+          .map(({ thread }) => thread)
+          .join() === 'nemesis:pause',
+    );
+  expect([hasPauseAlone(true), hasPauseAlone(false)]).toEqual([true, false]);
+});

@@ -12,7 +12,7 @@ const marginNs = 0.3 * nsPerSecond;
 /** An operation may prove a failure only later, as a lock does when it is released. */
 const aftermathNs = 5 * nsPerSecond;
 
-/** The smallest first. Each has fewer operations than the plan. */
+/** The likeliest and smallest first. Each has fewer operations than the plan. */
 export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[] {
   const { timesNs, keys, isInspected = false } = evidence;
   const { operations } = plan.schedule;
@@ -41,10 +41,31 @@ export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[
     ...plan,
     schedule: { calm, operations: kept },
   });
+  const later = isInspected ? beforeLaterFaults(operations, lastNs) : [];
   return [bare, ofKeys, thinned(until), until, between(operations, 0, lastNs + aftermathNs)]
     .toSorted((a, b) => a.length - b.length)
     .filter(({ length }, at, all) => length < (all[at + 1] ?? operations).length)
+    .toSpliced(2, 0, ...later)
     .map(planOf);
+}
+
+/**
+ * Work in the background may be lost to a fault long after its action has ended. So these are the
+ * moments before the next fault of each nemesis, with that fault alone.
+ */
+function beforeLaterFaults(
+  operations: readonly ScheduledOperation[],
+  afterNs: number,
+): ScheduledOperation[][] {
+  const starts = operations.filter((each) => isFault(each) && each.f === 'start');
+  const later = Map.groupBy(
+    starts.filter(({ atNs }) => atNs > afterNs),
+    ({ thread }) => thread,
+  );
+  return Array.from(later.values(), ([fault]) => {
+    const alone = operations.filter((each) => !isFault(each) || each === fault);
+    return between(alone, Math.max(0, fault!.atNs - marginNs), fault!.atNs + marginNs / 3);
+  });
 }
 
 const thinnedTo = 40;
