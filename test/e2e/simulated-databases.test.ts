@@ -110,6 +110,22 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     },
   );
 
+  test('has a wrong now() while its clock is wrong, and only then', async () => {
+    const largestErrorMs = async (nemesis: string): Promise<number> => {
+      const flags = `--rate 50 --option sim.conditions=calm --nemesis ${nemesis}`;
+      await run(`${alone} postgres --workload postgres-mix ${flags}`);
+      const errors = lines('history.jsonl').flatMap((line) => {
+        const now = /"now":"([^"]+)"/.exec(line)?.[1];
+        const trueMs = Date.UTC(2000, 0, 1) + JSON.parse(line).timeNs / 1e6;
+        return now === undefined ? [] : [Math.abs(Date.parse(now) - trueMs)];
+      });
+      expect(errors).not.toEqual([]);
+      return Math.max(...errors);
+    };
+    expect(await largestErrorMs('none')).toBeLessThan(10);
+    expect(await largestErrorMs('clock --option clock.mode=offset')).toBeGreaterThan(15);
+  });
+
   test('loses what was committed when its disk is emptied', async () => {
     const flags = '--nemesis kill --option kill.target=db --option kill.disk=empty';
     const { exitCode, all } = await run(
