@@ -82,7 +82,7 @@ export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program'
 
 /** A database in the simulator writes to the real disk. */
 const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
-  plannedRoles.some(({ name, faults }) => faults && roles[name]!.stepped !== undefined);
+  plannedRoles.some(({ name, faults }) => faults && roles[name]?.stepped !== undefined);
 
 /** The faults among these that the runtime cannot inject into this system or kind of node. */
 export const missingCapabilities = (

@@ -69,6 +69,8 @@ export interface SteppedServer {
   /** Its passwords, which are kept out of logs and reports. */
   readonly secrets: readonly string[];
   readonly refusesRoot?: boolean;
+  /** Variables that it needs for its runs to repeat. */
+  readonly environment?: Readonly<Record<string, string>>;
   /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
   prepared(options: OptionValues): { readonly version: string; readonly template?: string };
 }

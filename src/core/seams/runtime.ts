@@ -18,6 +18,7 @@ import type {
   Session,
   System,
 } from './system.ts';
+import type { WithDatabases } from './with-databases.ts';
 
 /** A fault that a nemesis may need. A plan is rejected when its runtime does not support it. */
 export type Capability =
@@ -87,7 +88,7 @@ export interface Runtime<Started extends Cluster = Cluster> {
   start(spec: ClusterSpec, signal: AbortSignal): Promise<Started>;
 }
 
-export interface Cluster extends AsyncDisposable {
+export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly clock: Clock;
   readonly topology: Topology;
   readonly nodes: Nodes;
@@ -104,12 +105,8 @@ export interface Cluster extends AsyncDisposable {
    * counts as durable, because an installation is usually old when the power fails.
    */
   afterSetUp?(): Promise<void>;
-  /** Called when the load begins and ends, for a runtime that injects faults by itself. */
-  onLoad?(isRunning: boolean): void;
   /** The proxy behind the links, for the report: `toxiproxy 2.12.0` or `embedded`. */
   readonly toxiproxy: string;
-  /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */
-  readonly servers?: Readonly<Record<string, string>>;
   /** Which network the nodes are in, for the log, where a runtime has several. */
   readonly network?: string;
   /**

@@ -34,7 +34,11 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
   const accounts = accountsOf(given);
   const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
   const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
-  const stepped = { protocol: 'mysql', secrets: [rootPassword, other.password ?? ''] } as const;
+  const stepped = {
+    protocol: 'mysql',
+    secrets: [rootPassword, other.password ?? ''],
+    environment: { DSP_MEASURES_CLOCKS: '1' },
+  } as const;
   return {
     image: given.image ?? 'mysql:8.4',
     ports: { client: port },
@@ -57,10 +61,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
         ],
       };
     }),
-    environment({ runtime }) {
-      if (runtime === 'sim') return { DSP_MEASURES_CLOCKS: '1' };
-      return runtime === 'docker' ? variablesOf(accounts) : {};
-    },
+    environment: ({ runtime }) => (runtime === 'docker' ? variablesOf(accounts) : {}),
     // Given only flags, each image starts its own server: mysqld or mariadbd.
     container: ({ options }) => ({
       command: flagsOf(settingsOf(given, options)),

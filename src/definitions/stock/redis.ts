@@ -36,7 +36,12 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
     probe: 'redis',
     readyMade: true,
     dataFolder: '/data',
-    stepped: { protocol: 'redis', secrets: [password ?? ''], prepared: () => ({ version }) },
+    stepped: {
+      protocol: 'redis',
+      secrets: [password ?? ''],
+      environment: oneArena,
+      prepared: () => ({ version }),
+    },
     async prepare({ runtime, signal }) {
       if (runtime === 'docker') return;
       const server = findRedis(given.image);
@@ -50,8 +55,6 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
       const flags = flagsOf(runtime === 'sim' ? { ...own, ...whenStepped } : own);
       return [findRedis(given.image), ...argumentsFor(options), ...flags];
     },
-    // With more arenas, the figures in INFO would depend on the number of processors.
-    environment: ({ runtime }) => (runtime === 'sim' ? oneArena : {}),
     // Given only arguments, each image starts its own server: redis-server or valkey-server.
     container: ({ options }) =>
       file === undefined
@@ -74,6 +77,7 @@ const ownSettings = {
 
 /** These threads would take no turns, or spin while they wait. */
 const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
+/** With more arenas, the figures in INFO would depend on the number of processors. */
 const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
 
 const fileInContainer = '/etc/dsp-redis.conf';

@@ -13,6 +13,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { usesEnv, nameOfRole } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
+import type { WithDatabases } from '../../core/seams/with-databases.ts';
 import { topologyOf } from '../../core/topology.ts';
 import { losesReplies, runtimeTraits } from '../capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
@@ -169,10 +170,7 @@ function openBackend(
  * Connections then break by themselves only under load. Otherwise a migration, or a `once` with
  * hundreds of queries, would fail through no mistake of the user.
  */
-function withDatabases(
-  { versions }: Databases,
-  network: SimulatedNetwork,
-): Pick<Cluster, 'servers' | 'onLoad'> {
+function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
   network.allowLosses(false);
   return { servers: versions, onLoad: (isRunning) => network.allowLosses(isRunning) };
 }

@@ -76,7 +76,12 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
   const { LD_LIBRARY_PATH } = process.env;
   return {
     command: words,
-    environment: { TZ: 'UTC', ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }), ...environment },
+    environment: {
+      TZ: 'UTC',
+      ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }),
+      ...roleAt(spec, node).stepped!.environment,
+      ...environment,
+    },
   };
 }
 

@@ -1,0 +1,7 @@
+/** What only a simulated cluster with real databases has. */
+export interface WithDatabases {
+  /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */
+  readonly servers?: Readonly<Record<string, string>>;
+  /** Called when the load begins and ends: the simulator resets connections only between. */
+  onLoad?(isRunning: boolean): void;
+}
