@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasProgram } from '../../test/support/needs.ts';
+import { processesIn } from '../../test/support/processes-in.ts';
 import { scratchFolder } from '../core/scratch-folder.ts';
 import { compileInto } from './build.ts';
 import { Conductor, type Request, type ServerEvent } from './conductor.ts';
@@ -51,15 +52,6 @@ async function outputOf(name: string, seed?: number): Promise<string> {
   await using started = await scene(name, seed);
   return started.run();
 }
-
-const processesIn = (folder: string): string[] =>
-  readdirSync('/proc').filter((pid) => {
-    try {
-      return readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
-    } catch {
-      return false;
-    }
-  });
 
 describe.skipIf(!hasProgram('compiler', 'cc'))('a stepped program', () => {
   let warnings: string;

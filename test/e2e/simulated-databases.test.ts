@@ -1,13 +1,5 @@
 /** Real databases under the simulator. `DSP_TEST_SIZE=50` makes 100 seeds of each. */
-import {
-  globSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs';
+import { globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
@@ -16,6 +8,7 @@ import type { Finding } from '../../src/core/verdict.ts';
 import { condaPrograms, databaseProject, hasDatabases } from '../support/database-project.ts';
 import { launcher } from '../support/dsp.ts';
 import type { OwnProject } from '../support/own-project.ts';
+import { processesIn } from '../support/processes-in.ts';
 import { scaled } from '../support/size.ts';
 
 let project: OwnProject;
@@ -219,20 +212,10 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     const servers = (): string[] => globSync(`${temporary}/*/*/data/postmaster.pid`);
     await vi.waitUntil(() => servers().length > 0, { timeout: 120_000 });
     const folder = join(servers()[0]!, '../..');
-    const users = (): string[] =>
-      readdirSync('/proc').filter((pid) => /^\d+$/.test(pid) && worksIn(pid, folder));
-    expect(users().length).toBeGreaterThan(1);
+    expect(processesIn(folder).length).toBeGreaterThan(1);
     running.kill('SIGKILL');
     await running;
-    await vi.waitUntil(() => users().length === 0, { timeout: 60_000 });
+    await vi.waitUntil(() => processesIn(folder).length === 0, { timeout: 60_000 });
     expect(globSync(`${temporary}/*/*.folder-*`)).toEqual([]);
   });
 });
-
-function worksIn(pid: string, folder: string): boolean {
-  try {
-    return readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
-  } catch {
-    return false;
-  }
-}

@@ -17,7 +17,7 @@ import { holdShareOf, limitsOf } from '../options.ts';
 import type { Database } from './server-process.ts';
 
 export interface Databases extends AsyncDisposable {
-  readonly byNode: ReadonlyMap<NodeId, Database & { emptyDisk(): boolean }>;
+  readonly byNode: ReadonlyMap<NodeId, Database>;
   /** The servers' names and versions, by node. */
   readonly versions: Readonly<Record<string, string>>;
 }
@@ -29,7 +29,7 @@ export async function openDatabases(
   lose: (error: DspError) => void,
 ): Promise<Databases> {
   await using opening = new AsyncDisposableStack();
-  const byNode = new Map<NodeId, Database & { emptyDisk(): boolean }>();
+  const byNode = new Map<NodeId, Database>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
   for (const node of nodes) {
@@ -49,7 +49,8 @@ export async function openDatabases(
       return hadData;
     };
     const tools = await steppingTools();
-    const launcher = server.refusesRoot && process.getuid?.() === 0 ? found(asOtherUser) : [];
+    const launcher =
+      server.refusesRoot && process.getuid?.() === 0 ? withProgramPath(asOtherUser) : [];
     const conductor = await Conductor.open({ tools, folder, ...launch, launcher, busySeconds });
     opening.use(conductor);
     fillDisk();
@@ -71,7 +72,7 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
     dataFolder: join(ownFolder, 'data'),
     temporaryFolder: join(ownFolder, 'tmp'),
   });
-  const words = found(command);
+  const words = withProgramPath(command);
   refuseUnsteppable(words[0]!);
   const { LD_LIBRARY_PATH } = process.env;
   return {
@@ -86,7 +87,7 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
 }
 
 /** The command with the path of its program. */
-function found([program = '', ...words]: readonly string[]): readonly string[] {
+function withProgramPath([program = '', ...words]: readonly string[]): readonly string[] {
   const [path] = program.includes('/') ? [resolve(program)] : installedPaths(program);
   if (path !== undefined && existsSync(path)) return [path, ...words];
   throw usageError(`--runtime sim: the program ${program} is not installed`, wayOut);

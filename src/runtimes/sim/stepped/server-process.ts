@@ -28,6 +28,8 @@ export interface Database {
   readonly holdShare: number;
   /** Ends the run without a verdict. */
   readonly lose: (error: DspError) => void;
+  /** Resets the data folder of a stopped server to the template. False if it was empty. */
+  readonly emptyDisk: () => boolean;
 }
 
 /** Servers take a monotonic time of 0 for "never", so their host has been up for a while. */
