@@ -105,7 +105,7 @@ function roleFrom(
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     readyMade: definition.readyMade,
-    // A list is not the command of a ready-made role: the user has replaced the server.
+    // A ready-made role's command is a function, so an array means that the user has replaced it.
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
     url: definition.url?.bind(definition),
   });

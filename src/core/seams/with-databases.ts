@@ -2,6 +2,6 @@
 export interface WithDatabases {
   /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */
   readonly servers?: Readonly<Record<string, string>>;
-  /** Called when the load begins and ends: the simulator resets connections only between. */
+  /** Called when the load begins and ends. Random connection resets happen only under load. */
   onLoad?(isRunning: boolean): void;
 }

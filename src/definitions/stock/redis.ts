@@ -75,7 +75,7 @@ const ownSettings = {
   unixsocket: '',
 };
 
-/** These threads would take no turns, or spin while they wait. */
+/** jemalloc's background thread cannot be stepped, and I/O threads spin while they wait. */
 const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
 /** With more arenas, the figures in INFO would depend on the number of processors. */
 const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };

@@ -167,8 +167,8 @@ function openBackend(
 }
 
 /**
- * Connections then break by themselves only under load. Otherwise a migration, or a `once` with
- * hundreds of queries, would fail through no mistake of the user.
+ * With databases, random connection resets happen only under load. Otherwise a migration, or a
+ * `once` with hundreds of queries, would fail through no mistake of the user.
  */
 function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
   network.allowLosses(false);
