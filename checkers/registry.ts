@@ -7,8 +7,10 @@ import { nearestHint } from '../src/core/nearest.ts';
 import { actionsFrom } from './actions/actions.ts';
 import { once } from './actions/once.ts';
 import { serviceInvariants } from './actions/service-invariants.ts';
+import { assertions } from './assertions.ts';
 import { availability } from './availability/checker.ts';
 import { bankFrom } from './bank/bank.ts';
+import { calm } from './calm/calm.ts';
 import { causalFrom } from './causal/causal.ts';
 import { causalTimesFrom } from './causal/causal-times.ts';
 import { type Claim, claimChecker } from './claims/claim.ts';
@@ -122,6 +124,8 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   'log-patterns': { description: logPatternsFrom({}).description, make: logPatternsFrom },
   'unexpected-exits': fixed({ ...unexpectedExits, spec: { checker: 'unexpected-exits' } }),
   leaks: fixed(leaks),
+  assertions: fixed(assertions),
+  calm: fixed(calm),
   ...Object.fromEntries(invariantCheckers.map((checker) => [checker.name, fixed(checker)])),
 };
 

@@ -43,9 +43,9 @@ function refusal(nemesis: Nemesis, options: Options, roles?: readonly PlannedRol
   return 'accepted';
 }
 
-/** duplicate-request strikes actions, not nodes. */
+/** These strike actions and lines of code, not nodes. */
 const all: readonly Nemesis[] = Object.values(nemeses).filter(
-  ({ family }) => family !== 'duplicate-request',
+  ({ family }) => family !== 'duplicate-request' && family !== 'failpoint',
 );
 const aimingAtNodes = all.filter((nemesis) => nemesis !== succession);
 

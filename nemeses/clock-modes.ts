@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../src/core/ids.ts';
 import { logUniform, type Random } from '../src/core/random.ts';
-import type { Clocks } from '../src/core/seams/runtime.ts';
+import type { Clocks } from '../src/core/seams/host-faults.ts';
 import type { ObservedClock } from './clock-readings.ts';
 
 /** The fields of a clock nemesis's `start`, besides its target. */

@@ -8,7 +8,7 @@
  */
 import type { NodeId } from '../src/core/ids.ts';
 import { type Clock, nsPerMs, sleep } from '../src/core/time.ts';
-import type { ClockReading, Clocks } from '../src/core/seams/runtime.ts';
+import type { ClockReading, Clocks } from '../src/core/seams/host-faults.ts';
 
 /** What the readings show. */
 export interface ObservedClock {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Clocks, Cluster } from '../src/core/seams/runtime.ts';
+import type { Clocks } from '../src/core/seams/host-faults.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
 import { nodeIds } from '../src/core/ids.ts';
 import { simulatedClocks } from '../src/runtimes/sim/clock/clocks.ts';
 import { virtualClock } from '../src/runtimes/sim/clock/virtual-time.ts';

@@ -3,7 +3,8 @@
  * plans that need them are refused.
  */
 import { harnessError } from '../src/core/errors.ts';
-import type { Clocks, Cluster, Disks } from '../src/core/seams/runtime.ts';
+import type { Clocks, Disks } from '../src/core/seams/host-faults.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
 
 /** The nodes' clocks; throws if the runtime cannot change them. */
 export function clocksOf({ clocks }: Cluster): Clocks {

@@ -1,7 +1,8 @@
 /** Whether a fault of disks hit something, and the likely cause if it did not. */
 import type { NodeId } from '../src/core/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
-import type { Cluster, DiskActivity } from '../src/core/seams/runtime.ts';
+import type { DiskActivity } from '../src/core/seams/host-faults.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 
 /** What a fault needs to hit besides a disk that is in use. */

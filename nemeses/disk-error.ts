@@ -6,7 +6,7 @@
  * rely only on what it reads after a restart. Healing restarts every node whose disk had errors,
  * including those that kept running.
  */
-import type { DiskErrors } from '../src/core/seams/runtime.ts';
+import type { DiskErrors } from '../src/core/seams/host-faults.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';

@@ -4,7 +4,8 @@
  * A node may reject writes meanwhile, or exit. It must not acknowledge what it could not write, and
  * must take writes again afterwards, without a restart unless it has exited.
  */
-import type { DiskReading, NodeState } from '../src/core/seams/runtime.ts';
+import type { DiskReading } from '../src/core/seams/host-faults.ts';
+import type { NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { hostFaultNemesis } from './host-fault.ts';

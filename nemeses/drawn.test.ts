@@ -32,7 +32,7 @@ describe.each(all)('%s', (family, nemesis) => {
 describe.each(aimed)('the targets of %s', (family, nemesis) => {
   test('are all drawn where nothing is said', () => {
     const seen = new Set(drawn(nemesis).map(({ target }) => target));
-    const names: readonly string[] = /-link$|^lost-reply$/.test(family)
+    const names: readonly string[] = /-link$|^lost-reply$|^late-message$/.test(family)
       ? linkTargetNames
       : targetNames;
     expect([...seen].toSorted()).toEqual(names.toSorted());

@@ -1,6 +1,7 @@
 /** Reads and repairs disks with damage or errors, which may cause a node to exit by itself. */
 import type { NodeId } from '../src/core/ids.ts';
-import type { Cluster, DiskReading, NodeState } from '../src/core/seams/runtime.ts';
+import type { DiskReading } from '../src/core/seams/host-faults.ts';
+import type { Cluster, NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 
 /** The faults of a node's disk, and whether the node is running on it. */

@@ -8,8 +8,10 @@ import { diskDamage } from './disk-damage.ts';
 import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
 import { duplicateRequest } from './duplicate-request.ts';
+import { failpoint } from './failpoint.ts';
 import { flakyLink } from './flaky-link.ts';
 import { kill } from './kill.ts';
+import { lateMessage } from './late-message.ts';
 import { lostReply } from './lost-reply.ts';
 import { membership } from './membership.ts';
 import { narrowLink } from './narrow-link.ts';
@@ -21,6 +23,7 @@ import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
 import { succession } from './succession.ts';
 import { upgrade } from './upgrade.ts';
+import { vanish } from './vanish.ts';
 
 export const nemeses = {
   partition,
@@ -41,6 +44,9 @@ export const nemeses = {
   'disk-error': diskError,
   'disk-full': diskFull,
   'duplicate-request': duplicateRequest,
+  vanish,
+  'late-message': lateMessage,
+  failpoint,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

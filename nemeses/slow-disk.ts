@@ -1,6 +1,6 @@
 /** slow-disk: syncs take as long as on a worn or shared disk. */
 import { logUniform } from '../src/core/random.ts';
-import type { DiskReading } from '../src/core/seams/runtime.ts';
+import type { DiskReading } from '../src/core/seams/host-faults.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';

@@ -4,7 +4,7 @@
  * Programs and entry points keep their places, what several of them use is shared, so that each
  * module is there once in a process.
  */
-import { cp, glob } from 'node:fs/promises';
+import { cp, glob, rm } from 'node:fs/promises';
 import { dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -14,6 +14,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 /** Sources that dsp builds on the user's machine. */
 const copied = [
   'src/runtimes/docker/node.Dockerfile',
+  'src/coverage/recorder.cjs',
   'src/stepping/shared.h',
   'src/stepping/library',
   'src/stepping/conductor',
@@ -27,8 +28,17 @@ export async function buildPackage(folder: string): Promise<void> {
   await Promise.all([
     execa('tsc', options, { cwd: root, preferLocal: true, stdio: 'inherit' }),
     bundle(folder),
+    bundleAssertions(join(folder, 'src/assert')),
     ...copied.map((path) => cp(join(root, path), join(folder, path), { recursive: true })),
   ]);
+  await cp(join(folder, 'src/assert/index.d.ts'), join(folder, 'src/assert/index.d.cts'));
+}
+
+/** One file that a service can load or copy by itself, on any version of Node.js. */
+async function bundleAssertions(folder: string): Promise<void> {
+  await using build = await rolldown({ cwd: root, input: 'src/assert/index.ts', platform: 'node' });
+  await build.write({ file: join(folder, 'index.js') });
+  await build.write({ file: join(folder, 'index.cjs'), format: 'cjs' });
 }
 
 async function bundle(folder: string): Promise<void> {
@@ -40,7 +50,19 @@ async function bundle(folder: string): Promise<void> {
     platform: 'node',
     plugins: [ownUrls()],
   });
-  await build.write({ dir: folder, chunkFileNames: 'src/shared/[name].js' });
+  const { output } = await build.write({
+    dir: folder,
+    chunkFileNames: 'src/shared/[name].js',
+    sourcemap: 'hidden',
+    // The folder is moved to `dist` afterwards.
+    sourcemapPathTransform: (source, map) =>
+      relative(dirname(join(root, 'dist', relative(folder, map))), join(dirname(map), source)),
+  });
+  // Only the coverage of the demo systems needs source maps.
+  const demo = join(root, 'nodes/');
+  for (const chunk of output)
+    if (chunk.type === 'chunk' && !chunk.moduleIds.some((id) => id.startsWith(demo)))
+      await rm(join(folder, `${chunk.fileName}.map`), { force: true });
 }
 
 const withoutEnding = (path: string): string => path.slice(0, -'.ts'.length);
@@ -49,13 +71,18 @@ const withoutEnding = (path: string): string => path.slice(0, -'.ts'.length);
 function ownUrls(): Plugin {
   return {
     name: 'own-urls',
-    transform: (code, id) =>
-      code.replaceAll('import.meta.url', `${placeholder}(${JSON.stringify(placeOf(id))})`),
-    renderChunk: (code, { fileName }) =>
-      code.replace(placeholders, (_, place: string) => {
+    // Both keep every line in its place, and so the source map.
+    transform: (code, id) => ({
+      code: code.replaceAll('import.meta.url', `${placeholder}(${JSON.stringify(placeOf(id))})`),
+      map: null,
+    }),
+    renderChunk: (code, { fileName }) => ({
+      code: code.replace(placeholders, (_, place: string) => {
         const from = posix.relative(dirname(fileName), place);
         return `new URL(${JSON.stringify(from)}, import.meta.url).href`;
       }),
+      map: null,
+    }),
   };
 }
 

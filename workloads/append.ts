@@ -21,6 +21,7 @@ export const append = {
   description: 'transactions that append to lists and read them, judged for an isolation level',
   ...transactional,
   poolsSessions: true,
+  mayOmitWrites: true,
 
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) =>

@@ -75,6 +75,7 @@ export const counter = {
     }),
   },
   poolsSessions: true,
+  mayOmitWrites: true,
 
   generator: (context) =>
     route(

@@ -26,6 +26,7 @@ export const register = {
   },
   calls: registerCalls,
   poolsSessions: true,
+  mayOmitWrites: true,
 
   generator: (context) =>
     route(readersApart, keysInTurn(context.random, registerOperations(context))),

@@ -21,6 +21,7 @@ export const session = {
       'the promised session guarantees, comma-separated (default all four and causality, or what the system promises)',
   },
   calls: registerCalls,
+  mayOmitWrites: true,
 
   generator: (context) => keysInTurn(context.random, registerOperations(context)),
 

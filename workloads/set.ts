@@ -55,6 +55,7 @@ export const set = {
     }),
   },
   poolsSessions: true,
+  mayOmitWrites: true,
 
   generator: ({ random }) =>
     route(

@@ -5,6 +5,7 @@
  * fault counts from its start until it is proved to be undone, for every node and link that its
  * evidence names.
  */
+import { firedNames } from '../../src/core/assertions.ts';
 import { missedFaults } from '../../src/core/fault-effect.ts';
 import { fields } from '../../src/core/fields.ts';
 import { aimOf, sidesOf } from '../../src/core/fault-aim.ts';
@@ -63,10 +64,12 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
   const faults: Disturbance[] = [];
   const missed = missedFaults(marks);
   const undoneNs = new Map<ProcessId, number>();
+  const fired = new Map<ProcessId, string>();
   const actions = [...pairsOf(marks, ({ process }) => isNemesis(process))];
   for (const [invoke, completion] of actions.toReversed()) {
     const { f, process } = invoke;
     if (f === 'stop' && completion?.type === 'ok') undoneNs.set(process, completion.timeNs);
+    if (f === 'stop') fired.set(process, firedNames(completion?.value));
     // A skipped fault has changed nothing.
     if (f !== 'start' || completion?.type === 'fail') continue;
     const evidence = completion && fieldOf(completion, 'evidence');
@@ -74,7 +77,7 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
     const sides = sidesOf(completion?.value);
     faults.push({
       index: invoke.index,
-      what: nameOf(invoke, completion),
+      what: `${nameOf(invoke, completion)} ${fired.get(process) ?? ''}`.trimEnd(),
       ...(sides && { sides }),
       fromNs: invoke.timeNs,
       toNs: undoneNs.get(process) ?? Number.POSITIVE_INFINITY,

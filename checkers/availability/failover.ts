@@ -64,7 +64,7 @@ const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / n
 function isLoss(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
   const { what, touched, missed } = fault;
   if (touched === undefined) return false;
-  if (/^(?:kill|pause)\b/.test(what)) return touched.has(leader);
+  if (/^(?:kill|pause|vanish)\b/.test(what)) return touched.has(leader);
   if (!what.startsWith('partition') || missed) return false;
   const reached = nodes.filter(
     (node) => !(touched.has(`${leader}→${node}`) && touched.has(`${node}→${leader}`)),

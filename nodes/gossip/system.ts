@@ -2,6 +2,8 @@
 import type { System } from '../../src/core/seams/system.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoCalm } from '../demo-calm.ts';
+import { valueLengthMax } from '../kit/values.ts';
 import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
@@ -26,6 +28,15 @@ export const gossip: System<GossipSession> = {
   options: optionsHelp,
   samples: optionSamples,
   varied: { 'fan-out': ['1', '3'], 'snapshot-after-entries': ['10'] },
+  rarePaths: {
+    'update-entries-max': ['10'],
+    'segment-bytes-max': ['1000'],
+    'vanish.connections': ['stay'],
+  },
+  variedWorkloads: ['convergence', 'membership', 'detection'],
+  valueBytesMax: valueLengthMax,
+  failpoints: true,
+  calm: (run) => demoCalm(gossip, run, { agreeWithinSeconds: 8 }),
   checkOptions: readOptions,
   ...demoNodes(
     new URL(`./main${extension}`, import.meta.url),

@@ -4,6 +4,7 @@
  *
  * All input from clients is validated here and nowhere else.
  */
+import { failpoint } from '../../src/assert/index.ts';
 import type { Connection, ConnectionEvents, Frame } from '../sdk/network.ts';
 import type { Call, Reply, ReplyFrame, Request } from './requests.ts';
 
@@ -25,6 +26,7 @@ export function serveRequests<C extends Call>(
     const request = readRequest(received, readCall);
     if (request === undefined) return refuse(connection, received);
     serve(request, (reply) => {
+      if (failpoint('close instead of a reply')) return connection.close();
       const answer: ReplyFrame = { kind: 'answer', id: request.number, ...reply };
       connection.send(answer);
     });

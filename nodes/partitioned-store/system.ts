@@ -7,6 +7,8 @@ import type { NodeStatus, System } from '../../src/core/seams/system.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoCalm } from '../demo-calm.ts';
+import { valueLengthMax } from '../kit/values.ts';
 import { demoNodes } from '../demo-nodes.ts';
 import { coreNodes, isCoreNode } from './layout.ts';
 import { optionSamples, optionsHelp, promises, readOptions } from './options.ts';
@@ -56,6 +58,11 @@ export const partitionedStore: System<PartitionedStoreSession> = {
     partitions: ['3', '200'],
     'move-every-ms': ['100', '1000'],
   },
+  rarePaths: { 'vanish.connections': ['stay'] },
+  variedWorkloads: ['bank', 'write-skew'],
+  valueBytesMax: valueLengthMax,
+  failpoints: true,
+  calm: (run) => demoCalm(partitionedStore, run),
   checkOptions: readOptions,
   ...demoNodes(new URL(`./main${extension}`, import.meta.url), settled),
   connect: (_, { client, node, nodes }) =>

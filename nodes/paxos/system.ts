@@ -4,6 +4,8 @@ import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoCalm } from '../demo-calm.ts';
+import { valueLengthMax } from '../kit/values.ts';
 import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
@@ -25,6 +27,11 @@ export const paxos: System<RegisterSession> = {
   options: optionsHelp,
   samples: optionSamples,
   varied: { 'snapshot-after-entries': ['20', '1000'], 'values-kept': ['64', '1000'] },
+  rarePaths: { 'segment-bytes-max': ['1000'], 'vanish.connections': ['stay'] },
+  variedWorkloads: ['decree', 'counter'],
+  valueBytesMax: valueLengthMax,
+  failpoints: true,
+  calm: (run) => demoCalm(paxos, run),
   checkOptions: readOptions,
   ...demoNodes(new URL(`./main${extension}`, import.meta.url), allKnowOneLeader),
   // The time of ten elections.

@@ -2,6 +2,8 @@
 import type { System } from '../../src/core/seams/system.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { hostClientEnv } from '../sdk/host/client-env.ts';
+import { demoCalm } from '../demo-calm.ts';
+import { valueLengthMax } from '../kit/values.ts';
 import { demoNodes } from '../demo-nodes.ts';
 import { asksForQuorums, checkOptions, optionSamples, optionsHelp, promises } from './options.ts';
 import { nodeParts } from './parts.ts';
@@ -41,6 +43,11 @@ export const quorumStore: System<QuorumStoreSession> = {
   samples: optionSamples,
   promises,
   varied: { 'snapshot-after-entries': ['20', '1000'], 'segment-bytes-max': ['1000', '100000'] },
+  rarePaths: { 'vanish.connections': ['stay'] },
+  variedWorkloads: ['set'],
+  valueBytesMax: valueLengthMax,
+  failpoints: true,
+  calm: (run) => demoCalm(quorumStore, run, { agreeWithinSeconds: 5 }),
   checkOptions,
   ...demoNodes(
     new URL(`./main${extension}`, import.meta.url),

@@ -4,6 +4,8 @@ import { hostClientEnv } from '../sdk/host/client-env.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';
 import { promises, stallSecondsMax } from './promises.ts';
+import { demoCalm } from '../demo-calm.ts';
+import { valueLengthMax } from '../kit/values.ts';
 import { demoNodes } from '../demo-nodes.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
@@ -58,6 +60,21 @@ export const replicatedLog: System<StoreSession> = {
   options: optionsHelp,
   samples: optionSamples,
   varied: { 'batch-entries-max': ['1', '8'], 'segment-bytes-max': ['1000', '100000'] },
+  rarePaths: {
+    'snapshot-after-entries': ['20', '200'],
+    'entries-kept-below-snapshot': ['0', '5'],
+    'request-linger-ms': ['5', '30'],
+    'request-batch-max': ['2'],
+    'requests-in-flight-max': ['2'],
+    'watch-events-max': ['20'],
+    'suspect-at-phi': ['8'],
+    retries: ['3'],
+    'vanish.connections': ['stay'],
+  },
+  variedWorkloads: ['queue', 'unique-ids'],
+  valueBytesMax: valueLengthMax,
+  failpoints: true,
+  calm: (run) => demoCalm(replicatedLog, run),
   checkOptions: readOptions,
   ...demoNodes(new URL(`./main${extension}`, import.meta.url), allKnowOneLeader),
   stallSecondsMax,

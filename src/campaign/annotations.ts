@@ -4,6 +4,7 @@
  */
 import { command } from '../gate/annotations.ts';
 import { verdictWords } from '../gate/judged-run.ts';
+import { verdictIn } from './fingerprint.ts';
 import { groupLine } from './groups.ts';
 import type { CampaignSummary } from './summary.ts';
 
@@ -16,6 +17,9 @@ const failuresMax = 9;
 export function campaignAnnotations(summary: CampaignSummary): string[] {
   const { failures, failuresBeyond, gate } = summary;
   const title = `dsp: ${summary.verdict}: campaign from seed ${summary.seed}`;
+  const unreached = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
+  if (summary.verdict === 'valid' && unreached.length > 0)
+    return [command('error', 'dsp: assertions that no run satisfied', unreached.join('; '))];
   if (summary.verdict === 'valid' || gate?.passed)
     return [command('notice', title, summary.summary)];
   if (gate !== undefined)

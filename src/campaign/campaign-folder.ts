@@ -17,6 +17,7 @@ export const campaignFiles = {
   summaryData: 'summary.json',
   junit: 'junit.xml',
   runs: 'runs',
+  coverage: 'coverage',
 } as const;
 
 const campaignsIn = (outFolder: string): string => join(outFolder, 'campaigns');

@@ -1,8 +1,24 @@
 /** The schemas of `campaign.json` and of the lines of `rows.jsonl`. */
 import { z } from 'zod';
-import { planSchema, stabilitySchema } from '../store/plan-schema.ts';
-import { amount, object, oneOf, text, texts } from '../store/read-json.ts';
-import { countsSchema, findingName, verdictFields } from '../store/verdict-schema.ts';
+import { coverageSchema } from '../coverage/totals.ts';
+import { checksSchema, planSchema, stabilitySchema } from '../store/plan-schema.ts';
+import {
+  amount,
+  count,
+  flag,
+  object,
+  oneOf,
+  text,
+  texts,
+  textsByName,
+} from '../store/read-json.ts';
+import {
+  assertionFields,
+  countsSchema,
+  findingName,
+  goalsSchema,
+  verdictFields,
+} from '../store/verdict-schema.ts';
 import { keeps, seedsMax, type Campaign } from './campaign.ts';
 import type { Row } from './row.ts';
 
@@ -10,12 +26,28 @@ const positive = z.int('a whole number above 0').min(1, 'a whole number above 0'
 
 const textLists = z.array(texts, 'a list of lists of texts');
 
+const choices = z.record(z.string(), texts, 'an object of lists of texts');
+
 const variationSchema = object({
   nodes: z.array(positive, 'a list of whole numbers').exactOptional(),
   clientsPerNode: positive.exactOptional(),
   stability: z.array(stabilitySchema, 'a list of objects').exactOptional(),
   nemeses: textLists.exactOptional(),
-  options: z.record(z.string(), texts, 'an object of lists of texts').exactOptional(),
+  options: choices.exactOptional(),
+  workloads: z
+    .array(
+      object({
+        workload: text,
+        options: textsByName,
+        checks: checksSchema,
+        load: choices,
+        undrawn: texts,
+      }),
+      'a list of objects',
+    )
+    .exactOptional(),
+  briefSeconds: amount.exactOptional(),
+  place: count.exactOptional(),
 });
 
 export const campaignSchema: z.ZodType<Campaign> = object({
@@ -32,6 +64,8 @@ export const campaignSchema: z.ZodType<Campaign> = object({
   shard: object({ index: positive, of: positive }).exactOptional(),
   keep: oneOf(...keeps),
   runSecondsMax: amount,
+  coverage: flag.exactOptional(),
+  goals: z.array(object(assertionFields), 'a list').exactOptional(),
 });
 
 export const rowSchema: z.ZodType<Row> = object({
@@ -44,9 +78,12 @@ export const rowSchema: z.ZodType<Row> = object({
     .array(object({ fingerprint: text, summary: text }), 'a list of objects')
     .exactOptional(),
   counts: countsSchema.exactOptional(),
+  goals: goalsSchema.exactOptional(),
+  coverage: coverageSchema.exactOptional(),
   wallSeconds: amount,
   cpuSeconds: amount,
   memoryMegabytes: amount.exactOptional(),
   folder: text.exactOptional(),
+  isEased: flag.exactOptional(),
   replay: text,
 });

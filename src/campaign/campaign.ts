@@ -3,9 +3,10 @@
  * data, written to its folder before the first run, and determines all runs: so it can be split
  * between machines, and resumed after any interruption.
  */
+import type { Assertion } from '../core/assertions.ts';
 import type { Plan } from '../core/plan.ts';
 import { seedOfRun } from '../config/settings.ts';
-import { variedPlan, type Variation } from './variation.ts';
+import { variedPlan, type Variation, withNemeses } from './variation.ts';
 
 export interface Campaign {
   readonly format: 'dsp-campaign';
@@ -19,6 +20,9 @@ export interface Campaign {
   readonly keep: Keep;
   /** Measured in the host's time. A run that takes longer is ended, and counts as an error. */
   readonly runSecondsMax: number;
+  readonly coverage?: boolean;
+  /** The calls of `sometimes` and `reachable` in the project's sources; absent for none. */
+  readonly goals?: readonly Assertion[];
 }
 
 /** One entry of the matrix: a system with a workload and a nemesis, or a mix of nemeses. */
@@ -74,6 +78,14 @@ export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
   const cell = cells[run % cells.length]!;
   const seed = seedOfRun(seeds.first, Math.floor(run / cells.length) + 1);
   return { cell, plan: variedPlan({ ...cell.plan, seed }, cell.variation) };
+}
+
+/** The run with the cell's time limit and no added family; undefined if it is that already. */
+export function easedRun({ cell, plan }: PlannedRun): PlannedRun | undefined {
+  const { timeLimitSeconds, nemeses: own } = cell.plan;
+  const hasMore = plan.nemeses.length > own.length;
+  if (!hasMore && plan.timeLimitSeconds === timeLimitSeconds) return undefined;
+  return { cell, plan: withNemeses({ ...plan, timeLimitSeconds }, hasMore ? own : plan.nemeses) };
 }
 
 export function* plannedRuns(matrix: Matrix): Generator<PlannedRun> {

@@ -4,6 +4,8 @@
  */
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
+import type { System } from '../core/seams/system.ts';
+import { calmBoundsOf } from '../run/calm-cluster.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { familiesOf } from '../run/families.ts';
 import { makePlan, nemesisOf, withUsualOptions } from '../run/plan.ts';
@@ -11,7 +13,9 @@ import type { Plan } from '../core/plan.ts';
 import { runName } from '../gate/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
+import { isVirtual } from './runtime.ts';
 import { pairsOf, variationOf, type IsFree } from './variation.ts';
+import { type Widening, wideVariation } from './wide-variation.ts';
 
 export interface MatrixEntries {
   /** Each system with its workloads. */
@@ -23,6 +27,8 @@ export interface MatrixEntries {
   readonly nemeses: readonly (readonly string[])[];
   /** Default options, for the runs that read them. */
   readonly usualOptions?: Plan['options'];
+  /** Absent in the selftest, which has fewer cells and varies less. */
+  readonly workloadIs?: Widening['workloadIs'];
 }
 
 /**
@@ -41,38 +47,68 @@ export function cellsOf(
   definitions: Definitions,
   isFree?: IsFree,
 ): Cell[] {
-  const plans = [...entries.systems].flatMap(([system, workloads]) => {
+  const { workloadIs } = entries;
+  const made = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
     const kind = known ? kindOf(known) : 'server';
     return workloads.flatMap((workload) => {
       const families = familiesOf(settings.runtime, kind, known, definitions.workloads[workload]);
-      return entries.nemeses
-        .flatMap((mix) => mixesOf(mix, families))
-        .map((mix) => {
-          const own = { ...settings, system, workload, nemeses: mix };
-          const options = withUsualOptions(own, entries.usualOptions ?? {}, definitions);
-          return makePlan({ ...own, options }, definitions);
-        });
+      const planOf = (nemeses: readonly string[], usual = entries.usualOptions ?? {}): Plan => {
+        const own = { ...settings, system, workload, nemeses };
+        return makePlan(
+          { ...own, options: withUsualOptions(own, usual, definitions) },
+          definitions,
+        );
+      };
+      const plans = entries.nemeses
+        .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined))
+        .map((mix) => planOf(mix));
+      const isAll = entries.nemeses.some((mix) => mix.includes(allNemeses));
+      if (isAll && workloadIs !== undefined && hasCalmBounds(plans[0], known))
+        plans.push(planOf([], { ...entries.usualOptions, 'sim.conditions': 'calm' }));
+      return plans.map((plan) => ({ plan, families }));
     });
   });
   const given = new Set(entries.nemeses.map((mix) => mix.join()));
-  const cells = plans.map((plan): Cell => {
+  const cells = made.map(({ plan, families }, place): Cell => {
     const name = runName(plan);
     if (isFree === undefined) return { name, plan };
-    const variation = variationOf(plan, isFree, definitions);
-    // The mix of all faults is so severe that pairs of them expose other bugs.
-    const isMixOfAll = plan.nemeses.length > 2 && !given.has(plan.nemeses.join());
-    return isMixOfAll
-      ? { name, plan, variation: { nemeses: pairsOf(plan.nemeses), ...variation } }
-      : { name, plan, variation };
+    const base = variationOf(plan, isFree, definitions);
+    const pairs = given.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
+    const mayBeBrief = isFree('timeLimit') && base.stability !== undefined;
+    if (workloadIs !== undefined)
+      return {
+        name,
+        plan,
+        variation: wideVariation(plan, base, { place, workloadIs, mayBeBrief, pairs }, definitions),
+      };
+    const isMix = plan.nemeses.length > 2 && pairs.length > 0;
+    return { name, plan, variation: isMix ? { nemeses: pairs, ...base } : base };
   });
   return [...new Map(cells.map((cell) => [cell.name, cell])).values()];
 }
 
+/** One family gets a second. The mix of all is so severe that pairs of it expose other bugs. */
+function pairsFor(own: readonly string[], all: readonly string[]): readonly (readonly string[])[] {
+  if (own.length === 1) return pairsOf(all).filter((pair) => pair.includes(own[0]!));
+  return own.length > 2 ? pairsOf(own) : [];
+}
+
+/** The short time before the first fault says little about these bounds. */
+function hasCalmBounds(plan: Plan | undefined, system: System | undefined): boolean {
+  if (plan === undefined || system === undefined) return false;
+  const { responseMsMax, failureShareMax } = calmBoundsOf(plan, system, isVirtual(plan));
+  return (responseMsMax ?? failureShareMax) !== undefined;
+}
+
+/** No planted bug needs these, so the selftest has them only together with others. */
+const onlyInMixes = new Set(['vanish', 'late-message', 'failpoint']);
+
 function mixesOf(
   mix: readonly string[],
   possible: readonly string[],
+  hasEveryFamily: boolean,
 ): readonly (readonly string[])[] {
   if (!mix.includes(allNemeses)) {
     const families = mix.filter((family) => family !== 'none');
@@ -84,5 +120,6 @@ function mixesOf(
       `--nemesis: ${allNemeses} cannot be combined with other families`,
       `--nemesis ${allNemeses}`,
     );
-  return [...possible.map((family) => [family]), ...(possible.length > 1 ? [possible] : [])];
+  const alone = possible.filter((family) => hasEveryFamily || !onlyInMixes.has(family));
+  return [...alone.map((family) => [family]), ...(possible.length > 1 ? [possible] : [])];
 }

@@ -1,5 +1,7 @@
 /** Applies a policy to all runs of a command, and lists what is new, known and gone. */
-import { isError } from './fingerprint.ts';
+import type { Assertion } from '../core/assertions.ts';
+import { type FailureKind, isError } from './fingerprint.ts';
+import { goalFingerprint } from './goals.ts';
 import { kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 import type { KnownLine } from './known-file.ts';
 import { fails, linesFor, type Policy } from './policy.ts';
@@ -20,7 +22,7 @@ export interface Gate {
 export interface OpenGate {
   add(run: GroupedRun): void;
   /** Runs that were not made are never excused, so only a complete command passes. */
-  result(groups: readonly FailureGroup[], isComplete: boolean): Gate;
+  result(groups: readonly FailureGroup[], isComplete: boolean, unmet?: readonly Assertion[]): Gate;
 }
 
 /** Judges each run, because an older line may match some runs of a group and not others. */
@@ -28,19 +30,22 @@ export function openGate(policy: Policy): OpenGate {
   const [failing, unlisted] = [new Set<string>(), new Set<string>()];
   const [used, inexact] = [new Set<KnownLine>(), new Set<KnownLine>()];
   const textsOf = (lines: readonly KnownLine[]) => [...new Set(lines.map(textOf))];
+  const judge = (kind: FailureKind): void => {
+    const lines = linesFor(kind, policy);
+    if (fails(kind, policy)) failing.add(kind.fingerprint);
+    if (lines.length === 0) unlisted.add(kind.fingerprint);
+    for (const line of lines) used.add(line);
+    if (lines.some(({ readings }) => readings.includes(kind.fingerprint))) return;
+    for (const line of lines) inexact.add(line);
+  };
   return {
-    add(run) {
-      for (const kind of kindsOfRun(run)) {
-        const lines = linesFor(kind, policy);
-        if (fails(kind, policy)) failing.add(kind.fingerprint);
-        if (lines.length === 0) unlisted.add(kind.fingerprint);
-        for (const line of lines) used.add(line);
-        if (lines.some(({ readings }) => readings.includes(kind.fingerprint))) continue;
-        for (const line of lines) inexact.add(line);
-      }
-    },
-    result(groups, isComplete) {
-      const seen = groups.map(({ fingerprint }) => fingerprint);
+    add: (run) => kindsOfRun(run).forEach(judge),
+    result(groups, isComplete, unmet = []) {
+      const unreached = [...new Set(unmet.map(goalFingerprint))]
+        .map((fingerprint) => ({ fingerprint, summary: '' }))
+        .filter((kind) => fails(kind, policy) || linesFor(kind, policy).length > 0);
+      unreached.forEach(judge);
+      const seen = [...groups, ...unreached].map(({ fingerprint }) => fingerprint);
       return {
         passed: isComplete && failing.size === 0,
         failing: seen.filter((each) => failing.has(each)),

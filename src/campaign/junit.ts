@@ -12,7 +12,28 @@ import type { Row } from './row.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */
 export const campaignJunit = (summary: CampaignSummary, folder: string): string =>
-  suitesXml(summary.cells.map((cell) => suiteOf(cell, summary, folder)));
+  suitesXml([
+    ...summary.cells.map((cell) => suiteOf(cell, summary, folder)),
+    ...unreached(summary),
+  ]);
+
+/** Only those that fail the gate. */
+function unreached({ gate, seed }: CampaignSummary): Suite[] {
+  const failing = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
+  const message = 'no run satisfied this assertion';
+  const cases = failing.map((name): Case => ({
+    name,
+    seconds: 0,
+    outcome: 'error',
+    type: 'unreached',
+    message,
+    text: '',
+  }));
+  const name = 'assertions';
+  return cases.length === 0
+    ? []
+    : [{ name, className: name, seconds: 0, properties: { seed }, cases }];
+}
 
 function suiteOf(cell: CellSummary, summary: CampaignSummary, folder: string): Suite {
   const failures = summary.failures.filter((row) => row.cell === cell.name);

@@ -7,7 +7,7 @@ import { plannedRun, type Campaign } from './campaign.ts';
 import { makeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
-import { memoryMegabytesOf } from './runtime.ts';
+import { isVirtual, memoryMegabytesOf } from './runtime.ts';
 
 export const localRuns =
   (workers: number): RowSource =>
@@ -22,5 +22,8 @@ export const localRuns =
     return workThrough(missing, perform, { workers, open, signal: noMore, stopNow });
   };
 
-export const openWorkerFor = ({ cells }: Campaign): Worker =>
-  openWorker({ memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))) });
+export const openWorkerFor = ({ cells, coverage }: Campaign): Worker =>
+  openWorker({
+    countsCoverage: coverage === true && isVirtual(cells[0]!.plan),
+    memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))),
+  });

@@ -14,11 +14,11 @@ import { renderReport } from '../report/render.ts';
 import type { Judged, Outcome, Task } from '../workers/task.ts';
 import type { Worker } from '../workers/worker.ts';
 import { isVirtual } from './runtime.ts';
-import type { Campaign, PlannedRun } from './campaign.ts';
+import { type Campaign, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
-import { rowOf, type Row } from './row.ts';
+import { rounded, rowOf, type Row } from './row.ts';
 
-export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax'> {
+export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax' | 'coverage'> {
   readonly folder: string;
   /** Aborts to heal, end the run, and judge the recorded history. */
   readonly signal: AbortSignal;
@@ -26,13 +26,37 @@ export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax'>
   readonly onNote: (line: string) => void;
 }
 
-/** Undefined if the run was stopped without a result. */
+/**
+ * Undefined if the run was stopped without a result. A run that proves nothing because it was drawn
+ * short, or with a second family of faults, is made again without these.
+ */
 export async function makeRun(
   run: PlannedRun,
   worker: Worker,
   options: MakeRunOptions,
 ): Promise<Row | undefined> {
-  const { keep, folder, runSecondsMax: secondsMax, signal } = options;
+  const row = await makeOnce(run, worker, options);
+  const eased = row?.reason === 'vacuous' ? easedRun(run) : undefined;
+  if (row === undefined || eased === undefined) return row;
+  if (row.folder !== undefined)
+    rmSync(join(options.folder, row.folder), { recursive: true, force: true });
+  const again = await makeOnce(eased, worker, options);
+  return (
+    again && {
+      ...again,
+      isEased: true,
+      cpuSeconds: rounded(row.cpuSeconds + again.cpuSeconds),
+      ...(row.coverage && { coverage: [...row.coverage, ...(again.coverage ?? [])] }),
+    }
+  );
+}
+
+async function makeOnce(
+  run: PlannedRun,
+  worker: Worker,
+  options: MakeRunOptions,
+): Promise<Row | undefined> {
+  const { keep, folder, runSecondsMax: secondsMax, coverage = false, signal } = options;
   const { plan } = run;
   const inFolder: Task = {
     mode: 'run',
@@ -41,10 +65,10 @@ export async function makeRun(
     ...(keep === 'none' ? {} : { outFolder: join(folder, campaignFiles.runs) }),
   };
   if (!isVirtual(plan) || keep === 'all') {
-    const outcome = await worker.run(inFolder, signal);
+    const outcome = await worker.run({ ...inFolder, coverage }, signal);
     return await kept(rowOf(run, outcome), outcome, options);
   }
-  const outcome = await worker.run({ mode: 'simulate', plan, secondsMax }, signal);
+  const outcome = await worker.run({ mode: 'simulate', plan, secondsMax, coverage }, signal);
   const row = rowOf(run, outcome);
   if (row === undefined || row.verdict === 'valid' || outcome.how !== 'judged') return row;
   if (keep === 'none') return row;

@@ -9,6 +9,7 @@ import { signs } from '../gate/summary.ts';
 import type { Campaign } from './campaign.ts';
 import { groupLine } from './groups.ts';
 import { gateLines } from './gate.ts';
+import { reachLines } from './reach-lines.ts';
 import type { CampaignSummary } from './summary.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */
@@ -18,6 +19,7 @@ export function campaignMarkdown(
   folder: string,
 ): string {
   const title = `${signs[summary.verdict]} ${summary.verdict}: campaign of ${summary.planned} runs`;
+  const reach = reachLines(summary, folder, 100);
   const part = shard === undefined ? '' : `, shard ${shard.index} of ${shard.of}`;
   return [
     `## ${markdownText(title)}`,
@@ -30,6 +32,7 @@ export function campaignMarkdown(
       codeBlock(group.smallest.replay, 'sh'),
     ]),
     cells(summary),
+    ...(reach.length === 0 ? [] : [codeBlock(reach.join('\n'))]),
     ...failures(summary),
     '',
   ].join('\n\n');

@@ -35,6 +35,7 @@ export function openMerge(paths: readonly string[]): Merge {
   }
   const source: RowSource = async (work) => {
     const taken = openRunSet(campaign);
+    for (const folder of folders) work.totals?.addShard(folder);
     for (const folder of folders)
       for (const { run, row } of storedRows(folder, campaign)) {
         if (work.noMore.aborted) return;
@@ -74,10 +75,11 @@ function differenceOf(one: Campaign, other: Campaign): string | undefined {
 }
 
 /** `given` says where settings came from, which may differ from machine to machine. */
-const aspectsOf = ({ dsp, seeds, cells }: Campaign): Record<string, unknown> => ({
+const aspectsOf = ({ dsp, seeds, cells, coverage }: Campaign): Record<string, unknown> => ({
   'the version of dsp': dsp,
   '--seed': seeds.first,
   '--seeds': seeds.count,
+  '--coverage': coverage,
   'their cells': cells.map(({ name }) => name),
   ...Object.fromEntries(
     cells.flatMap(({ name, plan, variation }) =>

@@ -20,9 +20,9 @@ export interface Policy {
 export function readPolicy(path?: string, verdicts?: string): Policy | undefined {
   if (path === undefined && verdicts === undefined) return undefined;
   const failOn = (verdicts ?? 'invalid,unknown').split(',').map((word) => word.trim());
-  if (!failOn.every((word) => ['invalid', 'unknown', 'error'].includes(word)))
+  if (!failOn.every((word) => ['invalid', 'unknown', 'error', 'unreached'].includes(word)))
     throw usageError(
-      `--fail-on is ${shown(verdicts)}; it must be a list of invalid, unknown and error`,
+      `--fail-on is ${shown(verdicts)}; it must be a list of invalid, unknown and error, or in a campaign also unreached`,
       '--fail-on invalid lets unknown runs pass',
     );
   const known = path === undefined ? [] : readKnownFile(path);

@@ -1,6 +1,7 @@
 /** One row of a campaign: the result of one run, small enough to store thousands. */
 import { present } from '../core/present.ts';
 import { describeVerdict } from '../core/verdict.ts';
+import type { FileCoverage } from '../coverage/run-coverage.ts';
 import { verdictWords } from '../gate/judged-run.ts';
 import { replayCommand } from '../run/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
@@ -8,7 +9,10 @@ import type { BriefVerdict, Outcome } from '../workers/task.ts';
 import type { PlannedRun } from './campaign.ts';
 import { failureKindsOf, type FailureKind } from './fingerprint.ts';
 
-export interface Row extends Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode'> {
+export interface Row extends Pick<
+  VerdictFile,
+  'verdict' | 'kind' | 'reason' | 'errorCode' | 'goals'
+> {
   readonly cell: string;
   readonly seed: string;
   /** One sentence with the reason for the verdict. */
@@ -23,6 +27,8 @@ export interface Row extends Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | '
   readonly failureKinds?: readonly FailureKind[];
   /** Absent if the run crashed or hung. */
   readonly counts?: RunCounts;
+  /** Only on its way to the campaign, which adds it up; `rows.jsonl` does not have it. */
+  readonly coverage?: readonly FileCoverage[];
   readonly wallSeconds: number;
   /** The worker's process, without nodes that are separate processes. */
   readonly cpuSeconds: number;
@@ -30,6 +36,8 @@ export interface Row extends Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | '
   readonly memoryMegabytes?: number;
   /** The path of the run's folder, relative to the campaign's. */
   readonly folder?: string;
+  /** The drawn run proved nothing, and this is the row of its `easedRun`. */
+  readonly isEased?: boolean;
   /** The command that repeats this run. */
   readonly replay: string;
 }
@@ -62,12 +70,13 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: Outcome): Row | undef
     summary: verdict.summary,
     ...blameOf(verdict),
     counts: verdict.counts,
+    ...present({ goals: verdict.goals, coverage: outcome.coverage }),
     cpuSeconds: rounded(cpuSeconds),
     memoryMegabytes,
   };
 }
 
-const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;
+export const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
 function wordsOf({ verdict, kind, reason, errorCode }: BriefVerdict) {
   return {

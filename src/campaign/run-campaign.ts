@@ -7,6 +7,7 @@
 import { readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runNumberOf, type Campaign } from './campaign.ts';
+import type { CampaignCoverage } from './campaign-coverage.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
@@ -30,6 +31,8 @@ export interface Work extends Pick<
   readonly missingCount: number;
   /** Ignores a second row of the same run. */
   readonly record: (row: Row) => void;
+  /** Present with `--coverage`. */
+  readonly totals?: CampaignCoverage | undefined;
   /** Aborts to start no more runs: with `signal`, or after a failure with `stopAtFirst`. */
   readonly noMore: AbortSignal;
 }
@@ -70,16 +73,21 @@ export async function runCampaign(
   const earlier = tally.total();
   options.onTally(earlier);
   const enough = new AbortController();
+  const coverage = campaign.coverage
+    ? (await import('./campaign-coverage.ts')).openCoverage(folder)
+    : undefined;
   await options.source({
     ...options,
     campaign,
     missing: made.missing(),
     missingCount: earlier.planned - earlier.runs,
     noMore: AbortSignal.any([options.signal, enough.signal]),
-    record(row) {
+    totals: coverage,
+    record({ coverage: files, ...row }) {
       const run = runNumberOf(campaign, row);
       if (run === undefined || !made.add(run)) return;
       appendRow(folder, row);
+      if (files !== undefined) coverage?.addRun(run, files);
       count(run, row);
       options.onTally(tally.total());
       options.onRow(row);
@@ -92,7 +100,7 @@ export async function runCampaign(
     tally = openTally(campaign, policy);
     for (const row of readRows(folder, campaign)) tally.add(row);
   }
-  const summary = tally.summary();
+  const summary = { ...tally.summary(), ...(coverage && { coverage: coverage.finish() }) };
   writeSummary(campaign, summary, folder);
   return summary;
 }

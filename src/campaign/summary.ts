@@ -4,8 +4,10 @@
  * depends only on the number of failures.
  */
 import { confidenceSentence } from '../core/confidence.ts';
+import type { CoverageSummary } from '../coverage/summary.ts';
 import { runsPlanned, type Campaign } from './campaign.ts';
 import { openGate, type Gate } from './gate.ts';
+import { type GoalsSummary, openGoals } from './goals.ts';
 import { openGroups, type FailureGroup } from './groups.ts';
 import type { Policy } from './policy.ts';
 import type { Row } from './row.ts';
@@ -29,6 +31,10 @@ export interface CampaignSummary extends Counts {
   /** The number of further failures, which are only in `rows.jsonl`. */
   readonly failuresBeyond: number;
   readonly groups: readonly FailureGroup[];
+  /** Only if the nodes have assertions that should hold at least once. */
+  readonly goals?: GoalsSummary;
+  /** Only with `--coverage`. */
+  readonly coverage?: CoverageSummary;
   /** Only with `--known` or `--fail-on`. */
   readonly gate?: Gate;
 }
@@ -67,6 +73,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
   const groups = openGroups();
   const groupsByCell = new Map(campaign.cells.map(({ name }) => [name, openGroups()]));
   const gate = policy && openGate(policy);
+  const goals = openGoals(campaign.goals);
   let failed = 0;
   const total = (): Counts => [...cells.values()].reduce(sum, none);
   let worst: Pick<Row, 'verdict' | 'errorCode'> = { verdict: 'valid' };
@@ -77,6 +84,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
       counts.runs += 1;
       counts[row.verdict] += 1;
       counts.cpuSeconds += row.cpuSeconds;
+      goals.add(row.goals);
       if (gravity(row) > gravity(worst)) worst = row;
       if (row.verdict === 'valid') return;
       failed += 1;
@@ -88,6 +96,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
     total,
     summary() {
       const all = total();
+      const ofGoals = goals.summary();
       const complete = all.runs === all.planned;
       const { verdict, errorCode } =
         complete || worst.verdict !== 'valid' ? worst : { verdict: 'unknown' as const };
@@ -106,7 +115,8 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
         failures: [...failures],
         failuresBeyond: failed - failures.length,
         groups: groups.all(),
-        ...(gate && { gate: gate.result(groups.all(), complete) }),
+        ...(ofGoals && { goals: ofGoals }),
+        ...(gate && { gate: gate.result(groups.all(), complete, ofGoals?.unmet) }),
       };
     },
   };

@@ -5,6 +5,7 @@
  * The campaign stores which settings may vary. The values drawn from a seed are part of its run's
  * plan, so a replay command includes them.
  */
+import { nemeses as allNemeses } from '../../nemeses/registry.ts';
 import type { Settings } from '../config/settings.ts';
 import { followsNodes } from '../core/cluster-size.ts';
 import { DspError } from '../core/errors.ts';
@@ -22,7 +23,22 @@ export interface Variation {
   readonly stability?: readonly Stability[];
   /** Combinations of families that act at the same time. */
   readonly nemeses?: readonly (readonly string[])[];
-  readonly options?: Readonly<Record<string, readonly string[]>>;
+  readonly options?: Choices;
+  /** The cell's own workload comes first. */
+  readonly workloads?: readonly DrawnWorkload[];
+  /** A shorter time limit, which most runs without long faults get. */
+  readonly briefSeconds?: number;
+  /** With it, the cells of one seed draw different settings, and take the workloads in turn. */
+  readonly place?: number;
+}
+
+type Choices = Readonly<Record<string, readonly string[]>>;
+
+export interface DrawnWorkload extends Required<Pick<Plan, 'workload' | 'options' | 'checks'>> {
+  /** Options of the load that it allows. */
+  readonly load: Choices;
+  /** Options that are not drawn with it, because they would change its checks. */
+  readonly undrawn: readonly string[];
 }
 
 /**
@@ -30,25 +46,59 @@ export interface Variation {
  * unchanged.
  */
 export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
-  const random = seededRandom(plan.seed).fork('settings');
-  const draw = <T>(setting: string, usual: T, others: readonly T[] = []): T => {
+  const { place, workloads = [] } = variation;
+  const ofSeed = seededRandom(plan.seed).fork('settings');
+  const random = place === undefined ? ofSeed : ofSeed.fork(`cell/${place}`);
+  const draw = <T>(setting: string, usual: T, others: readonly T[] = [], keeps = 0.5): T => {
     const own = random.fork(setting);
-    return others.length === 0 || own.chance(0.5) ? usual : own.pick(others);
+    return others.length === 0 || own.chance(keeps) ? usual : own.pick(others);
   };
+  const drawOptions = (choices: Choices = {}, keeps?: number): (readonly [string, string])[] =>
+    Object.entries(choices).flatMap(([name, values]) => {
+      const value = draw<string | undefined>(`option/${name}`, undefined, values, keeps);
+      return value === undefined ? [] : [[name, value] as const];
+    });
+  const turn = ofSeed.fork('workload').integer(0, 2 ** 20) + (place ?? 0);
+  const {
+    load,
+    undrawn = [],
+    ...workload
+  }: Partial<DrawnWorkload> = workloads[turn % workloads.length] ?? {};
   const nodes = draw('nodes', plan.nodes, variation.nodes);
-  const options = Object.entries(variation.options ?? {}).flatMap(([name, values]) => {
-    const value = draw<string | undefined>(`option/${name}`, undefined, values);
-    return value === undefined ? [] : [[name, value] as const];
-  });
-  return {
+  const nemeses = draw('nemeses', plan.nemeses, variation.nemeses);
+  const stability = draw('stability', plan.stability, variation.stability);
+  const { briefSeconds = Infinity } = variation;
+  // Under many families at once, a short run has too few successes to prove anything.
+  const cycleSeconds = stability.faultSeconds[1] + stability.calmSeconds[1];
+  const fits = cycleSeconds <= briefSeconds && nemeses.length <= 2;
+  const isBrief = briefSeconds < plan.timeLimitSeconds && fits && random.fork('brief').chance(0.9);
+  const options = [
+    ...Object.entries(plan.options),
+    ...drawOptions(variation.options).filter(([name]) => !undrawn.includes(name)),
+    ...drawOptions(load, 0.8),
+    ...Object.entries(workload.options ?? {}),
+  ];
+  const varied: Plan = {
     ...plan,
+    ...workload,
     nodes,
     concurrency:
       variation.clientsPerNode === undefined ? plan.concurrency : nodes * variation.clientsPerNode,
-    stability: draw('stability', plan.stability, variation.stability),
-    nemeses: draw('nemeses', plan.nemeses, variation.nemeses),
-    options: { ...plan.options, ...Object.fromEntries(options) },
+    stability,
+    ...(isBrief && { timeLimitSeconds: briefSeconds }),
+    options: Object.fromEntries(options),
   };
+  return withNemeses(varied, nemeses);
+}
+
+/** `dsp test` refuses an option of a family that does not act, so the plan loses those. */
+export function withNemeses(plan: Plan, nemeses: readonly string[]): Plan {
+  const isRead = ([name]: readonly [string, string]): boolean => {
+    const [family = '', rest] = name.split('.');
+    return rest === undefined || !Object.hasOwn(allNemeses, family) || nemeses.includes(family);
+  };
+  const options = Object.fromEntries(Object.entries(plan.options).filter(isRead));
+  return { ...plan, nemeses, options };
 }
 
 const nodeCounts = [3, 4, 5, 6, 7];

@@ -3,7 +3,9 @@ import { checkers } from '../../checkers/registry.ts';
 import { nemeses } from '../../nemeses/registry.ts';
 import { patterns } from '../../nodes/patterns/registry.ts';
 import type { Pattern } from '../core/seams/pattern.ts';
+import type { Workload } from '../core/seams/workload.ts';
 import type { Definitions } from '../run/definitions.ts';
+import { loadOptionsOf } from '../run/load-options.ts';
 import type { Section } from './sections.ts';
 
 export interface Listed {
@@ -39,7 +41,7 @@ export const catalogue = ({
     bugs: Object.keys(pattern.bugs),
     invariants: pattern.invariants.map((invariant) => invariant.name),
   })),
-  workloads: named(workloads),
+  workloads: named(withLoadOptions(workloads)),
   nemeses: [{ name: 'none', description: 'no faults' }, ...named(nemeses)],
   checkers: named(checkers),
   bugs: Object.values(systems).flatMap((system) =>
@@ -51,6 +53,14 @@ export const catalogue = ({
       foundAs: shows.as,
     })),
   ),
+});
+
+const withLoadOptions = (workloads: Definitions['workloads']): Definitions['workloads'] =>
+  Object.fromEntries(Object.entries(workloads).map(([name, its]) => [name, withOwnLoad(its)]));
+
+const withOwnLoad = (workload: Workload): Workload => ({
+  ...workload,
+  options: { ...workload.options, ...loadOptionsOf(workload, workload.calls) },
 });
 
 const named = (

@@ -8,6 +8,7 @@ export const gateFlags = {
   }),
   'fail-on': Flags.string({
     helpValue: 'invalid',
-    summary: 'the verdicts that fail the command; errors always do [invalid,unknown]',
+    summary:
+      'the verdicts that fail the command; errors always do; in a campaign also unreached, for a sometimes() that no run satisfied [invalid,unknown]',
   }),
 };

@@ -1,5 +1,6 @@
 /** Reads `--known` and `--fail-on`, and prints their warnings. */
 import { readPolicy, type Policy } from '../campaign/policy.ts';
+import { usageError } from '../core/errors.ts';
 import { say } from './output.ts';
 
 interface PolicyFlags {
@@ -7,8 +8,10 @@ interface PolicyFlags {
   readonly 'fail-on'?: string | undefined;
 }
 
-export function policyOf(flags: PolicyFlags): Policy | undefined {
+export function policyOf(flags: PolicyFlags, isCampaign = false): Policy | undefined {
   const policy = readPolicy(flags.known, flags['fail-on']);
+  if (!isCampaign && policy?.failOn.includes('unreached'))
+    throw usageError('--fail-on unreached needs many runs', 'dsp campaign takes it');
   for (const warning of policy?.warnings ?? []) say(`dsp: warning: ${warning}`);
   return policy;
 }

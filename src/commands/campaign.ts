@@ -25,6 +25,7 @@ export class Campaign extends DspCommand {
     'dsp campaign --runtime sim --nemesis partition --seeds 1000',
     'dsp campaign --runtime sim --nemesis all --seeds 2000 --stop-at-first',
     'dsp campaign --runtime sim --nemesis partition --nemesis kill,pause --seed 1 --shard 1/4',
+    'dsp campaign --runtime sim --nemesis all --seeds 10 --coverage',
     'dsp campaign --resume latest',
     'dsp campaign --merge shards/',
     'dsp campaign --runtime sim --nemesis all --seeds 100000 --queue redis://queue.internal:6379',
@@ -47,7 +48,7 @@ export class Campaign extends DspCommand {
   override async run(): Promise<number> {
     const { flags } = await this.parse(Campaign);
     const { policyOf } = await import('../cli/policy.ts');
-    const policy = policyOf(flags);
+    const policy = policyOf(flags, true);
     const { openCampaign } = await import('../cli/campaign/open.ts');
     const opened = await openCampaign(flags);
     if (flags['dry-run']) {

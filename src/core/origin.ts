@@ -36,6 +36,10 @@ const isOwn = ({ path }: Frame): boolean => isFileOfDsp(path);
 export const isFileOfDsp = (path: string): boolean =>
   path.startsWith(packageFolder) && ownFolders.test(path.slice(packageFolder.length));
 
+/** `nodes/kit/retries.ts` for a file of dsp, wherever it is installed. */
+export const pathInDsp = (path: string): string | undefined =>
+  isFileOfDsp(path) ? path.slice(packageFolder.length) : undefined;
+
 /** The frames of the stack, without those of Node.js itself. */
 function framesOf(thrown: unknown): Frame[] {
   const stack = thrown instanceof Error ? String(thrown.stack) : '';

@@ -13,6 +13,7 @@ import type {
   SetUpContext,
 } from '../core/seams/system.ts';
 import type { KnownCalls } from '../../workloads/registry.ts';
+import type { CalmDefinition } from './calm.ts';
 import type { RolesDefinition, ServerDefinition } from './define-role.ts';
 
 /**
@@ -34,6 +35,14 @@ export interface SystemDefinition<
   readonly options?: Readonly<Record<Option, string | OptionChoice>>;
   /** Values of options that a campaign tries under some seeds [none]. */
   readonly varied?: Readonly<Record<string, readonly string[]>>;
+  /** Workloads that a campaign draws from, unless `--workload` names one [none]. */
+  readonly variedWorkloads?: readonly string[];
+  /** `put` stores strings up to this length, so a campaign also tries large values [none]. */
+  readonly valueBytesMax?: number;
+  /** Its code calls `failpoint()`, so `--nemesis all` includes `failpoint` [false]. */
+  readonly failpoints?: boolean;
+  /** What it promises while nothing disturbs it [not judged]. */
+  readonly calm?: CalmDefinition;
   /** The fewest nodes it runs with [1]. */
   readonly nodesMin?: number;
   /**

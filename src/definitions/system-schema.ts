@@ -4,6 +4,7 @@ import { callNames } from '../../workloads/registry.ts';
 import { usageError } from '../core/errors.ts';
 import { isStopSignal, stopSignals } from '../core/stop-signal.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
+import { calmSchema } from './calm.ts';
 import {
   checkDefinition,
   func,
@@ -116,6 +117,16 @@ const system = {
       error: "an object of lists of texts: { 'cache-size': ['0', '1000'] }",
     })
     .optional(),
+  variedWorkloads: is(
+    'a list of names of workloads',
+    (value) => Array.isArray(value) && value.every(isText),
+  ).optional(),
+  valueBytesMax: is(
+    'a whole number above 0',
+    (value) => Number.isInteger(value) && Number(value) > 0,
+  ).optional(),
+  failpoints: is('true or false', (value) => typeof value === 'boolean').optional(),
+  calm: calmSchema,
   nodesMin: is('a whole number from 1 to 100', isNodeCount).optional(),
   stallSecondsMax: is(
     'a number of seconds above 0',

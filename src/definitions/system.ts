@@ -7,6 +7,7 @@ import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../core/seams/system.ts';
 import { soleRole } from '../core/topology.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
+import { calmFrom } from './calm.ts';
 import { isTexts } from './check-definition.ts';
 import type { NextVersion, RoleDefinition, RolesDefinition } from './define-role.ts';
 import type { Probe, SystemDefinition } from './define-system.ts';
@@ -22,6 +23,7 @@ export function systemFrom(
   surroundings?: Surroundings,
   folder = '.',
 ): System {
+  const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
   return {
     name,
     description: descriptionOf(definition) ?? `a server of ${place.split(':')[0]}`,
@@ -30,7 +32,8 @@ export function systemFrom(
     bugs: [],
     patterns: [],
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied: definition.varied }),
+    ...present({ varied, variedWorkloads, valueBytesMax, failpoints }),
+    ...calmFrom(definition.calm),
     ...rolesFrom(place, definition, surroundings, folder),
     sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined

@@ -25,10 +25,12 @@ export function startChild(
   name: string,
   execArgv: readonly string[],
   stdin: Stdin = 'ignore',
+  variables: Readonly<Record<string, string>> = {},
 ): Child {
   const ending = beside.endsWith('.ts') ? 'ts' : 'js';
   const child = fork(fileURLToPath(new URL(`./${name}.${ending}`, beside)), {
     execArgv: [...execArgv],
+    env: { ...process.env, ...variables },
     serialization: 'advanced',
     stdio: [stdin, 'ignore', 'pipe', 'ipc'],
   });

@@ -90,7 +90,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
 
   return {
     all: links,
-    ...(relayed && { replies: relayed.replies }),
+    ...(relayed && { replies: relayed.replies, connections: relayed.connections }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {
       const { lanes, inTurn } = linkOf(link);

@@ -1,5 +1,6 @@
 /** Decides whether this worker may serve an offer: it has the same code, and allows the plans. */
 import type { Cell } from '../campaign/campaign.ts';
+import { withNemeses } from '../campaign/variation.ts';
 import { usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { definitionsFor } from '../run/definitions.ts';
@@ -51,6 +52,11 @@ async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
     checked({ ...plan, nodes, concurrency }, planSchema, 'the campaign');
   }
   for (const name of Object.keys(variation.options ?? {}))
-    if (!Object.hasOwn(system.varied ?? {}, name))
+    if (!Object.hasOwn({ ...system.varied, ...system.rarePaths }, name))
       throw usageError(`its ${system.name} does not vary the option ${name}`);
+  for (const { load, workload, options: own, checks } of variation.workloads ?? []) {
+    const largest = Object.entries(load).map(([name, values]) => [name, values.at(-1) ?? '']);
+    const options = { ...own, ...Object.fromEntries(largest) };
+    checkPlan(withNemeses({ ...plan, workload, checks, options }, plan.nemeses), definitions);
+  }
 }

@@ -33,9 +33,9 @@ export async function* makeBatch(
   options: BatchOptions,
 ): AsyncGenerator<MadeRun, void> {
   const { campaign, signal, onNote } = options;
-  const { keep, runSecondsMax } = campaign;
+  const { keep, runSecondsMax, coverage = false } = campaign;
   using scratch = temporaryFolder();
-  const ofRuns = { keep, runSecondsMax, folder: scratch.path, signal, onNote };
+  const ofRuns = { keep, runSecondsMax, coverage, folder: scratch.path, signal, onNote };
   const endMs = performance.now() + batchMsMax;
   for (const run of batch) {
     const planned = plannedRun(campaign, run);

@@ -1,6 +1,12 @@
 /** What coordinator and workers send each other. Each side checks all that it receives. */
 import { z } from 'zod';
-import { plannedRun, runNumberOf, runsInMatrix, type Campaign } from '../campaign/campaign.ts';
+import {
+  easedRun,
+  plannedRun,
+  runNumberOf,
+  runsInMatrix,
+  type Campaign,
+} from '../campaign/campaign.ts';
 import { campaignSchema } from '../campaign/campaign-schema.ts';
 import type { Row } from '../campaign/row.ts';
 import { checkedRow } from '../campaign/row-file.ts';
@@ -68,7 +74,8 @@ export function parseAnswer(
     if (run === undefined || !batch.includes(run) || made.has(run))
       throw dataError(`worker ${worker} sent a row that is not of its batch`);
     // Users paste this command into a shell, so it is never taken from the queue.
-    const replay = replayCommand(plannedRun(campaign, run).plan);
+    const planned = plannedRun(campaign, run);
+    const replay = replayCommand(((row.isEased && easedRun(planned)) || planned).plan);
     made.set(run, { ...each, row: { ...row, replay } });
   }
   return { worker, made };

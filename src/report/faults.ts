@@ -5,6 +5,7 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
+import { firedNames } from '../core/assertions.ts';
 import { aimOf } from '../core/fault-aim.ts';
 import { type Miss, missedFaults } from '../core/fault-effect.ts';
 import { fields } from '../core/fields.ts';
@@ -89,7 +90,7 @@ function toFault(start: Action, stop: Action | undefined, endUs: number): Report
   const [cut, effects] = [cutOf(start.answered), effectsOf(start.answered)];
   return {
     family: textOfLine(start.family, 40),
-    label: labelOf(start),
+    label: textOfLine(firedNames(stop?.answered), 80) || labelOf(start),
     ...(cut === '' ? {} : { cut }),
     ...(effects.length === 0 ? {} : { effects }),
     outcome,

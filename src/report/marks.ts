@@ -3,6 +3,7 @@
  * refusals of nodes, and their unexpected exits.
  */
 import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
+import { assertionFailed } from '../core/assertions.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import { withRunTimes } from '../core/timestamps.ts';
 import type { Trace, Traced } from '../core/trace.ts';
@@ -14,6 +15,8 @@ const marksMax = 3000;
 
 /** The history's event for a node that exited by itself. */
 export const nodeExited = 'node-exited';
+
+const ofNodes = new Set([nodeExited, assertionFailed]);
 
 /** The first ones, up to a limit, and the total number. */
 export function marksOf(
@@ -44,12 +47,12 @@ export function markOf(traced: Traced, originNs: number, timestampOriginUs?: num
 }
 
 /**
- * The unexpected exit of a node. Other marks of a run may also have a field `node`, with the
- * version of Node.
+ * The unexpected exit of a node, or its violated assertion. Other marks of a run may also have a
+ * field `node`, with the version of Node.
  */
 export function runMarkOf(entry: Entry | undefined): Mark[] {
   const { node, ...rest } = { ...(entry?.value as { node?: unknown } | null | undefined) };
-  if (entry?.process !== phaseProcess || entry.f !== nodeExited || typeof node !== 'string')
+  if (entry?.process !== phaseProcess || !ofNodes.has(entry.f) || typeof node !== 'string')
     return [];
   return [
     {

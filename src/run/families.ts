@@ -33,6 +33,7 @@ export function familiesOf(
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
         (kind === 'server' || nemesis.isForServers !== true) &&
         suitsWorkload(nemesis, workload) &&
+        (nemesis.needsFailpoints !== true || system === undefined || system.failpoints === true) &&
         (system === undefined || whyUseless(nemesis, system) === undefined),
     )
     .map(({ family }) => family);

@@ -31,6 +31,7 @@ export interface ReadEverywhere extends ReadAtNodes {
   /** Whether lists with the same elements are equal in any order; undefined if not specified. */
   readonly anyOrder: boolean | undefined;
   readonly keys: readonly Key[];
+  readonly onFirstRound?: () => void;
 }
 
 const pauseMsFirst = 250;
@@ -45,6 +46,7 @@ export async function readEverywhere(options: ReadEverywhere): Promise<void> {
   for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
     const isLast = clock.now() >= deadlineNs;
     entries.push(...(await readAtEveryNode(options, due)));
+    if (pauseMs === pauseMsFirst) options.onFirstRound?.();
     const differing = differingIn(entries, anyOrder);
     if (differing.length === 0 || isLast || signal.aborted) return;
     const named = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));

@@ -2,6 +2,7 @@
  * The operations of each phase of a run: the generators of the workload and the nemeses, combined
  * as the plan says.
  */
+import { isRead, kindOf } from '../../checkers/availability/kinds.ts';
 import type { Key } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
@@ -15,10 +16,12 @@ import { onClients, onNemesis, onThreads } from '../generator/on-threads.ts';
 import { once } from '../generator/operations.ts';
 import { ownWork } from '../generator/own-work.ts';
 import { delay, stagger } from '../generator/pace.ts';
+import { withReadOnlyPhases } from '../generator/read-only-phases.ts';
 import { scheduled } from '../generator/scheduled.ts';
 import { nothing } from '../generator/step.ts';
 import { timeLimit } from '../generator/time-limit.ts';
 import { untilOk } from '../generator/until.ts';
+import { readOnlyPhases } from './load-options.ts';
 import type { Cast } from './plan.ts';
 
 /** Pause between a client's attempts while it waits for the system to recover. */
@@ -41,7 +44,11 @@ export function loadGenerator(plan: Plan, cast: Cast): Generator {
 
 function drawnLoad(plan: Plan, cast: Cast): Generator {
   const random = seededRandom(plan.seed);
-  const operations = cast.workload.generator(workloadContext(plan, cast, 'load'));
+  const all = cast.workload.generator(workloadContext(plan, cast, 'load'));
+  const operations =
+    plan.options[readOnlyPhases] === 'true'
+      ? withReadOnlyPhases(random.fork('read-only'), (each) => isRead(kindOf(each)), all)
+      : all;
   const paced =
     plan.rateOpsPerSec === 0
       ? operations

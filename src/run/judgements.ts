@@ -3,6 +3,7 @@ import { invariantNamesOf } from '../../nodes/patterns/registry.ts';
 import { dataError } from '../core/errors.ts';
 import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
 import type { Plan } from '../core/plan.ts';
+import { rulesOf } from '../core/rules.ts';
 import { builtIn } from './definitions.ts';
 
 /**
@@ -22,9 +23,11 @@ export function specsOf(plan: Plan): readonly CheckerSpec[] {
 }
 
 /** The checkers that judge every run, whatever its workload. */
-export function generalChecks({ system, invariants }: Plan): readonly string[] {
+export function generalChecks(plan: Plan): readonly string[] {
+  const { system, invariants } = plan;
   const patterns = ownEntry(builtIn.systems, system)?.patterns ?? [];
-  return [...ofEveryRun, ...(invariants ?? invariantNamesOf(patterns))];
+  const newer = rulesOf(plan) >= 5 ? ['assertions', 'calm'] : [];
+  return [...ofEveryRun, ...newer, ...(invariants ?? invariantNamesOf(patterns))];
 }
 
 /** A damaged plan may contain any name, even `toString`. */

@@ -6,10 +6,13 @@
  * as a service does after a restart, finds it. So servers are also read on new sessions, at every
  * node. dsp's own nodes forward requests to their leader from any session.
  */
+import { type CalmBounds, firstReadsDone } from '../core/calm.ts';
 import type { Entry, Key } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import { present } from '../core/present.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
+import { nsPerSecond, sleep } from '../core/time.ts';
 import { clientNodes } from '../core/topology.ts';
 import { untilCompletion } from '../generator/until.ts';
 import type { Clients } from './clients.ts';
@@ -23,6 +26,7 @@ export interface LastReads {
   readonly plan: Plan;
   readonly cast: Cast;
   readonly cluster: Cluster;
+  readonly calm: CalmBounds;
   readonly interpreter: Interpreter;
   readonly clients: Clients;
   readonly seen: Observations;
@@ -59,17 +63,8 @@ export async function readLastTime(reads: LastReads): Promise<void> {
   const leadership = leader === undefined ? {} : { leader };
   const converged = specsOf(plan).find(({ checker }) => checker === 'converged');
   if (converged !== undefined) {
-    const boundSeconds = plan.recoveryBoundSeconds;
-    const { withoutClients } = cast.system;
-    interpreter.markPhase('final-reads', {
-      agreeWithinSeconds: boundSeconds,
-      ...(withoutClients === undefined ? {} : { withoutClients }),
-      ...leadership,
-    });
-    if (pooled) renew();
     const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
-    const { clock } = cluster;
-    return readEverywhere({ ...atNodes, clock, boundSeconds, anyOrder, keys: seen.keys() });
+    return readUntilAgreed(reads, atNodes, { leadership, anyOrder, renew });
   }
   interpreter.markPhase('final-reads', leadership);
   seen.phaseBegins();
@@ -82,4 +77,38 @@ export async function readLastTime(reads: LastReads): Promise<void> {
   const untilRefused = (asked: readonly Key[]) =>
     untilCompletion(({ type }) => type !== 'ok', finalReads(asked));
   await readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
+}
+
+interface Comparing {
+  readonly leadership: object;
+  readonly anyOrder: boolean | undefined;
+  readonly renew: () => void;
+}
+
+async function readUntilAgreed(
+  { plan, cast, cluster, calm, interpreter, seen, signal }: LastReads,
+  atNodes: ReadAtNodes,
+  { leadership, anyOrder, renew }: Comparing,
+): Promise<void> {
+  const boundSeconds = plan.recoveryBoundSeconds;
+  const { withoutClients } = cast.system;
+  const afterSeconds = calm.agreeWithinSeconds;
+  // The quiet period has passed without any client.
+  if (afterSeconds !== undefined && afterSeconds > plan.quietSeconds)
+    await sleep(cluster.clock, (afterSeconds - plan.quietSeconds) * nsPerSecond, signal).catch(
+      () => {},
+    );
+  interpreter.markPhase('final-reads', {
+    agreeWithinSeconds: boundSeconds,
+    ...(withoutClients === undefined ? {} : { withoutClients }),
+    ...leadership,
+  });
+  if (cast.system.sessions.pooled) renew();
+  const { clock } = cluster;
+  const onFirstRound = (): void => {
+    if (afterSeconds === undefined || signal.aborted) return;
+    interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
+  };
+  const keys = seen.keys();
+  return readEverywhere({ ...atNodes, clock, boundSeconds, anyOrder, keys, onFirstRound });
 }

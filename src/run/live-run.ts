@@ -2,10 +2,11 @@
  * The part of a run that needs its cluster: start, settle, phases, end. The caller stores what is
  * recorded.
  */
+import type { CalmBounds } from '../core/calm.ts';
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
-import type { Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
+import type { Capability, Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
 import { topologyOf } from '../core/topology.ts';
 import { errorLine } from '../runtimes/error-line.ts';
 import { diedAtStart } from '../runtimes/failed-start.ts';
@@ -13,6 +14,7 @@ import { nodeFolder } from '../runtimes/nodes.ts';
 import { prepareRoles } from '../runtimes/start-order.ts';
 import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
+import { calmBoundsOf } from './calm-cluster.ts';
 import { watchHost } from './host-lateness.ts';
 import { isBuiltIn } from './definitions.ts';
 import type { Interpreter } from './interpreter.ts';
@@ -28,6 +30,7 @@ export interface LiveRun {
   /** See `ClusterSpec`. */
   readonly runFolder: string;
   readonly keepDisks: boolean;
+  readonly coverage?: boolean | undefined;
   readonly record: (entry: Entry) => void;
   /** Writes one line to the run's log. */
   readonly say: (line: string) => void;
@@ -56,17 +59,19 @@ export async function liveRun(
   plan: Plan,
   cast: Cast,
   runtime: Runtime,
-  { originNs, runFolder, keepDisks, record, say, loadWatch, onStart, signal, stopNow }: LiveRun,
+  { originNs, runFolder, keepDisks, coverage, record, say, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
+  const { onStart, signal, stopNow } = rest;
   const { seed, bugs, options, images, readyTimeoutMs, statusTimeoutMs } = plan;
   const { system, ofUser } = isBuiltIn(plan)
     ? { system: cast.system }
     : userSystem(cast.system, say);
   const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
-  const needs = cast.nemeses.flatMap((nemesis) => nemesis.needs);
+  const calm = calmBoundsOf(plan, system, runtime.isVirtual);
+  const needs = needsOf(cast, calm);
   const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
-  const spec = { ...common, runFolder, keepDisks, needs, ...timeouts };
+  const spec = { ...common, runFolder, keepDisks, coverage, needs, ...timeouts };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
@@ -85,6 +90,7 @@ export async function liveRun(
     plan,
     cast: { ...cast, system },
     cluster,
+    calm,
     ...(unsettled === undefined ? {} : { neverSettled: { boundSeconds, ...unsettled } }),
     isVirtual: runtime.isVirtual,
     ...(runtime.isVirtual ? {} : { logLines: countLogLines(runFolder) }),
@@ -99,6 +105,11 @@ export async function liveRun(
   });
   cluster.lost.throwIfAborted();
 }
+
+const needsOf = ({ nemeses }: Cast, calm: CalmBounds): Capability[] => [
+  ...nemeses.flatMap((nemesis) => nemesis.needs),
+  ...(calm.idleMessagesPerSecondMax === undefined ? [] : (['links.count'] as const)),
+];
 
 /**
  * Resolves with the nodes' last statuses if they do not settle. That is the system's own failure

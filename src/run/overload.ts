@@ -30,7 +30,7 @@ export function withOverload(
     if (verdict.verdict !== 'invalid' || verdict.kind !== 'liveness') return check;
     const overloads = findings
       .filter(({ kind }) => kind === 'liveness')
-      .map((finding) => overloadDuring(spanOf(finding, marks), lateness));
+      .map((finding) => overloadDuring(spanOf(finding, marks), lateness, check.checker === 'calm'));
     const [first] = overloads;
     if (first === undefined || overloads.includes(undefined)) return check;
     return {
@@ -52,23 +52,30 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
   'not-converged': ['final-reads', 'done'],
 };
 
+const withSpans = new Set(['stall', 'slow-response', 'too-many-failures', 'first-reads-differ']);
+
 /** Undefined for a violation that does not depend on time. */
 function spanOf({ type, details }: Finding, marks: readonly Entry[]): Span | undefined {
-  if (type === 'stall') return details as Span;
+  if (withSpans.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;
   const timeOf = (name: string) => marks.find(({ f }) => f === name)?.timeNs;
   return { fromNs: timeOf(phases[0]) ?? 0, toNs: timeOf(phases[1]) ?? Number.POSITIVE_INFINITY };
 }
 
-/** Describes the overload, if it was large enough to matter. */
-function overloadDuring(span: Span | undefined, lateness: readonly Lateness[]): string | undefined {
+/** Describes the overload, if it was large enough to matter. For a tight bound, any is. */
+function overloadDuring(
+  span: Span | undefined,
+  lateness: readonly Lateness[],
+  isTight: boolean,
+): string | undefined {
   if (span === undefined) return undefined;
   const during = lateness.filter(({ fromNs, toNs }) => fromNs < span.toNs && toNs > span.fromNs);
   const lateMs = during.reduce((sum, each) => sum + each.lateMs * shareWithin(each, span), 0);
   const lastNs = Math.max(...during.map(({ toNs }) => toNs));
   const spanNs = Math.min(span.toNs, lastNs) - span.fromNs;
-  if (lateMs < lateMsMin || lateMs * nsPerMs < lateShareMin * spanNs) return undefined;
+  const isSlight = lateMs < lateMsMin || lateMs * nsPerMs < lateShareMin * spanNs;
+  if (isTight ? during.length === 0 : isSlight) return undefined;
   const lateMsMax = Math.max(...during.map((each) => each.lateMsMax));
   return (
     `the host was overloaded, so this may not be the fault of the system: timers were late by ${(lateMs / 1000).toFixed(1)} s ` +

@@ -11,6 +11,7 @@ import { notSettled } from '../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../checkers/leaks.ts';
 import { nodeExited } from '../../checkers/unexpected-exits.ts';
 import { measured } from '../../nemeses/measured.ts';
+import type { CalmBounds } from '../core/calm.ts';
 import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
@@ -23,6 +24,8 @@ import { nsPerSecond } from '../core/time.ts';
 import { endingFaults } from '../generator/ending-faults.ts';
 import type { LineCounts } from '../store/node-logs.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
+import { recordAssertions } from './assertion-marks.ts';
+import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { readLastTime } from './last-reads.ts';
 import { isServed, noClientWorks } from './first-operation.ts';
@@ -44,6 +47,7 @@ export interface Stage {
   readonly plan: Plan;
   readonly cast: Cast;
   readonly cluster: Cluster;
+  readonly calm: CalmBounds;
   /** The nodes' last statuses in the set-up, if they had not settled within the bound. */
   readonly neverSettled?: NeverSettled;
   /** The clock's time at the run's origin. */
@@ -92,6 +96,7 @@ export async function runPhases(stage: Stage): Promise<void> {
   );
   stage.ofUser?.errors.noteBy(interpreter);
   stage.host?.noteBy(interpreter);
+  using assertions = recordAssertions(cluster.assertions, interpreter, stage.loadWatch);
   if (neverSettled === undefined) {
     await beforeLoad(run);
     if (actions?.hasProblem() !== true) await loadAndAfter(run);
@@ -101,6 +106,7 @@ export async function runPhases(stage: Stage): Promise<void> {
     interpreter.note(notSettled, neverSettled);
   }
   stage.host?.flush();
+  assertions?.[Symbol.dispose]();
   // If the runtime was lost, the history stays incomplete.
   if (!cluster.lost.aborted) interpreter.markPhase('done', { interrupted: signal.aborted });
 }
@@ -142,6 +148,7 @@ async function loadAndAfter(run: Running): Promise<void> {
       await readLastTime({ ...run, finalReads: (keys) => finalGenerator(plan, cast, keys) });
       await run.actions?.inspector.afterHealing();
       await noteHeld(run);
+      await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
     }
   }
 }
@@ -171,7 +178,7 @@ function phase(
   return interpreter.interpret(generator, until);
 }
 
-function faultsAsked({ plan, cluster, cast: { nemeses, system } }: Running): object {
+function faultsAsked({ plan, cluster, calm, cast: { nemeses, system } }: Running): object {
   const families = (which: Cast['nemeses']) => which.map(({ family }) => family);
   const stallSecondsMax = system.stallSecondsMax?.(plan.options);
   return {
@@ -179,6 +186,7 @@ function faultsAsked({ plan, cluster, cast: { nemeses, system } }: Running): obj
     ...(plan.roles && { roles: cluster.topology.roles }),
     leaderAskedBy: families(nemeses.filter((nemesis) => nemesis.asksForLeader?.(plan.options))),
     ...(stallSecondsMax === undefined ? {} : { stallSecondsMax }),
+    ...calmLoad(calm, cluster),
   };
 }
 
@@ -230,9 +238,9 @@ async function becomesQuiet(
 }
 
 /** Records what the nodes hold at the end, if they report it: see `checkers/leaks.ts`. */
-async function noteHeld({ plan, cluster, interpreter, signal }: Running): Promise<void> {
+async function noteHeld({ plan, cast, cluster, interpreter, signal }: Running): Promise<void> {
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
-  const held = await heldInTheEnd(cluster, deadlineNs, signal);
+  const held = await heldInTheEnd(cluster, deadlineNs, signal, cast.system.held);
   if (Object.keys(held).length > 0 && !signal.aborted) interpreter.note(nodesHold, held);
 }
 

@@ -26,6 +26,7 @@ import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
 import { type Definitions, imagesBeside } from './definitions.ts';
 import { suitsWorkload, whyUseless } from './families.ts';
 import { faultTargets } from './generators.ts';
+import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import { fitOf, missingIn } from './session-calls.ts';
 
 /** The definitions that a plan's names refer to. */
@@ -102,7 +103,9 @@ export function withUsualOptions(
 }
 
 const optionNames = ({ system, workload, nemeses, runtime }: Cast): readonly string[] =>
-  [system, workload, ...nemeses, runtime].flatMap(({ options }) => Object.keys(options));
+  [system, workload, ...nemeses, runtime]
+    .flatMap(({ options }) => Object.keys(options))
+    .concat(loadOptionNames(workload, system));
 
 /** `alsoValid`: words that are accepted in place of a family, for the error's hint. */
 export const nemesisOf = (family: string, alsoValid: readonly string[]): Nemesis =>
@@ -269,6 +272,7 @@ function refuseBadOptions(plan: Plan, cast: Cast, { workloads }: Definitions): v
   const random = seededRandom(plan.seed);
   const { stability, options } = plan;
   system.checkOptions?.(options, plan.nodes);
+  checkLoadOptions(options, system);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
   for (const nemesis of nemeses)
     nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });

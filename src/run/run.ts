@@ -40,6 +40,8 @@ export interface RunOptions extends LoadWatchOptions {
   readonly outFolder: string;
   /** Keep the nodes' disks in the run's folder. */
   readonly keep: boolean;
+  /** Make the Node.js processes of real nodes record V8's coverage in the run's folder. */
+  readonly coverage?: boolean;
   /** Make a simulated run twice; one that is not deterministic is an error of the harness. */
   readonly checkDeterminism?: boolean;
   /** Called about twice a second. */
@@ -146,6 +148,7 @@ async function liveOnce(
     originNs: header.originNs,
     runFolder: folder,
     keepDisks: options.keep,
+    coverage: options.coverage,
     record(entry) {
       writer.append(entry);
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();

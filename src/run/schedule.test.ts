@@ -61,7 +61,7 @@ describe('a run of a schedule', () => {
   test('heals and ends there, where no calm is asked for', async () => {
     const plan = { ...simPlan(), schedule: { operations: [write], calm: false } };
     const run = await simulate(plan, builtIn);
-    expect(phasesOf(run.history.entries)).toEqual(['set-up', 'load', 'heal', 'done']);
+    expect(phasesOf(run.history.entries)).toEqual(['set-up', 'load', 'heal', 'assertions', 'done']);
     const calm = await simulate(
       { ...plan, schedule: { operations: [write], calm: true } },
       builtIn,

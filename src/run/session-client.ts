@@ -7,6 +7,8 @@ import { type Client, isOperationError, ok } from '../core/seams/client.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Session } from '../core/seams/system.ts';
 import { asUserCode, type ErrorSink } from '../core/user-code.ts';
+import { withLargeValues } from './large-values.ts';
+import { valueBytes } from './load-options.ts';
 import type { Cast } from './plan.ts';
 import { checkedCalls, fitOf } from './session-calls.ts';
 
@@ -31,6 +33,7 @@ type OpenClient = (node: NodeId, name: string, owner?: Owner) => Promise<Client>
 export function sessionClients(parties: Parties): OpenClient {
   const { cluster, system, workload, seed, options, sink, note, failures } = parties;
   const fit = fitOf(workload, system)!;
+  const bytes = Number(options[valueBytes] ?? 0);
   const nodes = cluster.clientAddresses ?? {};
   const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
   return async (node, name, owner) => {
@@ -44,7 +47,8 @@ export function sessionClients(parties: Parties): OpenClient {
     }
     const client = new SessionNode(session, node);
     let onClose: (() => void) | undefined;
-    const calls = fit.build(checkedCalls(system.name, session, fit.calls));
+    const checked = checkedCalls(system.name, session, fit.calls);
+    const calls = fit.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
     const performs = workload.client(calls, session, {
       seed,
       options,

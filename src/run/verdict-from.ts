@@ -1,5 +1,6 @@
 /** Makes a run's verdict from its checkers' results and from its history. */
 import { wholeNumberIn } from '../../checkers/availability/marks.ts';
+import { totalsIn } from '../core/assertions.ts';
 import { missedFaults } from '../core/fault-effect.ts';
 import {
   type Entry,
@@ -45,6 +46,7 @@ export function verdictFrom(
     error,
   );
   const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
+  const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = causesFirst(
     [...checks.flatMap((check) => check.findings), ...notes].toSorted(graver),
@@ -60,6 +62,7 @@ export function verdictFrom(
     checks,
     findings,
     counts,
+    ...(Array.isArray(goals) && goals.length > 0 && { goals }),
     phases: phases.map(({ f, timeNs }) => ({ name: f, startNs: timeNs })),
     versions: versionsOf(phases),
     durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },

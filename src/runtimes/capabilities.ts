@@ -6,6 +6,14 @@ import { usesEnv } from '../core/roles.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 
+/** These follow single connections, which Toxiproxy cannot do. */
+const relayCapabilities: readonly Capability[] = [
+  'links.lose-replies',
+  'links.late',
+  'links.half-open',
+  'links.count',
+];
+
 /** Faults that need only signals to a process and a Toxiproxy on every link. */
 const commonCapabilities: readonly Capability[] = [
   'nodes.kill',
@@ -18,7 +26,8 @@ const commonCapabilities: readonly Capability[] = [
   'links.slice',
   'links.reset',
   'links.break',
-  'links.lose-replies',
+  ...relayCapabilities,
+  'code.failpoints',
 ];
 
 /** Faults of the clocks and disks of node programs, injected through their Env. */
@@ -42,9 +51,9 @@ export const clockCapabilities: readonly Capability[] = hostCapabilities.filter(
 export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => hostCapabilities.includes(each));
 
-/** Whether the run's links must be prepared to lose replies. */
-export const losesReplies = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
-  needs.includes('links.lose-replies');
+/** Whether the run's links must be prepared to follow single connections. */
+export const needsRelay = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
+  needs.some((each) => relayCapabilities.includes(each));
 
 export interface RuntimeTraits {
   readonly capabilities: ReadonlySet<Capability>;

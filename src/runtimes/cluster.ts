@@ -5,7 +5,8 @@
  */
 import { type NodeId, clientsHost, type HostId } from '../core/ids.ts';
 import { present } from '../core/present.ts';
-import type { Clocks, Cluster, ClusterSpec, Disks } from '../core/seams/runtime.ts';
+import type { Clocks, Disks } from '../core/seams/host-faults.ts';
+import type { Cluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { HealthChecks } from './health.ts';
 import { type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
 

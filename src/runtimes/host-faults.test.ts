@@ -7,7 +7,7 @@ import { replaceFile } from '../../nodes/sdk/files.ts';
 import { faultyHost } from '../../nodes/sdk/host/node-host.ts';
 import { nodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Clocks, Disks } from '../core/seams/runtime.ts';
+import type { Clocks, Disks } from '../core/seams/host-faults.ts';
 import { injectHostFaults, type HostFaultInjector } from './host-faults.ts';
 
 const n1 = nodeId(1);

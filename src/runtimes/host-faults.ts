@@ -15,7 +15,7 @@ import { trueNowMs } from '../../nodes/sdk/host/node-host.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Clocks, DiskErrors, DiskHits } from '../core/seams/runtime.ts';
+import type { Clocks, DiskErrors, DiskHits } from '../core/seams/host-faults.ts';
 import { hostDate } from '../core/time.ts';
 import type { DiskInjector } from './cluster.ts';
 import { HostDisk } from './disks/model/host-disk.ts';

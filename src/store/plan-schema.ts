@@ -22,6 +22,10 @@ const check = object({
   options: z.record(z.string(), z.unknown(), 'an object').exactOptional(),
 });
 
+export const checksSchema = z
+  .array(check, 'a list of checks')
+  .min(1, 'a list of at least one check');
+
 /** Names of roles and nodes become names of folders and hosts. */
 const name = z.string('a name').regex(roleNameForm, 'a name of letters, digits and dashes');
 const role = object({
@@ -73,7 +77,7 @@ const plan = object({
   network: z.enum(networkChoices, networkChoices.join(', ')).exactOptional(),
   images: textsByName.default({}),
   invariants: texts.exactOptional(),
-  checks: z.array(check, 'a list of checks').min(1, 'a list of at least one check').exactOptional(),
+  checks: checksSchema.exactOptional(),
   schedule: schedule.exactOptional(),
   given: object({
     config: text.exactOptional(),

@@ -2,6 +2,7 @@
  * `verdict.json`: the result of a run. Its schema is versioned and documented in
  * `results/README.md`.
  */
+import type { Goal } from '../core/assertions.ts';
 import type { CheckResult, Finding } from '../core/verdict.ts';
 
 export interface VerdictFile {
@@ -31,6 +32,8 @@ export interface VerdictFile {
   /** The findings of all checks, the most severe first. */
   readonly findings: readonly Finding[];
   readonly counts: RunCounts;
+  /** The nodes' assertions that should hold at least once in a campaign; absent for none. */
+  readonly goals?: readonly Goal[];
   /** The start of each phase, in true time from the origin. */
   readonly phases: readonly { readonly name: string; readonly startNs: number }[];
   readonly versions: { readonly dsp: string; readonly node: string; readonly toxiproxy: string };

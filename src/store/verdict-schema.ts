@@ -76,6 +76,14 @@ const check = object({
   figures: figures.exactOptional(),
 });
 
+export const assertionFields = {
+  kind: oneOf('always', 'sometimes', 'reachable', 'unreachable'),
+  message: text,
+  place: text.exactOptional(),
+};
+
+export const goalsSchema = z.array(object({ ...assertionFields, isMet: flag }), 'a list');
+
 export const countsSchema = object({
   operations: count,
   ok: count,
@@ -109,6 +117,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   checks: z.array(check, 'a list of checks'),
   findings,
   counts: countsSchema,
+  goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),
   versions: object({ dsp: text, node: text, toxiproxy: text }),
   durationSeconds: object({ setUp: amount, run: amount, check: amount }),

@@ -1,6 +1,7 @@
 /** A worker's task and its answer as plain data, because they are sent between processes. */
 import type { Plan } from '../core/plan.ts';
 import type { CheckResult, Finding } from '../core/verdict.ts';
+import type { FileCoverage } from '../coverage/run-coverage.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface Task {
@@ -15,6 +16,8 @@ export interface Task {
    * used and removed after the run is judged.
    */
   readonly outFolder?: string;
+  /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
+  readonly coverage?: boolean;
   /** Only with `run`: end the load at the first violation. */
   readonly stopOnViolation?: boolean;
   /**
@@ -30,6 +33,7 @@ export interface Judged {
   readonly verdict: BriefVerdict;
   /** Only for a `run` with an `outFolder`. */
   readonly folder?: string;
+  readonly coverage?: readonly FileCoverage[];
   readonly cpuSeconds: number;
   /** The memory of the process after the task. Growth from task to task indicates a leak. */
   readonly memoryMegabytes: number;
@@ -62,6 +66,7 @@ export interface BriefVerdict extends Pick<
   | 'interrupted'
   | 'seed'
   | 'counts'
+  | 'goals'
 > {
   readonly findings: readonly Omit<Finding, 'details'>[];
   readonly checks: readonly (Pick<

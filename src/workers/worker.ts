@@ -22,13 +22,15 @@ export interface Worker extends AsyncDisposable {
 export interface WorkerOptions {
   /** The limit of its heap. A checker that needs more crashes the worker. */
   readonly memoryMegabytes: number;
+  /** Whether it can report the coverage of simulated nodes. That makes it slower. */
+  readonly countsCoverage?: boolean;
 }
 
 /**
  * The process is started by the first task. Disposal ends a run in progress without judging it, and
  * leaves no process behind.
  */
-export function openWorker({ memoryMegabytes }: WorkerOptions): Worker {
+export function openWorker(options: WorkerOptions): Worker {
   let started: WorkerProcess | undefined;
   let disposed = false;
   let busy: { readonly task: Task; readonly outcome: Promise<Outcome> } | undefined;
@@ -41,7 +43,7 @@ export function openWorker({ memoryMegabytes }: WorkerOptions): Worker {
     const beganMs = performance.now();
     // A process that ended between two tasks has not affected any run.
     if (started?.process.connected === false) await end();
-    started ??= startProcess(memoryMegabytes);
+    started ??= startProcess(options);
     const answer = await converse(started, task, signal);
     if (answer.how !== 'judged' && answer.how !== 'failed') await end();
     return { ...answer, wallSeconds: (performance.now() - beganMs) / 1000 };
@@ -77,10 +79,14 @@ interface WorkerProcess extends Child {
 
 const stopMsMax = 15_000;
 
-function startProcess(memoryMegabytes: number): WorkerProcess {
-  const child = startChild(import.meta.url, 'worker-main', [
-    `--max-old-space-size=${memoryMegabytes}`,
-  ]);
+function startProcess({ memoryMegabytes, countsCoverage }: WorkerOptions): WorkerProcess {
+  const flags = [`--max-old-space-size=${memoryMegabytes}`];
+  // Code from the compile cache has no counters for its blocks.
+  const child = countsCoverage
+    ? startChild(import.meta.url, 'covering-main', flags, 'ignore', {
+        NODE_DISABLE_COMPILE_CACHE: '1',
+      })
+    : startChild(import.meta.url, 'worker-main', flags);
   const tell = (message: ToWorker): void => {
     // If the process has already ended, its `close` event reports that.
     if (child.process.connected) child.process.send(message, () => undefined);

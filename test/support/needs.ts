@@ -6,6 +6,7 @@
 import { spawnSync } from 'node:child_process';
 
 export type Need =
+  | 'antithesis'
   | 'chromium'
   | 'clocks'
   | 'compiler'

@@ -12,6 +12,7 @@
  * The leader sends appends without waiting for answers. Those that arrive while the disk is busy
  * are written together, with one sync.
  */
+import { sometimes } from '../../../src/assert/index.ts';
 import type { SnapshotChunk, SnapshotReceived } from '../low-water-mark/messages.ts';
 import {
   type LogEntry,
@@ -61,6 +62,7 @@ export function following<Command>(member: FollowersParts<Command>): Following<C
       if (!hasEntry(log, before))
         return { kind: 'mismatched', generation, number, hint: mismatchHint(log, before) };
       const { cutFrom, append } = reconcile(log, entries);
+      sometimes(cutFrom !== undefined, 'a follower replaces entries of an older leader');
       if (cutFrom !== undefined) {
         verified = logIndex(Math.min(verified, cutFrom - 1));
         unsynced = { verified, mark };

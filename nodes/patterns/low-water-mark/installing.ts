@@ -5,6 +5,7 @@
  * The snapshot is durable before the log is touched. A crash in between is harmless: a node that
  * starts with a log that does not reach its snapshot restarts the log after it.
  */
+import { always, sometimes } from '../../../src/assert/index.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { CommittedLog } from '../high-water-mark/committed-log.ts';
 import type { LogIndex } from '../write-ahead-log/entry.ts';
@@ -40,6 +41,7 @@ export function snapshotInstaller(
     if (at.index <= committed.mark) return;
     state.load(JSON.parse(snapshot.state));
     committed.skipTo(at.index);
+    always(committed.mark === at.index, 'an installed snapshot is the whole state');
     env.trace('snapshot-installed', { index: at.index, generation: at.generation });
   };
   return snapshotReceiver({ has: (index) => index <= committed.mark, install });
@@ -58,6 +60,7 @@ export function snapshotReceiver({ has, install }: SnapshotReceiverOptions): Sna
     async receive({ at, from, text, isLast }) {
       if (has(at.index)) return 'installed';
       const before = receiving?.at.index === at.index ? receiving.state : '';
+      sometimes(from > 0, 'a snapshot arrives in several chunks');
       if (from !== before.length) return { received: before.length };
       const snapshot = { at, state: before + text };
       receiving = isLast ? undefined : snapshot;

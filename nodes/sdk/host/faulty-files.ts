@@ -3,7 +3,7 @@ import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../../src/core/random.ts';
-import type { DiskErrors } from '../../../src/core/seams/runtime.ts';
+import type { DiskErrors } from '../../../src/core/seams/host-faults.ts';
 import type { Files } from '../files.ts';
 import { type HostFaults, type hostFolders, writeHit } from './host-faults.ts';
 

@@ -8,7 +8,7 @@
  */
 import { appendFileSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DiskErrors, DiskHits } from '../../../src/core/seams/runtime.ts';
+import type { DiskErrors, DiskHits } from '../../../src/core/seams/host-faults.ts';
 import type { ClockState } from '../node-clock.ts';
 
 export interface HostFaults {

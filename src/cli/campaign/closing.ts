@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { campaignFiles } from '../../campaign/campaign-folder.ts';
 import { groupLine, type FailureGroup } from '../../campaign/groups.ts';
 import { gateLines } from '../../campaign/gate.ts';
+import { reachLines } from '../../campaign/reach-lines.ts';
 import type { Row } from '../../campaign/row.ts';
 import type { CampaignSummary, CellSummary } from '../../campaign/summary.ts';
 import { verdictWords } from '../../gate/judged-run.ts';
@@ -37,6 +38,7 @@ export function campaignClosing(
       ],
       '  ',
     ),
+    ...reachLines(summary, folder, groupsShown),
     ...(gate === undefined ? [] : gateLines(gate)),
   ];
 }

@@ -44,7 +44,7 @@ export const poolFlags = {
   vary: Flags.boolean({
     allowNo: true,
     summary:
-      'let the seed choose what is not set: nodes, length of faults, pairs of nemeses, options [true]',
+      'let the seed choose what is not set: workload, nodes, length of runs and faults, pairs of nemeses, options [true]',
   }),
   config: Flags.string({
     helpValue: 'dsp.config.ts',
@@ -66,6 +66,9 @@ export const campaignFlags = {
   shard: Flags.string({
     helpValue: '1/4',
     summary: 'make only part i of n equal parts of the runs; needs --seed',
+  }),
+  coverage: Flags.boolean({
+    summary: "count which of the nodes' JavaScript the runs enter; writes lcov and HTML",
   }),
   'stop-at-first': Flags.boolean({ summary: 'start no more runs after one that is not valid' }),
   keep: Flags.string({

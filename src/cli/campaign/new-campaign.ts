@@ -8,7 +8,7 @@ import {
   type Keep,
   type Shard,
 } from '../../campaign/campaign.ts';
-import { cellsOf } from '../../campaign/cells.ts';
+import { cellsOf, type MatrixEntries } from '../../campaign/cells.ts';
 import { runSecondsMaxOf } from '../../campaign/runtime.ts';
 import type { IsFree } from '../../campaign/variation.ts';
 import { fromText } from '../../config/fields.ts';
@@ -35,6 +35,7 @@ export interface CampaignTexts {
 /** The defaults for settings that are not given. */
 export interface Usual {
   readonly workloadOf: (system: string) => string;
+  readonly workloadIs?: MatrixEntries['workloadIs'];
   /** Options of the selected pattern and of planted bugs, for the runs that read them. */
   readonly options: Readonly<Record<string, string>>;
 }
@@ -53,7 +54,7 @@ export function newCampaign(
   const shard = shardFrom(texts.shard);
   if (shard !== undefined && config.seed === undefined)
     throw usageError('--shard needs --seed: without it, each part draws other seeds', '--seed 1');
-  const entries = {
+  const entries: MatrixEntries = {
     systems: new Map(
       (texts.system ?? [settings.system]).map((system) => [
         system,
@@ -64,6 +65,7 @@ export function newCampaign(
       config.nemesis,
     ],
     usualOptions: usual.options,
+    workloadIs: texts.workload === undefined ? (usual.workloadIs ?? 'default') : 'chosen',
   };
   const cells = cellsOf(settings, entries, definitions, texts.isFree);
   const count =

@@ -1,6 +1,7 @@
 /**
  * Creates or resumes the campaign that the flags describe. Nothing has been started or written yet.
  */
+import { dirname, resolve } from 'node:path';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
 import type { Campaign, Cell } from '../../campaign/campaign.ts';
 import {
@@ -14,9 +15,11 @@ import type { IsFree } from '../../campaign/variation.ts';
 import { flagName } from '../../config/fields.ts';
 import { resolveConfig, resolveWithFile, type ConfigSources } from '../../config/resolve.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Given } from '../../core/plan.ts';
+import type { Given, Plan } from '../../core/plan.ts';
+import { usesEnv } from '../../core/roles.ts';
+import { writtenGoals } from '../../coverage/written-goals.ts';
 import { settingsThatShow } from '../../run/bug-settings.ts';
-import { definitionsWith } from '../../run/definitions.ts';
+import { type Definitions, definitionsWith } from '../../run/definitions.ts';
 import { versions } from '../../run/versions.ts';
 import { wholeNumber } from '../numbers.ts';
 import { say } from '../output.ts';
@@ -48,21 +51,20 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   const definitions = definitionsWith(resolved.file);
   const config = withSelection(resolved, flags, definitions);
   // A workload from a flag, a setting, a pattern or a bug applies to all systems.
-  const isSelected =
-    flags['pattern'] !== undefined ||
-    config.bug.length > 0 ||
-    resolved.given.settings.includes('workload');
+  const isChosen = flags['pattern'] !== undefined || config.bug.length > 0;
+  const isSelected = isChosen || resolved.given.settings.includes('workload');
   const usual: Usual = {
     workloadOf: (system) =>
       isSelected
         ? config.workload
         : (definitions.systems[system]?.workload ?? resolved.config.workload),
+    workloadIs: isChosen ? 'chosen' : isSelected ? 'configured' : 'default',
     options: {
       ...patternNamed(text(flags, 'pattern') ?? '')?.options,
       ...settingsThatShow(config.bug, config.runtime)?.option,
     },
   };
-  const campaign = newCampaign(
+  const matrix = newCampaign(
     { ...resolved, config: { ...config, option: resolved.config.option } },
     {
       system: texts(flags, 'system'),
@@ -77,13 +79,28 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     usual,
     definitions,
   );
-  const plans = campaign.cells.map(({ plan }) => plan);
+  const plans = matrix.cells.map(({ plan }) => plan);
+  const goals = await writtenGoals(sourceFolders(plans, definitions));
+  const campaign: Campaign = {
+    ...matrix,
+    ...(flags['coverage'] === true && { coverage: true }),
+    ...(goals.length > 0 && { goals }),
+  };
   if (flags['quiet'] !== true) say(systemNotes(plans, definitions));
   return {
     campaign,
     origin: originFrom(flags, workersFrom(flags, campaign)),
     folder: () => createCampaignFolder(config.out, campaign, new Date()),
   };
+}
+
+/** Where the code of the user's systems may be. */
+function sourceFolders(plans: readonly Plan[], { systems, file }: Definitions): string[] {
+  const own = plans.map(({ system }) => systems[system]!).filter((system) => !usesEnv(system));
+  if (file === undefined || own.length === 0) return [];
+  const roles = own.flatMap((system) => Object.values(system.roles));
+  const folders = [dirname(file), ...roles.flatMap(({ workingFolder }) => workingFolder ?? [])];
+  return folders.map((folder) => resolve(folder));
 }
 
 /** Throws a usage error for flags that would change the campaign. */

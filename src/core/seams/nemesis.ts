@@ -83,6 +83,8 @@ export interface Nemesis {
   readonly isForServers?: true;
   /** It has no effect on a workload that declares no action idempotent. */
   readonly needsIdempotentActions?: true;
+  /** `all` has it only for systems that say that they have failpoints. */
+  readonly needsFailpoints?: true;
   /** Calls of a session that it uses; it has no effect on a system that lacks one. */
   readonly needsCalls?: readonly string[];
   /** Names and descriptions for `--option NAME=VALUE`. */

@@ -4,11 +4,13 @@
  * declares which faults it supports.
  */
 import type { Injected } from '../simulated-record.ts';
-import type { Clock, MonotonicTimeMs, WallTimeMs } from '../time.ts';
+import type { Clock } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
-import type { PowerLoss } from '../power-loss.ts';
 import type { LostReply } from '../lost-replies.ts';
 import type { Topology } from '../topology.ts';
+import type { Assertions } from './assertions.ts';
+import type { Connections } from './connections.ts';
+import type { Clocks, Disks } from './host-faults.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
   ClientIdentity,
@@ -34,6 +36,10 @@ export type Capability =
   | 'links.reset'
   | 'links.break'
   | 'links.lose-replies'
+  | 'links.late'
+  | 'links.half-open'
+  | 'links.count'
+  | 'code.failpoints'
   | 'clocks.offset'
   | 'clocks.drift'
   | 'clocks.strobe'
@@ -60,6 +66,8 @@ export interface ClusterSpec {
   readonly statusTimeoutMs: number;
   /** The faults that the run's nemeses need; some runtimes must prepare for them. */
   readonly needs: readonly Capability[];
+  /** Whether Node.js processes record V8's coverage. */
+  readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
   readonly keepDisks: boolean;
 }
@@ -98,6 +106,10 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   /** Clocks and disks are absent where the runtime cannot inject faults into them. */
   readonly clocks?: Clocks;
   readonly disks?: Disks;
+  /** Absent in runs of rules before 5. */
+  readonly assertions?: Assertions;
+  /** Its network or disks are slow or unreliable even without a nemesis. */
+  readonly hasHarshConditions?: boolean;
   /** Whether nodes can write files outside their data folders, where no fault reaches them. */
   readonly hasOtherStorage?: boolean;
   /**
@@ -275,8 +287,9 @@ export interface Links {
    * has opened a connection, tried to, or sent a datagram. Probes and status requests do not count.
    */
   wasUsed(link: Link, kind: LinkFaultKind): Promise<boolean>;
-  /** Present if the run needs `links.lose-replies`. */
+  /** Both are present if the run needs a capability that follows single connections. */
   readonly replies?: Replies;
+  readonly connections?: Connections;
 }
 
 export interface ReplyFault extends Pick<LostReply, 'mode'> {
@@ -298,102 +311,4 @@ export interface Replies {
   lostCount(): Promise<number>;
   /** Ends the fault and resets connections that hang. Returns what was lost since the last call. */
   heal(): Promise<DroppedReplies>;
-}
-
-/** A node's clocks, read at one moment of true time. */
-export interface ClockReading {
-  readonly wallMs: WallTimeMs;
-  /** Absent where a runtime changes the wall clock only. */
-  readonly monotonicMs?: MonotonicTimeMs;
-  /** What the wall clock should read. */
-  readonly trueMs: WallTimeMs;
-  /** The node has no process to read from, so this is the clock that its next process will get. */
-  readonly isPlanned?: true;
-}
-
-/**
- * Faults of the nodes' clocks. Each replaces the earlier fault of that node. The host's own clock
- * is never changed.
- */
-export interface Clocks {
-  /** Sets the wall clock ahead, or back when negative. */
-  offset(node: NodeId, offsetMs: number): Promise<void>;
-  /** Runs the wall clock at this rate, and the monotonic clock if it can be changed. */
-  drift(node: NodeId, rate: number): Promise<void>;
-  /** Makes the wall clock jump ahead by `offsetMs` and back again, every `periodMs`. */
-  strobe(node: NodeId, offsetMs: number, periodMs: number): Promise<void>;
-  /** Corrects the wall clock and the rate of both clocks. */
-  heal(node: NodeId): Promise<void>;
-  /** Works for dead nodes, too. */
-  read(node: NodeId): Promise<ClockReading>;
-}
-
-/** Which operations of a disk end with an I/O error. */
-export interface DiskErrors {
-  /**
-   * A failed `sync` loses part of the data to be synced, and the next one does not report it. A
-   * failed `write` writes only a part.
-   */
-  readonly of: 'sync' | 'write';
-  /** The next one only, or every one until the disk is repaired. */
-  readonly lasting: boolean;
-}
-
-/** The faults of a node's disk, and how long it takes to sync. */
-export interface DiskReading {
-  readonly syncMs: number;
-  /** How long it takes without a fault. */
-  readonly usualSyncMs: number;
-  /** The injected errors, whether or not an operation has failed with them yet; null for none. */
-  readonly errors: DiskErrors | null;
-  /** Whether writes that need more space fail. */
-  readonly isFull: boolean;
-  /** The bits that were flipped and have not been overwritten: `bit 1234 of log`. */
-  readonly damage: readonly string[];
-}
-
-/** What a node has done with its disk. */
-export interface DiskActivity {
-  /**
-   * Whether it has written to the disk, or tried to. Where nodes have other storage, what they
-   * write during set-up and startup does not count: a pid file is not their data.
-   */
-  readonly isUsed: boolean;
-  /** How many operations each fault has affected since it was last injected. */
-  readonly hits: DiskHits;
-}
-
-export type DiskHits = Readonly<Record<'error' | 'full' | 'slow', number>>;
-
-/** Faults of the nodes' disks. */
-export interface Disks {
-  /**
-   * Ends the node as a power failure does: any part of the data that it had not synced is lost, and
-   * the last write may be torn.
-   */
-  losePower(node: NodeId): Promise<PowerLoss>;
-  /**
-   * Ends the node and flips one bit of its disk. Returns a description of the bit, or undefined if
-   * the disk has too little data. No program can mistake the damage for a write that a crash
-   * interrupted.
-   */
-  damage(node: NodeId): Promise<string | undefined>;
-  /** Makes operations fail. A node may exit by itself while its disk has errors or damage. */
-  fail(node: NodeId, errors: DiskErrors): Promise<void>;
-  /** Ends the node, stops the errors of its disk, and flips damaged bits back. */
-  repair(node: NodeId): Promise<void>;
-  /**
-   * Leaves no free space: writes fail if they make a file longer. A node may exit by itself then,
-   * or later because of that.
-   */
-  fill(node: NodeId): Promise<void>;
-  /** Gives the disk free space again; the node goes on. */
-  free(node: NodeId): Promise<void>;
-  /** Makes every sync take this long. */
-  slow(node: NodeId, syncMs: number): Promise<void>;
-  /** Restores the usual sync time. */
-  heal(node: NodeId): Promise<void>;
-  /** Works for dead nodes, too. */
-  read(node: NodeId): Promise<DiskReading>;
-  activity(node: NodeId): Promise<DiskActivity>;
 }

@@ -3,7 +3,9 @@
  * which bugs can be planted. A system is independent of runtimes: it declares what a node needs,
  * such as addresses and folders, and the runtime supplies them.
  */
+import type { CalmBounds } from '../calm.ts';
 import type { NodeId } from '../ids.ts';
+import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
 import type { Role, RuntimeName } from './role.ts';
 
@@ -156,6 +158,18 @@ export interface System<Opened extends Session = Session> {
    * Values of its options that a campaign tries under some seeds, because fixed options hide bugs.
    */
   readonly varied?: Readonly<Record<string, readonly string[]>>;
+  /** More such values, which make rare code common. The selftest does not draw them. */
+  readonly rarePaths?: Readonly<Record<string, readonly string[]>>;
+  /** Workloads that a campaign draws from, besides those of its patterns. */
+  readonly variedWorkloads?: readonly string[];
+  /** The length of the longest string that `put` stores; absent if it may not store any. */
+  readonly valueBytesMax?: number;
+  /** Its code calls `failpoint()`. */
+  readonly failpoints?: boolean;
+  /** Not judged where it is absent or undefined. */
+  calm?(run: CalmContext): CalmBounds | undefined;
+  /** What it holds as a whole, such as rows of a table, and how to count that. */
+  readonly held?: Readonly<Record<string, Counted>>;
   /**
    * Sets of options with which the system keeps its guarantees, for tests of all options. Each
    * option is in at least one set.
@@ -187,6 +201,17 @@ export interface System<Opened extends Session = Session> {
   readonly withoutClients?: readonly NodeId[];
   /** The system has no leader that a fault could target. */
   readonly leaderless?: true;
+}
+
+export interface CalmContext extends Pick<
+  Plan,
+  'options' | 'nodes' | 'concurrency' | 'rateOpsPerSec' | 'workload'
+> {
+  readonly isVirtual: boolean;
+}
+
+interface Counted extends Pick<Held, 'max'> {
+  count(context: { readonly nodes: NodeAddresses; readonly signal: AbortSignal }): unknown;
 }
 
 export interface SessionProperties {

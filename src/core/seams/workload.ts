@@ -59,6 +59,8 @@ export interface Workload<Calls extends object = object> {
    * at any time, as connection pools do.
    */
   readonly poolsSessions?: true;
+  /** It has reads, and any of its writes may be left out. */
+  readonly mayOmitWrites?: true;
   /** How to run it on a system that lacks these calls. */
   readonly substitute?: Substitute<Calls>;
   /** An endless stream of operations under load; the run sets rate and time limit. */

@@ -1,4 +1,5 @@
 /** Converts a checked workload of actions into a workload of the harness. */
+import { isRead } from '../../../checkers/availability/kinds.ts';
 import { realSurroundings, type Surroundings } from '../../core/seams/surroundings.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { nothing } from '../../generator/step.ts';
@@ -30,6 +31,7 @@ export function actionsWorkloadFrom(
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,
+    ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
     finalReads: () => nothing,
     client: (_, session, context) => actionsClient(definition, session, context!, surroundings),
     inspections: () => inspectionsOf(definition, surroundings),

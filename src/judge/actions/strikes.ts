@@ -1,5 +1,6 @@
 /** The faults of a run that may concern an action, from nemeses and the simulator. */
 import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { type Firing, firingsIn } from '../../core/assertions.ts';
 import { marksIn } from '../../core/history/entry-columns.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import { clientsHost } from '../../core/ids.ts';
@@ -39,13 +40,16 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const lost = lostRepliesIn(marks).map((reply) => ofLostReply(reply, history.header.originNs));
   const resets = (injected?.resets ?? []).map(ofReset);
   const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
+  const firings = firingsIn(marks).map((each) => ofFiring(each, history.header.originNs));
   const faults = disturbancesIn(marks, nodes)
     .filter((fault) => fault.missed !== true && !isToldOtherwise(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
       return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };
     });
-  return [...lost, ...resets, ...restarts, ...faults].toSorted((a, b) => a.fromNs - b.fromNs);
+  return [...lost, ...resets, ...restarts, ...firings, ...faults].toSorted(
+    (a, b) => a.fromNs - b.fromNs,
+  );
 }
 
 function ofLostReply(
@@ -72,6 +76,11 @@ function ofReset(reset: InjectedReset): Strike {
   };
 }
 
+function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): Strike {
+  const name = `failpoint ${failpoint} in ${node}`;
+  return { ...moment(atNs - originNs), name, text: name, touched: new Set([node]) };
+}
+
 /** A roll restarts one node after the other, so each has a time of its own. */
 function ofShutdown(
   { node, signal, atNs, tookMs, endedBy }: RecordedShutdown,
@@ -87,7 +96,7 @@ const moment = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined
 /** Their single hits are recorded, if the fault came to its end. */
 const isToldOtherwise = ({ what, toNs, touched }: Disturbance): boolean =>
   what.startsWith('duplicate-request') ||
-  (what.startsWith('lost-reply') && toNs < Infinity) ||
+  (/^(lost-reply|failpoint)/.test(what) && toNs < Infinity) ||
   (what.startsWith('restart') && touched !== undefined);
 
 function nameOf(fault: Disturbance, nodes: readonly string[]): string {
@@ -119,7 +128,8 @@ export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean 
   strike.fromNs <= toNs && strike.toNs >= fromNs;
 
 /** What a process held in memory, or had not finished, is gone after these. */
-export const endsProcess = ({ name }: Strike): boolean => /^(kill|restart|power-loss) /.test(name);
+export const endsProcess = ({ name }: Strike): boolean =>
+  /^(kill|restart|power-loss|vanish) /.test(name);
 
 /** A new connection follows a lost reply, and loses some of its own. */
 export const isHandshake = (request: string): boolean =>

@@ -71,6 +71,31 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
     expect(await reply).toBe('ECONNRESET');
   });
 
+  test('makes one message late, and lets other connections and probes pass it', async () => {
+    const [one, other] = [await greeted(), await greeted()];
+    await links.connections!.delay([link], 60_000);
+    expect(await links.probe(link, answerMs)).toMatchObject({ forward: 'open' });
+    let isAnswered = false;
+    void ask(one).then(() => (isAnswered = true));
+    await vi.waitUntil(() => links.connections!.lateCount(), { timeout: answerMs });
+    expect([await ask(other), isAnswered]).toEqual([request, false]);
+    await links.connections!.delay([link], 50);
+    expect(await ask(other)).toBe(request);
+    expect(await links.connections!.stopDelaying()).toMatchObject({ count: 2 });
+  });
+
+  test('hides the end of a vanished host until the other end sends to it again', async () => {
+    const socket = await greeted();
+    await ask(socket);
+    expect(await links.connections!.vanish(link.to, true)).toBe(1);
+    await node[Symbol.asyncDispose]();
+    expect(await links.probe(link, 300)).toMatchObject({ forward: 'silent' });
+    expect(await links.connections!.reappear()).toBe(1);
+    expect(await links.probe(link, answerMs)).toMatchObject({ forward: 'refused' });
+    expect(socket.readyState).toBe('open');
+    expect(await ask(socket)).toBe('ECONNRESET');
+  });
+
   test('loses nothing of a request that never arrived', async () => {
     const socket = await greeted();
     await links.replies!.lose([link], { mode: 'reset', share: 1 });

@@ -1,17 +1,19 @@
 /**
- * The relay that loses replies. It listens where the senders of links connect, and continues each
- * connection to the link's proxy. It is in front of Toxiproxy, because Toxiproxy would turn its
- * resets into orderly closes. It runs in Toxiproxy's network, and is controlled by calls in JSON.
+ * The relay for lost replies, late messages and half-open connections. It listens where the senders
+ * of links connect, and continues each connection to the link's proxy. It is in front of Toxiproxy,
+ * because Toxiproxy would turn its resets into orderly closes. It runs in Toxiproxy's network, and
+ * is controlled by calls in JSON.
  */
 import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket } from 'node:net';
-import { type HostPair, type Link, linkName } from '../../core/ids.ts';
+import { connect, createServer, type Server } from 'node:net';
+import { type HostPair, type Link, linkName, type NodeId } from '../../core/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import { resetSocket } from '../reset-socket.ts';
 import { ReplyDropper } from './dropper.ts';
+import { LateMessages } from './late-messages.ts';
+import { RelayedConnection, type RelayState } from './relayed-connection.ts';
 
 /** One port of a link. */
 export interface Route {
@@ -26,8 +28,9 @@ export type RelayCall =
   | { readonly do: 'open'; readonly routes: readonly Route[]; readonly seed: string }
   | { readonly do: 'refuse'; readonly link: HostPair; readonly isRefused: boolean }
   | { readonly do: 'start'; readonly links: readonly Link[]; readonly fault: ReplyFault }
-  | { readonly do: 'count' }
-  | { readonly do: 'stop' };
+  | { readonly do: 'delay'; readonly pairs: readonly HostPair[]; readonly delayMs: number }
+  | { readonly do: 'vanish'; readonly node: NodeId; readonly staysHalfOpen: boolean }
+  | { readonly do: 'count' | 'stop' | 'count-late' | 'stop-late' | 'reappear' | 'count-messages' };
 
 /** The answer to `stop`. Its times are by the relay's clock, which read `nowNs` at the end. */
 export interface Stopped extends DroppedReplies {
@@ -48,6 +51,8 @@ export function createRelay(): Relay {
     fraction: () => random.fraction(),
     recordsNumbers: true,
   });
+  const late = new LateMessages();
+  const state: RelayState = { dropper, late, gone: new Set(), open: new Set(), messages: 0 };
   const servers = new Map<Route, Server>();
 
   async function setListening(route: Route, isWanted: boolean): Promise<void> {
@@ -61,7 +66,7 @@ export function createRelay(): Relay {
     switch (asked.do) {
       case 'open':
         random = seededRandom(asked.seed).fork('lost replies');
-        for (const route of asked.routes) servers.set(route, serverFor(route, dropper));
+        for (const route of asked.routes) servers.set(route, serverFor(route, state));
         return Promise.all(asked.routes.map((route) => setListening(route, true)));
       case 'refuse': {
         const own = [...servers.keys()].filter((to) => linkName(to.link) === linkName(asked.link));
@@ -73,6 +78,21 @@ export function createRelay(): Relay {
         return dropper.count;
       case 'stop':
         return { ...dropper.stop(), nowNs: trueTimeNow() } satisfies Stopped;
+      case 'delay':
+        return late.start(asked.pairs, asked.delayMs);
+      case 'count-late':
+        return late.count;
+      case 'stop-late':
+        return late.stop(performance.now());
+      case 'vanish':
+        state.gone.add(asked.node);
+        return [...state.open].filter((each) => each.abandon(asked.node, asked.staysHalfOpen))
+          .length;
+      case 'reappear':
+        state.gone.clear();
+        return [...state.open].filter((each) => each.reappear()).length;
+      case 'count-messages':
+        return state.messages;
     }
   }
 
@@ -81,47 +101,13 @@ export function createRelay(): Relay {
 
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 
-function serverFor({ link, proxy, probe }: Route, dropper: ReplyDropper): Server {
+function serverFor({ link, proxy, probe }: Route, state: RelayState): Server {
   const ask = Buffer.from(probe, 'base64');
-  const server = createServer(socketOptions, (sender) =>
-    join(link, sender, connect({ ...proxy, ...socketOptions }), ask, dropper),
+  const server = createServer(
+    socketOptions,
+    (sender) =>
+      new RelayedConnection(link, sender, connect({ ...proxy, ...socketOptions }), ask, state),
   );
   // A connection that could not be accepted must not end the others.
   return server.on('error', () => {});
-}
-
-function join(
-  link: Link,
-  sender: Socket,
-  receiver: Socket,
-  ask: Uint8Array,
-  dropper: ReplyDropper,
-): void {
-  // A probe sends its request once or several times, and nothing else.
-  let [isProbe, sentBytes] = [true, 0];
-  const reset = (): void => {
-    resetSocket(sender);
-    // A reset could overtake the end of the request.
-    receiver.end().resume();
-  };
-  const conversation = dropper.follow(link, reset, () => isProbe);
-  sender.on('data', (bytes: Buffer) => {
-    isProbe &&= bytes.every((byte, i) => byte === ask[(sentBytes + i) % ask.length]);
-    sentBytes += bytes.length;
-    if (conversation.sent(bytes)) pass(bytes, sender, receiver);
-  });
-  receiver.on('data', (bytes: Buffer) => {
-    if (conversation.answered()) pass(bytes, receiver, sender);
-  });
-  sender.on('end', () => receiver.end());
-  sender.on('error', () => resetSocket(receiver));
-  // A sender that hangs does not learn that the receiver has gone.
-  receiver.on('end', () => conversation.isBroken || sender.end());
-  receiver.on('error', () => conversation.isBroken || resetSocket(sender));
-}
-
-function pass(bytes: Buffer, from: Socket, to: Socket): void {
-  if (to.write(bytes)) return;
-  from.pause();
-  to.once('drain', () => from.resume());
 }

@@ -1,6 +1,7 @@
-/** The controller's side of the relay that loses replies, wherever that runs. */
+/** The controller's side of the relay, wherever that runs. */
 import type { HostPair, Link } from '../../core/ids.ts';
 import type { LostReply } from '../../core/lost-replies.ts';
+import type { Connections, LateTotals } from '../../core/seams/connections.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { trueTimeNow } from '../../core/time.ts';
@@ -15,6 +16,7 @@ export interface RelayOptions {
 
 export interface Relayed {
   readonly replies: Replies;
+  readonly connections: Connections;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
 }
@@ -29,6 +31,15 @@ export async function openRoutes(
   await call({ do: 'open', routes, seed });
   return {
     setRefused: async (link, isRefused) => void (await call({ do: 'refuse', link, isRefused })),
+    connections: {
+      delay: async (pairs, delayMs) => void (await call({ do: 'delay', pairs, delayMs })),
+      lateCount: async () => (await call({ do: 'count-late' })) as number,
+      stopDelaying: async () => (await call({ do: 'stop-late' })) as LateTotals,
+      vanish: async (node, staysHalfOpen) =>
+        (await call({ do: 'vanish', node, staysHalfOpen })) as number,
+      reappear: async () => (await call({ do: 'reappear' })) as number,
+      messageCount: async () => (await call({ do: 'count-messages' })) as number,
+    },
     replies: {
       lose: async (links, fault) => void (await call({ do: 'start', links, fault })),
       lostCount: async () => (await call({ do: 'count' })) as number,

@@ -8,7 +8,8 @@
 import { correctClock, NodeClock, type ClockState } from '../../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { usesEnv } from '../../core/roles.ts';
-import type { ClockReading, Clocks, ClusterSpec } from '../../core/seams/runtime.ts';
+import type { ClockReading, Clocks } from '../../core/seams/host-faults.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { clockCapabilities } from '../capabilities.ts';
 import { NodeProcesses } from './node-processes.ts';

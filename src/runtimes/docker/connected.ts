@@ -4,7 +4,7 @@ import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/topology.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import type { CallRelay } from '../../links/replies/relay.ts';
-import { losesReplies } from '../capabilities.ts';
+import { needsRelay } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes } from './connections.ts';
@@ -41,9 +41,7 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
       proxyAddresses: (link) => gate.proxyAddresses(link),
       prober: gate.prober,
       countsRefusals: true,
-      relay: losesReplies(spec)
-        ? { call, scripts: probeScripts(spec), seed: spec.seed }
-        : undefined,
+      relay: needsRelay(spec) ? { call, scripts: probeScripts(spec), seed: spec.seed } : undefined,
     }),
   );
   const started = starting.move();

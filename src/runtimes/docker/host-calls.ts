@@ -2,7 +2,7 @@
  * Calls of the seam's `Clocks` and `Disks` as data, to be sent to the agent, which has access to
  * the nodes' disks.
  */
-import type { Clocks, Disks } from '../../core/seams/runtime.ts';
+import type { Clocks, Disks } from '../../core/seams/host-faults.ts';
 
 export interface HostCall {
   readonly of: 'clocks' | 'disks';

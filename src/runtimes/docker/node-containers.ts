@@ -11,6 +11,7 @@ import type { ContainerSettings } from '../../core/seams/role.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import { receiversOf } from '../../core/topology.ts';
 import type { Version, Versions } from '../../core/seams/runtime.ts';
+import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { type Launch, nodeFolder, type RunningNode } from '../nodes.ts';
@@ -168,6 +169,9 @@ function containerOf(
   const { spec, runId } = run;
   const { module } = roleAt(spec, node);
   const log = (name: string) => runFile(spec, 'nodes', node, name);
+  const own = module
+    ? demoContainer(module, run, node)
+    : serverContainer(run, places, node, version);
   return {
     name: nameOf(runId, node),
     role: `node ${node}`,
@@ -175,9 +179,13 @@ function containerOf(
     image: imageAt(run, node)[version],
     ...places.in(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
-    ...(module ? demoContainer(module, run, node) : serverContainer(run, places, node, version)),
+    ...own,
+    environment: withAssertions(spec, assertionsMount, own.environment ?? {}),
+    mounts: { ...own.mounts, [assertionsMount]: assertionsFolder(spec.runFolder, node) },
   };
 }
+
+const assertionsMount = '/dsp-assertions';
 
 /**
  * The mount point of the node's folder in the run's folder, so that traces outlive the container.

@@ -12,6 +12,7 @@ import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/ru
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
+import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
 import { atTheirAddresses } from '../health.ts';
@@ -108,12 +109,14 @@ async function openBackend(
   const host = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
+  const assertions = resources.use(new AssertionFiles(spec));
   const containers = nodeContainers(run, places, { faults: host, disks, versions });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
   resources.use(disks);
   const clocks = resources.use(clocksOfServers(spec));
   return {
     async launch(node) {
+      assertions.beforeStart(node);
       const started = await containers.launch(node);
       clocks?.started(node, await pidOf(containers.all.get(node)!));
       return started;
@@ -126,6 +129,7 @@ async function openBackend(
       clock: hostClock,
       links,
       versions,
+      assertions,
       hasOtherStorage: !usesEnv(spec.system),
       ...connected.members(containers),
       toxiproxy: connected.toxiproxy,

@@ -51,4 +51,4 @@ export function startReplyRelay(
   };
 }
 
-const name = 'the relay for lost-reply';
+const name = 'the relay for faults of single connections';

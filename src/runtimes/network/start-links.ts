@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { openLinks, type OpenLinks } from '../../links/links.ts';
 import { proberFor } from '../../links/probe.ts';
 import { startToxiproxy } from '../../links/serve.ts';
-import { losesReplies } from '../capabilities.ts';
+import { needsRelay } from '../capabilities.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
@@ -34,7 +34,7 @@ export async function startLinks(
   const { topology, seed, runFolder } = spec;
   const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
-  const relay = losesReplies(spec)
+  const relay = needsRelay(spec)
     ? starting.use(startReplyRelay(places.toxiproxyIn, (pid) => onSpawn(pid, 'relay of replies')))
     : undefined;
   const server = starting.use(

@@ -7,6 +7,7 @@ import { present } from '../../core/present.ts';
 import { hostNamesOf, roleAt } from '../../core/roles.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { receiversOf } from '../../core/topology.ts';
+import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
@@ -37,7 +38,9 @@ export function commandOf(
     module === undefined
       ? serverCommand(spec, places, common, join(temporaryFolder, node), version)
       : demoCommand(module, spec, places, common);
-  return { ...common, ...command };
+  const shared = assertionsFolder(spec.runFolder, node);
+  const environment = withAssertions(spec, shared, command.environment, process.env);
+  return { ...common, ...command, environment };
 }
 
 type Common = Pick<NodeCommand, 'node' | 'folder' | 'dataFolder' | 'address'>;

@@ -11,6 +11,7 @@ import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/ru
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
+import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
@@ -101,9 +102,11 @@ async function openBackend(
   const clocks = resources.use(clocksOfServers(spec));
   const disks = resources.use(disksOfServers(spec, supervisor, places.toxiproxyIn));
   const versions = nodeVersions();
+  const assertions = resources.use(new AssertionFiles(spec));
   return {
     async launch(node) {
       const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
+      assertions.beforeStart(node);
       const started = startNode((await disks?.mounted(command)) ?? command, supervisor);
       processes.set(node, started);
       clocks?.started(node, started.pid);
@@ -117,6 +120,7 @@ async function openBackend(
       clock: hostClock,
       links,
       versions,
+      assertions,
       hasOtherStorage: !usesEnv(system),
       // In a separate network, a node has no way around the links.
       ...(network ? inOwnNetwork(network, spec) : besideLinks(spec, places, processes)),

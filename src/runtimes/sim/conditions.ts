@@ -59,6 +59,11 @@ const unreliableNetwork = (random: Random): Partial<NetworkConditions> => ({
   lossesPerHour: Math.round(logUniform(random, 20, 3000)),
 });
 
+export const areHarsh = (conditions: Conditions): boolean =>
+  Object.entries(quietConditions).some(
+    ([name, calm]) => conditions[name as keyof Conditions] > calm,
+  );
+
 /** Three significant digits are precise enough, and short to read. */
 const round = (value: number): number => Number(value.toPrecision(3));
 

@@ -11,25 +11,28 @@ import { nodesAfter } from '../../../nodes/kit/retries.ts';
 import { askStatus } from '../../../nodes/kit/ask-status.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { usesEnv, nameOfRole } from '../../core/roles.ts';
+import { rulesOf } from '../../core/rules.ts';
 import type { Cluster, ClusterSpec, Links, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { WithDatabases } from '../../core/seams/with-databases.ts';
 import { topologyOf } from '../../core/topology.ts';
-import { losesReplies, runtimeTraits } from '../capabilities.ts';
+import { needsRelay, runtimeTraits } from '../capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import type { HealthChecks } from '../health.ts';
 import type { Launch } from '../nodes.ts';
+import { simulatedAssertions } from './assertions.ts';
 import { simulatedClocks } from './clock/clocks.ts';
 import { virtualClock, virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
-import { describeConditions } from './conditions.ts';
+import { areHarsh, describeConditions } from './conditions.ts';
 import { simulatedDisks } from './disk/disks.ts';
+import { simulatedConnections } from './network/connection-faults.ts';
 import { simulatedLinks } from './network/links.ts';
 import { simulatedReplies } from './network/replies.ts';
 import type { Delivery, SimulatedNetwork } from './network/network.ts';
 import { conditionsOf } from './options.ts';
 import { mayStartNodeJs, onlyNodeJs } from './command/launchers.ts';
 import { programOf } from './node-command.ts';
-import { outputInFolder, type SimulationOutput } from './output.ts';
+import { type NodeOutput, outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
 import { Simulation, type SimulatedProgram } from './simulation.ts';
@@ -116,20 +119,15 @@ function openBackend(
   const conditions = conditionsOf(spec.options, spec.seed);
   const onExit = new Map<NodeId, (how: string) => void>();
   const logs = new Map<NodeId, string[]>();
+  const assertions = rulesOf(spec) < 5 ? undefined : simulatedAssertions(time, spec.topology);
   const simulation = new Simulation({
     seed: `${spec.seed}/world`,
     program: programs.program,
     settings: { members: spec.topology.nodes, bugs: spec.bugs, options: spec.options },
     conditions,
     time,
-    output: {
-      trace: (event) => output.trace(event),
-      log(node, line) {
-        output.log(node, line);
-        const lines = logs.get(node);
-        if (lines?.push(line) === logLinesMax) lines.shift();
-      },
-    },
+    output: withLastLines(output, logs),
+    assertionsOf: assertions?.channelOf,
     onExit: (node, how) => onExit.get(node)?.(how),
   });
   simulation.network.onDelivery = options.onDelivery;
@@ -151,11 +149,9 @@ function openBackend(
     },
     cluster: {
       clock,
-      links: {
-        ...simulatedLinks(simulation, spec.topology.links),
-        ...programs.links,
-        ...(losesReplies(spec) && { replies: simulatedReplies(simulation.network) }),
-      },
+      ...(assertions && { assertions }),
+      hasHarshConditions: areHarsh(conditions),
+      links: { ...linksOf(simulation, spec), ...programs.links },
       toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
@@ -165,6 +161,24 @@ function openBackend(
     beforeStop: turnOfEventLoop,
   };
 }
+
+const linksOf = (simulation: Simulation, spec: ClusterSpec): Links => ({
+  ...simulatedLinks(simulation, spec.topology.links),
+  ...(needsRelay(spec) && {
+    replies: simulatedReplies(simulation.network),
+    connections: simulatedConnections(simulation.network),
+  }),
+});
+
+/** Also keeps the last lines of each node's current process in `logs`. */
+const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOutput => ({
+  trace: (event) => output.trace(event),
+  log(node, line) {
+    output.log(node, line);
+    const lines = logs.get(node);
+    if (lines?.push(line) === logLinesMax) lines.shift();
+  },
+});
 
 /**
  * With databases, random connection resets happen only under load. Otherwise a migration, or a

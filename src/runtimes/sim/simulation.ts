@@ -9,6 +9,7 @@ import { exitMessage, exitStatusFor } from '../../../nodes/kit/exit-report.ts';
 import { correctClock, NodeClock } from '../../../nodes/sdk/node-clock.ts';
 import type { Env } from '../../../nodes/sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../../../nodes/sdk/program.ts';
+import type { Channel } from '../../assert/protocol.ts';
 import { clientsHost, type HostId, type NodeId } from '../../core/ids.ts';
 import { seededRandom, type Random } from '../../core/random.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
@@ -40,6 +41,8 @@ export interface SimulationOptions {
   readonly time?: VirtualTime;
   /** By default the simulation's own `trace` and `logs`. */
   readonly output?: NodeOutput;
+  /** Without it, the nodes' assertions and failpoints do nothing. */
+  readonly assertionsOf?: ((node: NodeId) => Channel) | undefined;
   /** Called for every node that exits by itself, with its status: `exit code 70`. */
   readonly onExit?: (node: NodeId, how: string) => void;
 }
@@ -100,6 +103,7 @@ export class Simulation {
       this.#exit(process, `exit code ${exitStatusFor(error)}`);
     });
     process.endBySignal = (signal) => this.#exit(process, signal);
+    process.assertions = this.#options.assertionsOf?.(node);
     host.process = process;
     host.starts += 1;
     let events = 0;

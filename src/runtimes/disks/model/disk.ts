@@ -4,7 +4,7 @@
  */
 import type { PowerLoss } from '../../../core/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
-import type { DiskErrors, DiskHits } from '../../../core/seams/runtime.ts';
+import type { DiskErrors, DiskHits } from '../../../core/seams/host-faults.ts';
 import { SimulatedFile } from './file.ts';
 import { FileTree } from './file-tree.ts';
 import type { FolderInode } from './inodes.ts';

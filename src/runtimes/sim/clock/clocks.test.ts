@@ -4,7 +4,7 @@ import {
   type SimulatedCluster,
 } from '../../../../test/support/simulated-cluster.ts';
 import { nodeIds, type NodeId } from '../../../core/ids.ts';
-import type { Clocks } from '../../../core/seams/runtime.ts';
+import type { Clocks } from '../../../core/seams/host-faults.ts';
 import { nsPerMs, sleep } from '../../../core/time.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];

@@ -1,5 +1,5 @@
 /** The runtime seam's `Clocks` on simulated hosts. */
-import type { Clocks } from '../../../core/seams/runtime.ts';
+import type { Clocks } from '../../../core/seams/host-faults.ts';
 import type { Simulation } from '../simulation.ts';
 
 export const simulatedClocks = (simulation: Simulation): Clocks => ({

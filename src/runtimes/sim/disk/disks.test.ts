@@ -2,7 +2,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../../../../nodes/replicated-log/system.ts';
 import { simulatedCluster } from '../../../../test/support/simulated-cluster.ts';
 import { nodeIds, type NodeId } from '../../../core/ids.ts';
-import type { Cluster, Disks } from '../../../core/seams/runtime.ts';
+import type { Disks } from '../../../core/seams/host-faults.ts';
+import type { Cluster } from '../../../core/seams/runtime.ts';
 import { settle } from '../../../run/settle.ts';
 
 const [n1] = nodeIds(1) as [NodeId];

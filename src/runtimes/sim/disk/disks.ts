@@ -1,7 +1,8 @@
 /** The runtime seam's `Disks` on simulated hosts. */
 import { seededRandom } from '../../../core/random.ts';
 import { rulesOf } from '../../../core/rules.ts';
-import type { ClusterSpec, Disks } from '../../../core/seams/runtime.ts';
+import type { Disks } from '../../../core/seams/host-faults.ts';
+import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { LaunchedNodes } from '../../nodes.ts';
 import type { Simulation } from '../simulation.ts';
 

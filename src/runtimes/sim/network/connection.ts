@@ -2,7 +2,7 @@
  * One simulated connection with its two endpoints. Frames arrive in the order in which they were
  * sent, or not at all.
  */
-import { clientsHost, type Link } from '../../../core/ids.ts';
+import { clientsHost, type HostPair, type Link } from '../../../core/ids.ts';
 import type { LinkFault } from '../../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
 import type { Conversation } from '../../../links/replies/dropper.ts';
@@ -21,6 +21,11 @@ export class SimulatedConnection {
   readonly diallerPort: number;
   /** Whether frames are delivered uncopied. False for clients: workloads may mutate values. */
   readonly sharesFrames: boolean;
+  /** False for probes, status requests, and connections of a host with itself. */
+  readonly isTraffic: boolean;
+  readonly isBetweenNodes: boolean;
+  /** Present once the host at one end has vanished. */
+  #halfOpen: { readonly lost: SimulatedHostId; stays: boolean } | undefined;
   /** Present if its replies may be lost. */
   readonly #conversation: Conversation | undefined;
   /** The first bytes that the dialler has delivered since it last received any. */
@@ -39,6 +44,8 @@ export class SimulatedConnection {
     this.network = network;
     this.diallerPort = diallerPort;
     this.sharesFrames = network.sharesFrames && from.host !== clientsHost;
+    this.isTraffic = from.isProbe !== true && from.host !== 'controller' && from.host !== to;
+    this.isBetweenNodes = this.isTraffic && from.host !== clientsHost;
     this.forward = network.link(from.host, to);
     this.backward = network.link(to, from.host);
     this.dialler = new Endpoint(this, from, this.forward, events);
@@ -60,7 +67,7 @@ export class SimulatedConnection {
 
   /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
   accept(listener: Listener | undefined): void {
-    if (this.dialler.state === 'closed') return;
+    if (this.dialler.state === 'closed' || this.#halfOpen !== undefined) return;
     if (listener === undefined) return this.dialler.closed('refused');
     const acceptor = new Endpoint(this, listener.process, this.backward);
     this.#acceptor = acceptor;
@@ -71,6 +78,33 @@ export class SimulatedConnection {
     listener.process.run(
       () => (acceptor.events = listener.accept(acceptor, this.dialler.process.host)),
     );
+  }
+
+  /** Closes the host's end without a sign to the other. Returns whether that one is still open. */
+  abandon(host: SimulatedHostId, stays: boolean): boolean {
+    const { from, to } = this.forward;
+    if (!this.isTraffic || (host !== from && host !== to)) return false;
+    const [own, other] =
+      host === from ? [this.dialler, this.#acceptor] : [this.#acceptor, this.dialler];
+    if (own?.state === 'closed' || other === undefined || other.state === 'closed') return false;
+    if (own !== undefined) own.state = 'closed';
+    // A dial is repeated until it gets an answer.
+    this.#halfOpen = { lost: host, stays: stays && other.state === 'open' };
+    return true;
+  }
+
+  /** Returns whether it stays half open. */
+  reappear(): boolean {
+    if (this.#halfOpen?.stays === false) this.break('reset');
+    return this.#halfOpen?.stays === true;
+  }
+
+  /** A frame has found no open end. TCP would send it again until it gets a reset. */
+  undelivered(link: SimulatedLink): void {
+    if (this.#halfOpen === undefined || link.to !== this.#halfOpen.lost) return;
+    this.#halfOpen.stays = false;
+    if (link.faults.blackhole !== undefined) this.dropped(link);
+    else if (!this.network.gone.has(link.to)) this.resetAfter(0);
   }
 
   hasDroppedOn(link: SimulatedLink): boolean {
@@ -189,7 +223,11 @@ class Endpoint implements NetworkConnection {
 
   /** Delivers a frame, or the close, after everything that was sent earlier. */
   #transmit(frame: Frame | undefined, before = 0): void {
-    const sentMs = this.#connection.network.time.nowMs;
+    const { network, isTraffic, isBetweenNodes } = this.#connection;
+    const sentMs = network.time.nowMs;
+    if (isBetweenNodes) network.messages += 1;
+    if (network.late.isActive && isTraffic && frame !== undefined)
+      this.inFlight.holdFor(network.late.delayMsOf(this.#link as HostPair, sentMs));
     const bytes = this.#link.needsSizes ? bytesOf(frame) : 0;
     this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), before);
   }
@@ -201,7 +239,8 @@ class Endpoint implements NetworkConnection {
     const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
     if (frame !== undefined) this.#report(frame, sentMs, arrives);
     if (arrives) peer.process.run(() => peer.#receive(frame));
-    else lose?.();
+    else if (isOpen) lose?.();
+    else this.#connection.undelivered(this.#link);
   }
 
   #receive(frame: Frame | undefined): void {

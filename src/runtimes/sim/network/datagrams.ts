@@ -59,6 +59,7 @@ export class Datagrams {
     const { from, bytes, group } = datagram;
     const link = this.#network.link(from.host, to.host);
     link.wasUsed = true;
+    if (from.host !== to.host) this.#network.messages += 1;
     const size = bytes.length;
     const sentMs = time.nowMs;
     time.after(link.transitMs(sentMs, size) + link.sendingMs(size), () => {

@@ -34,6 +34,11 @@ export class InFlight {
     else this.#time.soon(delayMs, arrive);
   }
 
+  /** Nothing that is sent from now on arrives before this time has passed. */
+  holdFor(delayMs: number): void {
+    this.#lastArrivalMs = Math.max(this.#lastArrivalMs, this.#time.nowMs + delayMs);
+  }
+
   #holdBack(delayMs: number, afterMs: number, arrive: () => void): void {
     const cancel = this.#time.after(delayMs, () => {
       this.#heldBack.shift();

@@ -18,6 +18,7 @@ import type {
   Frame,
 } from '../../../../nodes/sdk/network.ts';
 import type { ReplyDropper } from '../../../links/replies/dropper.ts';
+import { LateMessages } from '../../../links/replies/late-messages.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NetworkConditions } from '../conditions.ts';
 import { ConnectionLosses } from './connection-losses.ts';
@@ -67,6 +68,11 @@ export class SimulatedNetwork {
   sharesFrames = false;
   /** Present in runs that lose replies. */
   dropper: ReplyDropper | undefined;
+  readonly late = new LateMessages();
+  /** The hosts that have vanished. */
+  readonly gone = new Set<SimulatedHostId>();
+  /** How many frames and datagrams nodes have sent to each other. */
+  messages = 0;
   readonly #random: Random;
   readonly #conditions: NetworkConditions;
   readonly #losses: ConnectionLosses;
@@ -81,6 +87,10 @@ export class SimulatedNetwork {
     this.#random = random;
     this.#conditions = conditions;
     this.#losses = new ConnectionLosses(time, random.fork('losses'), conditions.lossesPerHour);
+  }
+
+  get connections(): ReadonlySet<SimulatedConnection> {
+    return this.#connections;
   }
 
   /** The faults that its conditions have caused until now. */
@@ -139,6 +149,8 @@ export class SimulatedNetwork {
       const isRefused =
         forward.faults.disconnect !== undefined ||
         (listener?.isLocal === true && process.host !== to);
+      // A host that is gone does not refuse either.
+      if (listener === undefined && this.gone.has(to) && connection.abandon(to, false)) return;
       connection.accept(isRefused ? undefined : listener);
     });
     this.#losses.schedule(connection);

@@ -56,7 +56,7 @@ export interface Entry {
 export async function bundleOf(entry: Entry): Promise<Bundle> {
   const { code, map, modulesOfDsp, files } = await bundled(entry);
   const name = mapStackTraces(() => JSON.parse(map) as SourceMapPayload, dirname(entry.file));
-  const evaluate = scoped(`(async () => { ${code}\n})()`, name);
+  const evaluate = scoped(`(async () => { ${code}\n})()`, name, map);
   const imports = modulesOfDsp.map(async (id) => [id, await import(pathToFileURL(id).href)]);
   const shared = Object.fromEntries(await Promise.all(imports)) as object;
   return {

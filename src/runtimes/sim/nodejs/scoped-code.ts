@@ -1,5 +1,7 @@
 /** Compiles code so that the globals of a simulated program hide the real ones. */
 import { constants, Script } from 'node:vm';
+import { present } from '../../../core/present.ts';
+import { noteCompiled } from '../../../coverage/session.ts';
 import { globalNames, type Globals } from './global-names.ts';
 
 /** What such code gets as `$dsp`. */
@@ -11,10 +13,19 @@ export interface Scope {
 
 const names = globalNames.join();
 
-/** Returns a function that evaluates the expression. Its lines keep their numbers. */
-export function scoped(expression: string, filename: string): (scope: Scope) => unknown {
+/**
+ * Returns a function that evaluates the expression. Its lines keep their numbers. `map` is its
+ * source map, for coverage.
+ */
+export function scoped(
+  expression: string,
+  filename: string,
+  map?: string,
+): (scope: Scope) => unknown {
   const follow = `$dsp.follow?.(($changed) => ({ ${names} } = $changed))`;
-  const script = new Script(`(($dsp, { ${names} }) => (${follow}, ${expression}\n))`, {
+  const text = `(($dsp, { ${names} }) => (${follow}, ${expression}\n))`;
+  if (filename.startsWith('/')) noteCompiled(filename, { text, ...present({ map }) });
+  const script = new Script(text, {
     filename,
     importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
   });

@@ -4,6 +4,7 @@
  * exception in a callback ends the process, as an uncaught exception ends a real one.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import type { Channel } from '../../../assert/protocol.ts';
 import type { NodeId } from '../../../core/ids.ts';
 import type { NodeState } from '../../../core/seams/runtime.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
@@ -41,6 +42,7 @@ export class NodeProcess implements NetworkProcess {
   onEnd: (() => void) | undefined;
   /** Set by the simulation. */
   endBySignal: (name: string) => void = () => this.end();
+  assertions: Channel | undefined;
   readonly host: NodeId;
   readonly #time: VirtualTime;
   /**

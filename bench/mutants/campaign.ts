@@ -1,0 +1,59 @@
+/** Runs a plain campaign on a checkout, until its first failure or the end of a budget. */
+import { globSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import type { Row } from '../../src/campaign/row.ts';
+import type { Mutant } from './draw.ts';
+
+export interface Result {
+  /** `unknown`: most runs were, so the campaign fails too. */
+  readonly outcome: 'invalid' | 'error' | 'unknown' | 'survived';
+  readonly runs: number;
+  /** Of the runs, without the start of dsp. */
+  readonly cpuSeconds: number;
+  readonly why: string;
+  readonly replay?: string;
+}
+
+export async function campaignOn(
+  root: string,
+  target: Mutant['target'],
+  budgetSeconds: number,
+): Promise<Result> {
+  const out = join(root, 'out');
+  rmSync(out, { recursive: true, force: true });
+  const own =
+    'system' in target
+      ? `--system ${target.system} --run-seconds-max 20`
+      : '--option fixed=true --time-limit 5 --run-seconds-max 90';
+  const flags = `${own} --runtime sim --nemesis all --seed 1 --seeds 1000 --workers 1 --keep none --stop-at-first --fail-on invalid --quiet`;
+  const dsp = execa(
+    process.execPath,
+    [join(root, 'bin/dsp.js'), 'campaign', ...flags.split(' '), '--out', out],
+    { cwd: 'service' in target ? join(root, target.service) : root, reject: false },
+  );
+  const watch = setInterval(() => {
+    if (secondsOf(rowsIn(out)) >= budgetSeconds) dsp.kill('SIGINT');
+  }, 250);
+  const { stderr } = await dsp.finally(() => clearInterval(watch));
+  const all = rowsIn(out);
+  if (all.length === 0)
+    return { outcome: 'error', runs: 0, cpuSeconds: 0, why: stderr.split('\n')[0]! };
+  const rows = all.filter((_, at) => at === 0 || secondsOf(all.slice(0, at + 1)) <= budgetSeconds);
+  const unknown = rows.filter(({ verdict }) => verdict === 'unknown');
+  const failed =
+    rows.find(({ verdict }) => verdict === 'invalid' || verdict === 'error') ??
+    (2 * unknown.length > rows.length ? unknown[0] : undefined);
+  const spent = { runs: rows.length, cpuSeconds: Number(secondsOf(rows).toFixed(1)) };
+  if (failed === undefined) return { outcome: 'survived', ...spent, why: '' };
+  const outcome = failed.verdict as Result['outcome'];
+  return { outcome, ...spent, why: failed.summary.slice(0, 200), replay: failed.replay };
+}
+
+const secondsOf = (rows: readonly Row[]): number =>
+  rows.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
+
+const rowsIn = (out: string): Row[] =>
+  globSync(join(out, 'campaigns/*/rows.jsonl'))
+    .flatMap((path) => readFileSync(path, 'utf8').split('\n').slice(0, -1))
+    .map((line) => JSON.parse(line) as Row);

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { AssertionReport } from '../src/core/assertions.ts';
+import type { Assertions } from '../src/core/seams/assertions.ts';
+import { defaultBudget } from '../src/core/seams/checker.ts';
+import { recordAssertions } from '../src/run/assertion-marks.ts';
+import { assertions } from './assertions.ts';
+import type { RecordedEntry } from './check-history.ts';
+import { inputOf } from './input.fixture.ts';
+
+type Said = readonly [AssertionReport['kind'], boolean | undefined];
+
+function judged(reports: readonly Said[], damaged?: string) {
+  const marks: RecordedEntry[] = [];
+  const nodes: Pick<Assertions, 'listen' | 'flush'> = {
+    listen(listener) {
+      for (const [kind, condition] of reports)
+        listener({ kind, condition, message: 'm 1', node: 'n2', isGoal: kind === 'sometimes' });
+    },
+    flush: () => damaged,
+  };
+  const note = (f: string, value: unknown) =>
+    marks.push({ process: 'phase', type: 'info', f, value });
+  recordAssertions(nodes as Assertions, { note })![Symbol.dispose]();
+  return assertions.check(inputOf(marks), defaultBudget);
+}
+
+test('an always that is false once is one violation of safety, whatever else it was', () => {
+  expect(
+    judged(
+      [
+        ['always', true],
+        ['always', false],
+        ['always', false],
+      ],
+      'n1',
+    ),
+  ).toMatchObject({
+    verdict: { verdict: 'invalid', kind: 'safety' },
+    findings: [{ title: 'm _', summary: 'always "m 1" is false in n2' }],
+  });
+});
+
+test('an unreachable is a violation when it is reached, not when it is only declared', () => {
+  expect(judged([['unreachable', false]])).toMatchObject({ verdict: { verdict: 'invalid' } });
+  expect(judged([['unreachable', undefined]])).toMatchObject({ verdict: { verdict: 'valid' } });
+});
+
+test('a sometimes that is false fails no run', () => {
+  expect(
+    judged([
+      ['always', true],
+      ['sometimes', false],
+    ]),
+  ).toMatchObject({
+    verdict: { verdict: 'valid' },
+    summary: '1 assertion always held; 0 of 1 that should sometimes hold did',
+  });
+});
+
+test('a line that cannot be read does not pass', () => {
+  expect(judged([], 'n1')).toMatchObject({ verdict: { verdict: 'unknown', reason: 'torn' } });
+});

@@ -1,0 +1,59 @@
+/** assertions: no `always` inside a node was false, and no `unreachable` was reached. */
+import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/assertions.ts';
+import { fields } from '../src/core/fields.ts';
+import { marksIn } from '../src/core/history/entry-columns.ts';
+import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
+import { messageTitle } from '../src/core/log-message.ts';
+import { type CheckResult, type Finding, invalid, unknown, valid } from '../src/core/verdict.ts';
+import { counted } from './claims/shown.ts';
+import type { NamedChecker } from './spec.ts';
+
+export const assertions: NamedChecker = {
+  name: 'assertions',
+  description: 'no assertion inside a node was violated',
+  spec: { checker: 'assertions' },
+  check({ history }) {
+    const marks = marksIn(history);
+    const findings = marks
+      .filter(({ process, f }) => process === phaseProcess && f === assertionFailed)
+      .map(({ index, value }) => assertionFinding(fields(value), [index]));
+    const [first] = findings;
+    const outcome = first
+      ? { verdict: invalid('safety'), summary: first.summary }
+      : withoutViolation(marks);
+    return { checker: 'assertions', ...outcome, findings };
+  },
+};
+
+export function assertionFinding(
+  { kind, message = '', node = 'a node', place, details }: Partial<FailedAssertion>,
+  entries: readonly number[],
+): Finding {
+  const what = kind === 'unreachable' ? 'was reached' : 'is false';
+  const where = `in ${node}${place === undefined ? '' : ` at ${place}`}`;
+  return {
+    type: 'violated',
+    title: messageTitle(String(message)),
+    kind: 'safety',
+    summary: `${kind ?? 'always'} "${message}" ${what} ${where}${details ? `: ${details}` : ''}`,
+    entries,
+  };
+}
+
+function withoutViolation(marks: readonly Entry[]): Omit<CheckResult, 'checker' | 'findings'> {
+  const { evaluated = 0, goals, damaged } = totalsIn(marks);
+  if (damaged !== undefined)
+    return {
+      verdict: unknown('torn'),
+      summary: `a line in nodes/${damaged}/assertions cannot be read, and may be a violation`,
+    };
+  if (!Array.isArray(goals))
+    return { verdict: valid, summary: 'no node reported an assertion', judged: 0 };
+  const wanted = goals.map(fields).filter(({ kind }) => kind !== 'always');
+  const met = wanted.filter(({ isMet }) => isMet === true).length;
+  const ofGoals = `; ${met} of ${wanted.length} that should sometimes hold did`;
+  return {
+    verdict: valid,
+    summary: `${counted(evaluated, 'assertion')} always held${wanted.length > 0 ? ofGoals : ''}`,
+  };
+}

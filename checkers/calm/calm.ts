@@ -1,0 +1,44 @@
+/**
+ * calm: without faults, the system keeps the bounds that it states. A system that is slow, fails a
+ * quarter of its operations or never comes to rest breaks no other check.
+ */
+import { idleTraffic, type IdleTraffic } from '../../src/core/calm.ts';
+import { fields } from '../../src/core/fields.ts';
+import { marksIn } from '../../src/core/history/entry-columns.ts';
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { grouped } from '../../src/core/numbers.ts';
+import { type Finding, invalid, valid } from '../../src/core/verdict.ts';
+import type { NamedChecker } from '../spec.ts';
+import { beforeFaults } from './before-faults.ts';
+import { firstReads } from './first-reads.ts';
+
+export const calm: NamedChecker = {
+  name: 'calm',
+  description: 'without faults, the system is as fast, reliable and quiet as it states',
+  spec: { checker: 'calm' },
+  check({ history }) {
+    const marks = marksIn(history);
+    const parts = [...beforeFaults(marks, history), ...firstReads(marks, history), ...idle(marks)];
+    const findings = parts.filter((part) => typeof part !== 'string');
+    return {
+      checker: 'calm',
+      verdict: findings.length === 0 ? valid : invalid('liveness'),
+      summary: findings[0]?.summary ?? (parts.filter(isText).join('; ') || noBounds),
+      findings,
+      ...(parts.length === 0 && { judged: 0 }),
+    };
+  },
+};
+
+const noBounds = 'the system states no bounds for a calm cluster';
+
+const isText = (part: unknown): part is string => typeof part === 'string';
+
+function idle(marks: readonly Entry[]): (string | Finding)[] {
+  const mark = marks.find(({ process, f }) => process === phaseProcess && f === idleTraffic);
+  const { perSecond, seconds, max } = fields(mark?.value) as Partial<IdleTraffic>;
+  if (mark === undefined || typeof perSecond !== 'number' || typeof max !== 'number') return [];
+  if (perSecond <= max) return [`idle nodes sent ${grouped(perSecond)} messages a second`];
+  const summary = `without any client, the nodes sent each other at least ${grouped(perSecond)} messages in each of ${seconds} seconds; the bound is ${grouped(max)}`;
+  return [{ type: 'never-idle', kind: 'liveness', summary, entries: [mark.index] }];
+}

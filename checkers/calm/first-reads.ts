@@ -1,0 +1,39 @@
+/**
+ * The first read of each object at each node, after the nodes had their stated time to agree. Reads
+ * may repair what they find, so later rounds say nothing about repair in the background.
+ */
+import { type FirstReads, firstReadsDone } from '../../src/core/calm.ts';
+import { fields } from '../../src/core/fields.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { pair } from '../../src/core/history/operation.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import { shortened } from '../../src/core/visible-text.ts';
+import { compare } from '../converged/compare.ts';
+import { lastAnswers, textOf } from '../converged/last-answers.ts';
+
+export function firstReads(marks: readonly Entry[], history: HistoryEntries): (string | Finding)[] {
+  const [from, to] = ['final-reads', firstReadsDone].map((name) =>
+    marks.find(({ process, f }) => process === phaseProcess && f === name),
+  );
+  if (from === undefined || to === undefined) return [];
+  const { afterSeconds, anyOrder }: Partial<FirstReads> = fields(to.value);
+  const entries = [...eachEntry(history, from.index + 1, to.index)];
+  const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
+  // In reverse, the last answer of each node is its first.
+  const objects = lastAnswers(pair(entries).operations.toReversed(), (at) => nodeOf.get(at));
+  const differs = (answers: Parameters<typeof compare>[0]): boolean =>
+    !['alike', 'reordered'].includes(compare(answers, anyOrder));
+  const differing = objects.findLast(({ answers }) => differs(answers));
+  if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
+  const [one] = differing.answers as [(typeof differing.answers)[number]];
+  const other = differing.answers.find((answer) => differs([one, answer]))!;
+  const [first, second] = [one, other].map(
+    ({ node, value }) => `${node} has ${shortened(textOf(value), 80)}`,
+  );
+  const what = differing.key === undefined ? '' : ` of key ${differing.key}`;
+  const summary = `${afterSeconds} s after the last write, the first reads${what} differ: ${first}, ${second}`;
+  const details = { fromNs: from.timeNs - (afterSeconds ?? 0) * 1e9, toNs: to.timeNs };
+  const evidence = [one.entry, other.entry];
+  return [{ type: 'first-reads-differ', kind: 'liveness', summary, entries: evidence, details }];
+}

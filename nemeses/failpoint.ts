@@ -1,0 +1,51 @@
+/** failpoint: calls of `failpoint(name)` in the nodes' own code return true now and then. */
+import { usageError } from '../src/core/errors.ts';
+import type { Random } from '../src/core/random.ts';
+import type { ActiveFailpoints } from '../src/core/seams/assertions.ts';
+import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
+import { cycle } from './cycle.ts';
+
+const shares = [0.05, 0.2, 0.5];
+const firstShare = 0.2;
+
+export const failpoint: Nemesis = {
+  family: 'failpoint',
+  description: 'makes 5 to 50 % of the calls of failpoint() in the nodes return true',
+  needs: ['code.failpoints'],
+  needsFailpoints: true,
+  options: {
+    'failpoint.name': 'the failpoints that may fire [all, or half of them, by the seed]',
+    'failpoint.share': 'the share of their calls that fire, above 0 and below 1',
+  },
+  generator({ random, stability, options }) {
+    const names = options['failpoint.name']?.split(',').map((name) => name.trim());
+    const share = shareIn(options['failpoint.share']);
+    // With all active, an early failpoint keeps calls from reaching a later one.
+    const draw = (drawn: Random, isFirst: boolean): ActiveFailpoints => ({
+      share: share ?? (isFirst ? firstShare : drawn.fork('share').pick(shares)),
+      names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),
+      draw: drawn.fork('draw').integer(0, 2 ** 30),
+    });
+    return cycle({ random, stability, draw });
+  },
+  async apply({ value }, { assertions }) {
+    const fault = value as ActiveFailpoints;
+    assertions!.activate(fault);
+    const which = typeof fault.names === 'string' ? '' : ` named ${fault.names.join(' or ')}`;
+    const measure = async (): Promise<FaultEffect> =>
+      assertions!.firedCount() > 0
+        ? { hit: true }
+        : { hit: false, why: `no failpoint${which} fired; does the load reach a call of one?` };
+    return { outcome: 'installed', evidence: {}, measure };
+  },
+  async heal({ assertions }) {
+    const { count, listed } = assertions!.deactivate();
+    return { outcome: 'installed', evidence: { fired: count, firings: listed } };
+  },
+};
+
+function shareIn(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  if (Number(text) > 0 && Number(text) < 1) return Number(text);
+  throw usageError(`option failpoint.share is "${text}", not above 0 and below 1`, '0.2');
+}

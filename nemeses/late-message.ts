@@ -1,0 +1,81 @@
+/**
+ * late-message: single messages arrive seconds late, in one direction, while all others flow. The
+ * sender may have given up by then, or have lost an election.
+ */
+import { type HostPair, linkName } from '../src/core/ids.ts';
+import type { Random } from '../src/core/random.ts';
+import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
+import { nsPerMs, sleep } from '../src/core/time.ts';
+import { cycle } from './cycle.ts';
+import {
+  bothDirections,
+  drawLinkTargets,
+  linkTargetOption,
+  resolveLinks,
+  type TargetedLinks,
+} from './link-targets.ts';
+import { asksForLeader } from './targets.ts';
+
+const family = 'late-message';
+const [delayMsMin, delayMsMax] = [1000, 3000];
+
+interface Lateness extends TargetedLinks {
+  readonly delayMs: number;
+  /** Whether the messages of the busiest host are late, or those to it. */
+  readonly direction: 'from' | 'to';
+}
+
+export const lateMessage: Nemesis = {
+  family,
+  description: 'makes single messages 1 to 3 s late, one way; the rest of their connection waits',
+  needs: ['links.late'],
+  options: linkTargetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  generator(context) {
+    const { random, stability, options } = context;
+    const drawTarget = drawLinkTargets(family, options, context);
+    const draw = (drawn: Random): Lateness => ({
+      delayMs: drawn.fork('delay').integer(delayMsMin, delayMsMax),
+      direction: drawn.fork('direction').pick(['from', 'to'] as const),
+      ...drawTarget(drawn),
+    });
+    return cycle({ random, stability, draw });
+  },
+  async apply({ value }, cluster) {
+    const drawn = value as Lateness;
+    const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
+    if (links.length === 0)
+      return {
+        outcome: 'skipped',
+        evidence: { why: `${drawn.target} selects no link of ${drawn.order.length} nodes` },
+      };
+    const pairs = oneWay(links.flatMap(bothDirections), drawn);
+    const connections = cluster.links.connections!;
+    await connections.delay(pairs, drawn.delayMs);
+    const measure = async (): Promise<FaultEffect> =>
+      (await connections.lateCount()) > 0
+        ? { hit: true }
+        : { hit: false, why: 'no message was sent over its links meanwhile' };
+    return { outcome: 'installed', evidence: { ...evidence, links: pairs.map(linkName) }, measure };
+  },
+  async heal({ links, clock }) {
+    const { count, pendingMs } = await links.connections!.stopDelaying();
+    // The fault is over when its last message has arrived.
+    if (pendingMs > 0) await sleep(clock, Math.ceil(pendingMs) * nsPerMs);
+    return { outcome: 'installed', evidence: { late: count } };
+  },
+};
+
+/**
+ * One direction between each two hosts. They are ranked by their number of links, so that for the
+ * links of one node it is everything that this node sends, or everything that it gets.
+ */
+function oneWay(both: readonly HostPair[], { direction, order }: Lateness): HostPair[] {
+  const pairs = [...new Map(both.map((pair) => [linkName(pair), pair])).values()];
+  const outgoing = Map.groupBy(pairs, ({ from }) => from);
+  const hosts = [...new Set([...order, ...outgoing.keys()])].toSorted(
+    (a, b) => (outgoing.get(b)?.length ?? 0) - (outgoing.get(a)?.length ?? 0),
+  );
+  const isOutgoing = ({ from, to }: HostPair): boolean => hosts.indexOf(from) < hosts.indexOf(to);
+  return pairs.filter((pair) => isOutgoing(pair) === (direction === 'from'));
+}

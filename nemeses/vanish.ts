@@ -1,0 +1,48 @@
+/**
+ * vanish: hosts disappear, as when a cable is pulled or a virtual machine is stopped. After a kill
+ * the kernel closes the node's connections; here their other ends learn nothing, and keep their
+ * locks, sessions and places in pools.
+ */
+import { usageError } from '../src/core/errors.ts';
+import type { Nemesis } from '../src/core/seams/nemesis.ts';
+import { nodeFaultNemesis } from './node-fault.ts';
+import { choice } from './options.ts';
+
+const option = 'vanish.connections';
+
+const ofNodes = nodeFaultNemesis({
+  family: 'vanish',
+  description: 'ends nodes without closing their connections, and later restarts them',
+  needs: ['nodes.kill', 'links.half-open'],
+  leaves: 'dead',
+  kinds: {
+    options: {
+      [option]:
+        'what becomes of idle half-open connections when the host is back: reset, as by TCP keepalive, or stay [reset]',
+    },
+    choose(options) {
+      const [connections, ...others] =
+        option in options ? choice(options, option, ['reset', 'stay']) : ['reset'];
+      if (others.length > 0) throw usageError(`option ${option} is either reset or stay`);
+      return { fields: { connections }, options };
+    },
+    whyNot: async () => undefined,
+  },
+  async apply({ links, nodes }, node, start) {
+    const stays = 'connections' in start && start.connections === 'stay';
+    const halfOpen = await links.connections!.vanish(node, stays);
+    await nodes.kill(node);
+    return { state: 'dead', halfOpen };
+  },
+  undo: (nodes, node) => nodes.restart(node),
+});
+
+export const vanish: Nemesis = {
+  ...ofNodes,
+  // Also for a node that the healing of another fault has restarted.
+  async heal(cluster) {
+    const stillHalfOpen = await cluster.links.connections!.reappear();
+    const report = await ofNodes.heal(cluster);
+    return { ...report, evidence: { ...(report.evidence as object), stillHalfOpen } };
+  },
+};

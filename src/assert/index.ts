@@ -1,0 +1,56 @@
+/**
+ * `dsp-harness/assert`: assertions and failpoints for the code of a system under test. They never
+ * throw. Outside dsp they do nothing, and no failpoint fires. See docs/assertions.md.
+ */
+import { fileChannel } from './file-channel.ts';
+import { type AssertionKind, type Channel, lineOf, simulatorChannel } from './protocol.ts';
+
+const ofProcess = fileChannel();
+const globals = globalThis as { readonly [simulatorChannel]?: Channel };
+
+/** The condition must be true every time. A run in which it is not is `invalid`. */
+export function always(condition: unknown, message: string, details?: unknown): void {
+  report(always, 'always', Boolean(condition), message, details);
+}
+
+/** The condition should be true at least once in a campaign, or the case is untested. */
+export function sometimes(condition: unknown, message: string, details?: unknown): void {
+  report(sometimes, 'sometimes', Boolean(condition), message, details);
+}
+
+/** This line should run at least once in a campaign. */
+export function reachable(message: string, details?: unknown): void {
+  report(reachable, 'reachable', true, message, details);
+}
+
+/** This line must never run. A run in which it does is `invalid`. */
+export function unreachable(message: string, details?: unknown): void {
+  report(unreachable, 'unreachable', false, message, details);
+}
+
+/** True now and then while the nemesis `failpoint` acts: the caller then does what can go wrong. */
+export function failpoint(name: string): boolean {
+  return (globals[simulatorChannel] ?? ofProcess)?.fires(String(name)) === true;
+}
+
+function report(
+  called: (...given: never) => void,
+  kind: AssertionKind,
+  condition: boolean,
+  message: unknown,
+  details: unknown,
+): void {
+  const channel = globals[simulatorChannel] ?? ofProcess;
+  if (channel === undefined) return;
+  // Plain JavaScript may pass anything.
+  const text = typeof message === 'string' ? message : `${kind} without a message`;
+  if (!channel.isNew(kind, text, condition)) return;
+  channel.write(lineOf({ kind, condition, message: text, details, ...placeOfCall(called) }));
+}
+
+function placeOfCall(called: (...given: never) => void): { file: string; line: number } {
+  const holder: { stack?: unknown } = {};
+  Error.captureStackTrace(holder, called);
+  const frame = /\n\s+at (?:.*? \()?(.*?):(\d+):\d+\)?(?:\n|$)/.exec(String(holder.stack));
+  return { file: frame?.[1] ?? '', line: Number(frame?.[2] ?? 0) };
+}

@@ -1,0 +1,110 @@
+/**
+ * What a program and dsp agree on. Assertions are JSON lines in the format of the Antithesis SDKs,
+ * so that one reader serves every language.
+ */
+export type AssertionKind = 'always' | 'sometimes' | 'reachable' | 'unreachable';
+
+export const outputVariable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
+
+/** Names a file that holds a `FailpointFault` as JSON while one is in force. */
+export const failpointsVariable = 'DSP_FAILPOINTS';
+
+/** The global under which the simulator offers its `Channel`. */
+export const simulatorChannel = '__dspAssertions';
+
+export interface Channel {
+  /** True once for each assertion and outcome, so that a hot path builds one line only. */
+  isNew(kind: AssertionKind, message: string, condition: boolean): boolean;
+  write(line: string): void;
+  fires(name: string): boolean;
+}
+
+/** A message that contains a value would otherwise fill the memory. */
+const messagesMax = 2000;
+
+/** Violations have a limit of their own, so that other messages cannot crowd them out. */
+export function firstTimes(): Channel['isNew'] {
+  const outcomes = (): Set<string>[] => [new Set(), new Set()];
+  const seen = {
+    always: outcomes(),
+    sometimes: outcomes(),
+    reachable: outcomes(),
+    unreachable: outcomes(),
+  };
+  return (kind, message, condition) => {
+    const messages = seen[kind][Number(condition)]!;
+    if (messages.has(message) || messages.size >= messagesMax) return false;
+    messages.add(message);
+    return true;
+  };
+}
+
+interface Evaluated {
+  readonly kind: AssertionKind;
+  readonly condition: boolean;
+  readonly message: string;
+  readonly details: unknown;
+  readonly file: string;
+  readonly line: number;
+}
+
+/** By kind: `assert_type`, `display_type` and `must_hit`. */
+const types = {
+  always: ['always', 'AlwaysOrUnreachable', false],
+  sometimes: ['sometimes', 'Sometimes', true],
+  reachable: ['reachability', 'Reachable', true],
+  unreachable: ['reachability', 'Unreachable', false],
+} as const;
+
+export function lineOf({ kind, condition, message, details, file, line }: Evaluated): string {
+  const [assert_type, display_type, must_hit] = types[kind];
+  const location = { class: '', function: '', file, begin_line: line, begin_column: 0 };
+  const fields = { hit: true, must_hit, assert_type, display_type, message, id: message };
+  return JSON.stringify({
+    antithesis_assert: { ...fields, condition, location, details: plain(details) },
+  });
+}
+
+/** Details that JSON cannot express must not lose the assertion. */
+function plain(details: unknown): unknown {
+  try {
+    return JSON.parse(JSON.stringify(details ?? null, (_, value: unknown) => writable(value)));
+  } catch {
+    return 'cannot be written as JSON';
+  }
+}
+
+function writable(value: unknown): unknown {
+  if (typeof value === 'bigint' || value instanceof Error) return String(value);
+  return value instanceof Map || value instanceof Set ? [...value] : value;
+}
+
+export interface FailpointFault {
+  /** The chance of an active failpoint to fire when it is called. */
+  readonly share: number;
+  /** The active failpoints. With `half`, `draw` selects them. */
+  readonly names: readonly string[] | 'all' | 'half';
+  readonly draw: number;
+}
+
+/** `call` tells this call from others: its node, and its moment or number. */
+export function isFiring(
+  { share, names, draw }: FailpointFault,
+  name: string,
+  call: string,
+): boolean {
+  const isActive =
+    names === 'half'
+      ? fractionOf(`${draw}/${name}`) < 0.5
+      : names === 'all' || names.includes(name);
+  return isActive && fractionOf(`${draw}/${name}/${call}`) < share;
+}
+
+/** FNV-1a and a final mix. Not shared with `src/core`: this folder depends on nothing. */
+function fractionOf(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
+  return ((hash ^ (hash >>> 16)) >>> 0) / 2 ** 32;
+}

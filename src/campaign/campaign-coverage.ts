@@ -1,0 +1,40 @@
+/** The coverage of a campaign, in its folder `coverage`. Loaded only with `--coverage`. */
+import { join } from 'node:path';
+import { writeReports } from '../coverage/reports.ts';
+import type { FileCoverage } from '../coverage/run-coverage.ts';
+import { coverageSummary, type CoverageSummary, parsedFiles } from '../coverage/summary.ts';
+import { CoverageTotals } from '../coverage/totals.ts';
+import { campaignFiles } from './campaign-folder.ts';
+
+export interface CampaignCoverage {
+  addRun(run: number, files: readonly FileCoverage[]): void;
+  /** Adds the coverage of the shard in this folder. */
+  addShard(folder: string): void;
+  /** Writes the reports. */
+  finish(): CoverageSummary;
+}
+
+/** A controller that is killed loses the counts since then. */
+const saveEveryMs = 5000;
+
+export function openCoverage(campaignFolder: string): CampaignCoverage {
+  const folder = join(campaignFolder, campaignFiles.coverage);
+  const totals = new CoverageTotals();
+  totals.addSaved(folder);
+  let savedMs = performance.now();
+  return {
+    addRun(run, files) {
+      totals.addRun(run, files);
+      if (performance.now() - savedMs < saveEveryMs) return;
+      totals.save(folder);
+      savedMs = performance.now();
+    },
+    addShard: (shard) => totals.addSaved(join(shard, campaignFiles.coverage)),
+    finish() {
+      totals.save(folder);
+      const files = parsedFiles(totals);
+      if (files.length > 0) writeReports(files, folder);
+      return coverageSummary(files, totals.runs);
+    },
+  };
+}

@@ -1,0 +1,134 @@
+/**
+ * What a campaign draws besides the settings that the selftest also varies: the workload, options
+ * that make rare code common, the shape of the load, and a second family of faults.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { byWeight } from '../../nemeses/pairs.ts';
+import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
+import type { Settings } from '../config/settings.ts';
+import { DspError, usageError } from '../core/errors.ts';
+import { nearestHint } from '../core/nearest.ts';
+import type { Plan } from '../core/plan.ts';
+import type { CallInfo, CallTable } from '../core/seams/calls.ts';
+import type { Definitions } from '../run/definitions.ts';
+import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/load-options.ts';
+import { type Cast, castOf, makePlan } from '../run/plan.ts';
+import type { DrawnWorkload, Variation } from './variation.ts';
+
+export interface Widening {
+  /** The cell's place in the matrix. */
+  readonly place: number;
+  /** `configured`: a setting names it, so only a list that has it lets it vary. */
+  readonly workloadIs: 'default' | 'configured' | 'chosen';
+  readonly mayBeBrief: boolean;
+  /** The combinations of families that may replace the plan's. */
+  readonly pairs: readonly (readonly string[])[];
+}
+
+/** Three short runs with different settings find more than one long run. */
+const briefSeconds = 10;
+
+/** A shorter load ends before its first phase without writes. */
+const readOnlySecondsMin = 8;
+
+export function wideVariation(
+  plan: Plan,
+  base: Variation,
+  { place, workloadIs, mayBeBrief, pairs }: Widening,
+  definitions: Definitions,
+): Variation {
+  const { system } = castOf(plan, definitions);
+  const rare = Object.entries(system.rarePaths ?? {});
+  const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
+  const own = drawnWorkload(plan, definitions);
+  const isFree =
+    workloadIs === 'default' ||
+    (workloadIs === 'configured' && system.variedWorkloads?.includes(plan.workload) === true);
+  const others = isFree && plan.bugs.length === 0 ? otherWorkloads(plan, definitions) : [];
+  return {
+    ...base,
+    place,
+    ...(mayBeBrief && { briefSeconds }),
+    options: { ...base.options, ...Object.fromEntries(free) },
+    workloads: [own, ...others],
+    ...(pairs.length > 0 && { nemeses: byWeight(pairs) }),
+  };
+}
+
+/** The system's `variedWorkloads`, and the workloads of its patterns with their options. */
+function otherWorkloads(plan: Plan, definitions: Definitions): DrawnWorkload[] {
+  const { variedWorkloads = [] } = definitions.systems[plan.system]!;
+  const unknown = variedWorkloads.find((name) => !Object.hasOwn(definitions.workloads, name));
+  if (unknown !== undefined)
+    throw usageError(
+      `variedWorkloads of ${plan.system}: ${unknown} is not known`,
+      nearestHint(unknown, Object.keys(definitions.workloads)),
+    );
+  const wanted = [
+    ...patternNames.map((name) => patternNamed(name)!).filter((its) => its.system === plan.system),
+    ...variedWorkloads.map((workload) => ({ workload, options: {} })),
+  ];
+  const plans = wanted.flatMap(({ workload, options = {} }) =>
+    Object.keys(options).some((name) => Object.hasOwn(plan.options, name))
+      ? []
+      : (planWith(plan, workload, options, definitions) ?? []),
+  );
+  const keyOf = ({ workload, options }: Plan): string => JSON.stringify([workload, options]);
+  const distinct = new Map(plans.map((each) => [keyOf(each), each]));
+  distinct.delete(keyOf(plan));
+  return Array.from(distinct.values(), (each) => drawnWorkload(each, definitions));
+}
+
+/**
+ * Undefined if the workload does not suit the plan's nemeses or options. It keeps the options of
+ * families that the plan lacks, because a seed may add one.
+ */
+function planWith(
+  plan: Plan,
+  workload: string,
+  added: Plan['options'],
+  definitions: Definitions,
+): Plan | undefined {
+  const { format: _, version: __, ...settings } = plan;
+  const ofSystem = Object.entries(added).filter(([name]) => !name.includes('.'));
+  const options = { ...Object.fromEntries(ofSystem), ...plan.options };
+  try {
+    const made = makePlan({ ...(settings satisfies Settings), workload, options }, definitions);
+    if (missesDisks(castOf(made, definitions))) return undefined;
+    return { ...made, options: { ...added, ...plan.options } };
+  } catch (thrown) {
+    if (thrown instanceof DspError) return undefined;
+    throw thrown;
+  }
+}
+
+/** Under a workload that only reads, faults of disks hit nothing, and the run proves nothing. */
+function missesDisks({ workload, nemeses }: Cast): boolean {
+  const calls = Object.values<CallInfo>(workload.calls as CallTable<Record<string, unknown>>);
+  const onlyReads = calls.length > 0 && calls.every(({ readOnly }) => readOnly === true);
+  return onlyReads && nemeses.some(({ needs }) => needs.some((need) => need.startsWith('disks.')));
+}
+
+function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
+  const cast = castOf(plan, definitions);
+  const { valueBytesMax } = cast.system;
+  const values = {
+    ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),
+    ...(plan.timeLimitSeconds >= readOnlySecondsMin && { [readOnlyPhases]: ['true'] }),
+  };
+  const allowed = loadOptionNames(cast.workload, cast.system).filter(
+    (name) => !Object.hasOwn(plan.options, name),
+  );
+  const load = Object.entries(values).filter(([name]) => allowed.includes(name));
+  const { workload, options, checks } = plan;
+  const undrawn = Object.entries({ ...cast.system.varied, ...cast.system.rarePaths })
+    .filter(([name, drawn]) => drawn.some((value) => changesChecks(plan, cast, { [name]: value })))
+    .map(([name]) => name);
+  return { workload, options, checks: checks!, load: Object.fromEntries(load), undrawn };
+}
+
+function changesChecks(plan: Plan, { system, workload }: Cast, drawn: Plan['options']): boolean {
+  const options = { ...drawn, ...plan.options };
+  const checks = workload.checks({ ...system.promises?.(options), ...options });
+  return !isDeepStrictEqual(checks, plan.checks);
+}

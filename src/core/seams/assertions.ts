@@ -1,0 +1,22 @@
+/** The part of the runtime seam that reaches into the nodes' code. */
+import type { AssertionReport, Firing } from '../assertions.ts';
+
+export interface Assertions {
+  /** Also reports what the nodes have said before this call. */
+  listen(listener: (report: AssertionReport) => void): void;
+  /** Reports everything that the nodes have written. Returns where a line was damaged, if any. */
+  flush(): string | undefined;
+  /** Makes failpoints fire in all nodes that allow faults, also after their restarts. */
+  activate(fault: ActiveFailpoints): void;
+  /** How many have fired since the last `deactivate`. */
+  firedCount(): number;
+  /** Returns the firings since its last call: their number, and the first of them. */
+  deactivate(): { readonly count: number; readonly listed: readonly Firing[] };
+}
+
+/** As `FailpointFault` in `src/assert/protocol.ts`. */
+export interface ActiveFailpoints {
+  readonly share: number;
+  readonly names: readonly string[] | 'all' | 'half';
+  readonly draw: number;
+}

@@ -1,0 +1,46 @@
+/** Collects the lines of a cluster's nodes, wherever they come from. */
+import type { AssertionReport, Firing } from '../../core/assertions.ts';
+import type { Assertions } from '../../core/seams/assertions.ts';
+import { readLine } from './read-line.ts';
+
+const firingsListedMax = 1000;
+
+export class Collector {
+  #damaged: string | undefined;
+  #early: AssertionReport[] = [];
+  #listener: ((report: AssertionReport) => void) | undefined;
+  #fired = { count: 0, listed: [] as Firing[] };
+
+  /** The first node that wrote a line which could not be read. */
+  get damaged(): string | undefined {
+    return this.#damaged;
+  }
+
+  get firedCount(): number {
+    return this.#fired.count;
+  }
+
+  line(text: string, node: string): void {
+    const line = readLine(text, node);
+    if (line === 'other') return;
+    if (line === 'damaged') this.#damaged ??= node;
+    else if ('firing' in line) this.fired(line.firing);
+    else if (this.#listener === undefined) this.#early.push(line.report);
+    else this.#listener(line.report);
+  }
+
+  fired(firing: Firing): void {
+    if (++this.#fired.count <= firingsListedMax) this.#fired.listed.push(firing);
+  }
+
+  readonly listen: Assertions['listen'] = (listener) => {
+    this.#listener = listener;
+    for (const report of this.#early.splice(0)) listener(report);
+  };
+
+  takeFirings(): ReturnType<Assertions['deactivate']> {
+    const fired = this.#fired;
+    this.#fired = { count: 0, listed: [] };
+    return fired;
+  }
+}
