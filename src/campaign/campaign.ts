@@ -5,6 +5,7 @@
  */
 import type { Assertion } from '../core/assertions.ts';
 import type { Plan } from '../core/plan.ts';
+import { seededRandom } from '../core/random.ts';
 import { seedOfRun } from '../config/settings.ts';
 import { variedPlan, type Variation, withNemeses } from './variation.ts';
 
@@ -80,12 +81,19 @@ export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
   return { cell, plan: variedPlan({ ...cell.plan, seed }, cell.variation) };
 }
 
-/** The run with the cell's time limit and no added family; undefined if it is that already. */
+/**
+ * The run with the cell's time limit and length of faults, without an added family, and with a pair
+ * in place of the mix of all. Undefined if that changes nothing.
+ */
 export function easedRun({ cell, plan }: PlannedRun): PlannedRun | undefined {
-  const { timeLimitSeconds, nemeses: own } = cell.plan;
-  const hasMore = plan.nemeses.length > own.length;
-  if (!hasMore && plan.timeLimitSeconds === timeLimitSeconds) return undefined;
-  return { cell, plan: withNemeses({ ...plan, timeLimitSeconds }, hasMore ? own : plan.nemeses) };
+  const { timeLimitSeconds, stability, nemeses: own } = cell.plan;
+  const { place, nemeses: pairs } = cell.variation ?? {};
+  const isMix = plan.nemeses.length > 2 && pairs !== undefined;
+  const fewest = plan.nemeses.length > own.length ? own : plan.nemeses;
+  const nemeses = isMix ? seededRandom(plan.seed).fork('eased').pick(pairs) : fewest;
+  const isSame = plan.timeLimitSeconds === timeLimitSeconds && plan.stability === stability;
+  if (place === undefined || (isSame && nemeses === plan.nemeses)) return undefined;
+  return { cell, plan: withNemeses({ ...plan, timeLimitSeconds, stability }, nemeses) };
 }
 
 export function* plannedRuns(matrix: Matrix): Generator<PlannedRun> {

@@ -47,14 +47,14 @@ export function cellsOf(
   definitions: Definitions,
   isFree?: IsFree,
 ): Cell[] {
-  const { workloadIs } = entries;
+  const { workloadIs, usualOptions = {} } = entries;
   const made = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
     const kind = known ? kindOf(known) : 'server';
     return workloads.flatMap((workload) => {
       const families = familiesOf(settings.runtime, kind, known, definitions.workloads[workload]);
-      const planOf = (nemeses: readonly string[], usual = entries.usualOptions ?? {}): Plan => {
+      const planOf = (nemeses: readonly string[], usual = usualOptions): Plan => {
         const own = { ...settings, system, workload, nemeses };
         return makePlan(
           { ...own, options: withUsualOptions(own, usual, definitions) },
@@ -65,8 +65,9 @@ export function cellsOf(
         .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined))
         .map((mix) => planOf(mix));
       const isAll = entries.nemeses.some((mix) => mix.includes(allNemeses));
-      if (isAll && workloadIs !== undefined && hasCalmBounds(plans[0], known))
-        plans.push(planOf([], { ...entries.usualOptions, 'sim.conditions': 'calm' }));
+      const lacksCalm = plans.every(({ nemeses }) => nemeses.length > 0);
+      if (isAll && lacksCalm && workloadIs !== undefined && hasCalmBounds(plans[0], known))
+        plans.push(planOf([], { ...usualOptions, 'sim.conditions': 'calm' }));
       return plans.map((plan) => ({ plan, families }));
     });
   });
@@ -81,7 +82,12 @@ export function cellsOf(
       return {
         name,
         plan,
-        variation: wideVariation(plan, base, { place, workloadIs, mayBeBrief, pairs }, definitions),
+        variation: wideVariation(
+          plan,
+          base,
+          { place, workloadIs, mayBeBrief, pairs, usualOptions },
+          definitions,
+        ),
       };
     const isMix = plan.nemeses.length > 2 && pairs.length > 0;
     return { name, plan, variation: isMix ? { nemeses: pairs, ...base } : base };

@@ -28,7 +28,7 @@ export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax' 
 
 /**
  * Undefined if the run was stopped without a result. A run that proves nothing because it was drawn
- * short, or with a second family of faults, is made again without these.
+ * short, or with too many faults, is made again: see `easedRun`.
  */
 export async function makeRun(
   run: PlannedRun,

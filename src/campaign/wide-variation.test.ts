@@ -58,7 +58,7 @@ test('a run is eased by losing its second family and its short time, and nothing
   const all = drawn({}, 3);
   const short = all.find((plan) => plan.nemeses.length === 2 && plan.timeLimitSeconds === 10)!;
   const plan = { ...short, nemeses: short.nemeses.slice(0, 1), timeLimitSeconds: 30 };
-  const cell = { name: 'cell', plan };
+  const cell = { name: 'cell', plan, variation: { place: 0 } };
   expect(easedRun({ cell, plan: short })?.plan).toEqual(plan);
   expect(easedRun({ cell, plan })).toBeUndefined();
 });

@@ -9,6 +9,7 @@ import type { Settings } from '../config/settings.ts';
 import { DspError, usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/nearest.ts';
 import type { Plan } from '../core/plan.ts';
+import { usesEnv } from '../core/roles.ts';
 import type { CallInfo, CallTable } from '../core/seams/calls.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/load-options.ts';
@@ -21,6 +22,8 @@ export interface Widening {
   /** `configured`: a setting names it, so only a list that has it lets it vary. */
   readonly workloadIs: 'default' | 'configured' | 'chosen';
   readonly mayBeBrief: boolean;
+  /** Those of a family that the plan lacks apply if a seed adds it. */
+  readonly usualOptions: Plan['options'];
   /** The combinations of families that may replace the plan's. */
   readonly pairs: readonly (readonly string[])[];
 }
@@ -28,22 +31,29 @@ export interface Widening {
 /** Three short runs with different settings find more than one long run. */
 const briefSeconds = 10;
 
+/** With fewer, many workloads have too few successes to prove anything. */
+const operationsMin = 500;
+
 /** A shorter load ends before its first phase without writes. */
 const readOnlySecondsMin = 8;
 
 export function wideVariation(
   plan: Plan,
   base: Variation,
-  { place, workloadIs, mayBeBrief, pairs }: Widening,
+  { place, workloadIs, mayBeBrief, pairs, usualOptions }: Widening,
   definitions: Definitions,
 ): Variation {
   const { system } = castOf(plan, definitions);
   const rare = Object.entries(system.rarePaths ?? {});
   const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
-  const own = drawnWorkload(plan, definitions);
+  const ofFamilies = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
+  const options = { ...Object.fromEntries(ofFamilies), ...plan.options };
+  const own = drawnWorkload({ ...plan, options }, definitions);
+  const isListed = system.variedWorkloads?.includes(plan.workload) === true;
+  const operations = plan.timeLimitSeconds * (plan.rateOpsPerSec || Infinity);
   const isFree =
-    workloadIs === 'default' ||
-    (workloadIs === 'configured' && system.variedWorkloads?.includes(plan.workload) === true);
+    workloadIs !== 'chosen' &&
+    ((isListed && !usesEnv(system)) || (workloadIs === 'default' && operations >= operationsMin));
   const others = isFree && plan.bugs.length === 0 ? otherWorkloads(plan, definitions) : [];
   return {
     ...base,
