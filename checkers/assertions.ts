@@ -33,7 +33,7 @@ export function assertionFinding(
   const where = `in ${node}${place === undefined ? '' : ` at ${place}`}`;
   return {
     type: 'violated',
-    title: messageTitle(String(message)),
+    title: typeof message === 'string' ? messageTitle(message) : '',
     kind: 'safety',
     summary: `${kind ?? 'always'} "${message}" ${what} ${where}${details ? `: ${details}` : ''}`,
     entries,

@@ -30,7 +30,7 @@ export function unreachable(message: string, details?: unknown): void {
 
 /** True now and then while the nemesis `failpoint` acts: the caller then does what can go wrong. */
 export function failpoint(name: string): boolean {
-  return (globals[simulatorChannel] ?? ofProcess)?.fires(String(name)) === true;
+  return (globals[simulatorChannel] ?? ofProcess)?.fires(name) === true;
 }
 
 function report(

@@ -1,6 +1,7 @@
 /** The assertions that a campaign should satisfy at least once, and those that no run did. */
 import { type Assertion, assertionKey, type Goal } from '../core/assertions.ts';
 import { messageTitle } from '../core/log-message.ts';
+import { present } from '../core/present.ts';
 import { normalFingerprint } from './fingerprint.ts';
 
 export interface GoalsSummary {
@@ -31,7 +32,11 @@ export function openGoals(written: readonly Assertion[] = []) {
   };
 }
 
-const withoutOutcome = ({ isMet: _, ...assertion }: Goal): Assertion => assertion;
+const withoutOutcome = ({ kind, message, place }: Goal): Assertion => ({
+  kind,
+  message,
+  ...present({ place }),
+});
 
 export const goalFingerprint = ({ kind, message }: Assertion): string =>
   normalFingerprint(`unreached ${kind} ${messageTitle(message) || '_'}`);

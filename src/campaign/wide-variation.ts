@@ -126,10 +126,10 @@ function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
     ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),
     ...(plan.timeLimitSeconds >= readOnlySecondsMin && { [readOnlyPhases]: ['true'] }),
   };
-  const allowed = loadOptionNames(cast.workload, cast.system).filter(
-    (name) => !Object.hasOwn(plan.options, name),
+  const allowed = new Set(loadOptionNames(cast.workload, cast.system));
+  const load = Object.entries(values).filter(
+    ([name]) => allowed.has(name) && !Object.hasOwn(plan.options, name),
   );
-  const load = Object.entries(values).filter(([name]) => allowed.includes(name));
   const { workload, options, checks } = plan;
   const undrawn = Object.entries({ ...cast.system.varied, ...cast.system.rarePaths })
     .filter(([name, drawn]) => drawn.some((value) => changesChecks(plan, cast, { [name]: value })))

@@ -64,7 +64,8 @@ async function counted(
     } finally {
       cancel();
     }
-    if (typeof count === 'object' || !/^\d+(\.\d+)?$/.test(String(count as string)))
+    const isNumeric = ['number', 'bigint', 'string'].includes(typeof count) && count !== '';
+    if (!isNumeric || !Number.isFinite(Number(count)))
       throw usageError(`${place} must return a number, and returned ${shown(count)}`);
     held[name] = { count: Number(count), max: thing.max };
   }

@@ -1,0 +1,11 @@
+/** Puts `recorder.cjs` where a real node can load it, also in a container. */
+import { constants, copyFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const recorderName = 'recorder.cjs';
+
+export function placeRecorder(folder: string): void {
+  const path = join(folder, recorderName);
+  rmSync(path, { force: true });
+  copyFileSync(new URL(`./${recorderName}`, import.meta.url), path, constants.COPYFILE_EXCL);
+}

@@ -1,0 +1,53 @@
+/** Writes `lcov.info` and `index.html` with Istanbul's reporters. */
+import { resolve } from 'node:path';
+import libCoverage, { type FileCoverageData } from 'istanbul-lib-coverage';
+import libReport from 'istanbul-lib-report';
+import reports from 'istanbul-reports';
+import type { Point } from './points.ts';
+import type { ParsedFile } from './summary.ts';
+import { positionAt } from './syntax.ts';
+
+export function writeReports(files: readonly ParsedFile[], folder: string): void {
+  const coverageMap = libCoverage.createCoverageMap();
+  const sources = new Map(files.map(({ path, source }) => [safePath(path), source]));
+  for (const file of files) coverageMap.addFileCoverage(inIstanbulFormat(file));
+  const sourceFinder = (path: string): string => sources.get(path)!;
+  const context = libReport.createContext({ dir: folder, coverageMap, sourceFinder });
+  for (const name of ['lcovonly', 'html'] as const) reports.create(name).execute(context);
+}
+
+/** The reporter makes files and links of it, and it may come from another machine. */
+const safePath = (path: string): string => resolve(path.replaceAll(/[<>"'&\p{Cc}]/gu, '_'));
+
+function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): FileCoverageData {
+  const rangeOf = ({ start, end }: Pick<Point, 'start' | 'end'>) => ({
+    start: positionAt(lineStarts, start),
+    end: positionAt(lineStarts, end),
+  });
+  const counted = points.map((point, at) => ({ point, count: counts[at]! }));
+  const ofKind = (kind: Point['kind']) => counted.filter(({ point }) => point.kind === kind);
+  const [statements, functions] = [ofKind('statement'), ofKind('function')];
+  const choices = [...Map.groupBy(ofKind('branch'), ({ point }) => point.choice).values()];
+  const byIndex = <T, U>(items: readonly T[], of: (item: T, at: number) => U): Record<string, U> =>
+    Object.fromEntries(items.map((item, at) => [at, of(item, at)]));
+  return {
+    path: safePath(path),
+    statementMap: byIndex(statements, ({ point }) => rangeOf(point)),
+    s: byIndex(statements, ({ count }) => count),
+    fnMap: byIndex(functions, ({ point }, at) => ({
+      // lcov tells functions apart by their names.
+      name: `${point.name}_${at}`,
+      decl: rangeOf({ start: point.start, end: point.start + 1 }),
+      loc: rangeOf(point),
+      line: rangeOf(point).start.line,
+    })),
+    f: byIndex(functions, ({ count }) => count),
+    branchMap: byIndex(choices, (arms) => {
+      const loc = rangeOf({ start: arms[0]!.point.choice!, end: arms.at(-1)!.point.end });
+      const type = arms.some(({ point }) => point.instead !== undefined) ? 'if' : 'cond-expr';
+      const locations = arms.map(({ point }) => (type === 'if' ? loc : rangeOf(point)));
+      return { type, loc, line: loc.start.line, locations };
+    }),
+    b: byIndex(choices, (arms) => arms.map(({ count }) => count)),
+  };
+}

@@ -1,0 +1,88 @@
+/**
+ * Turns V8's counts of ranges of one script into counts of the points of its source files. Parsing
+ * and source maps cost once for each script; a run costs one pass over its ranges.
+ */
+import { type Origin, originsOf, type Script, scriptOffset } from './origins.ts';
+import { type Point, pointsOf } from './points.ts';
+import { countBelow, lineStartsOf, positionAt } from './syntax.ts';
+
+/** As V8 reports it: the first range is the whole function, and later ones lie within earlier. */
+export interface FunctionCounts {
+  readonly ranges: readonly Readonly<Record<'startOffset' | 'endOffset' | 'count', number>>[];
+}
+
+export interface SourceCounts extends Pick<Origin, 'path' | 'source'> {
+  readonly counts: number[];
+}
+
+export type ScriptCounter = (functions: readonly FunctionCounts[]) => SourceCounts[];
+
+export function scriptCounter(script: Script, isWanted: (path: string) => boolean): ScriptCounter {
+  const files = originsOf(script, isWanted).map((origin) => {
+    const points = pointsOf(origin.path, origin.source);
+    return { origin, points, offsets: offsetsOf(points, origin, script) };
+  });
+  const placed = files
+    .flatMap(({ points, offsets }, file) =>
+      points.map(({ depth }, point) => ({ file, point, depth, offset: offsets[point]! })),
+    )
+    .filter(({ offset }) => offset >= 0)
+    .toSorted((a, b) => a.offset - b.offset);
+  const offsets = Float64Array.from(placed, ({ offset }) => offset);
+  return (functions) => {
+    const counts = files.map(({ points }) => points.map(() => 0));
+    for (const { ranges } of functions.toSorted(outerFirst)) {
+      const whole = ranges[0]!;
+      // What begins where a function begins is the code around it.
+      const from = whole.startOffset === 0 ? 0 : countBelow(offsets, whole.startOffset + 1);
+      const inside = placed.slice(from, countBelow(offsets, whole.endOffset));
+      const ownDepth = inside.reduce((least, { depth }) => Math.min(least, depth), Infinity);
+      for (const { startOffset, endOffset, count } of ranges) {
+        const end = countBelow(offsets, endOffset);
+        for (let at = Math.max(from, countBelow(offsets, startOffset)); at < end; at++) {
+          const { file, point, depth } = placed[at]!;
+          // V8 may leave out an inner function that was not called.
+          counts[file]![point] = depth === ownDepth ? count : 0;
+        }
+      }
+    }
+    return files.map(({ origin: { path, source }, points }, file) => ({
+      path,
+      source,
+      counts: withMissingElse(points, counts[file]!),
+    }));
+  };
+}
+
+const outerFirst = ({ ranges: [a] }: FunctionCounts, { ranges: [b] }: FunctionCounts): number =>
+  a!.startOffset - b!.startOffset || b!.endOffset - a!.endOffset;
+
+const withMissingElse = (points: readonly Point[], counts: readonly number[]): number[] =>
+  points.map(({ instead }, at) =>
+    Math.max(0, counts[at]! - (instead === undefined ? 0 : counts[instead]!)),
+  );
+
+/** Where each point is in the script; -1 for code that a bundler has removed as unused. */
+function offsetsOf(points: readonly Point[], { source, pairs }: Origin, script: Script): number[] {
+  if (pairs === undefined) {
+    const lineStarts = lineStartsOf(source);
+    return points
+      .map(({ at }) => positionAt(lineStarts, at))
+      .map(({ line, column }) => scriptOffset(script, line, column));
+  }
+  const inSource = Float64Array.from(pairs, ([offset]) => offset);
+  const offsets = points.map(({ at, end }) => {
+    const [original = Infinity, generated = -1] = pairs[countBelow(inSource, at)] ?? [];
+    return original < end ? generated : -1;
+  });
+  // A statement without code, such as a constant that was inlined, runs with its neighbours.
+  const neighbours = new Map<number, number>();
+  for (const [at, { kind, parent }] of points.entries())
+    if (kind === 'statement' && offsets[at]! >= 0 && !neighbours.has(parent))
+      neighbours.set(parent, offsets[at]!);
+  return points.map(({ kind, parent }, at) =>
+    offsets[at]! < 0 && kind === 'statement'
+      ? (offsets[parent] ?? neighbours.get(parent) ?? -1)
+      : offsets[at]!,
+  );
+}
