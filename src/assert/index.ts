@@ -3,10 +3,10 @@
  * throw. Outside dsp they do nothing, and no failpoint fires. See docs/assertions.md.
  */
 import { fileChannel } from './file-channel.ts';
-import { type AssertionKind, type Channel, lineOf, simulatorChannel } from './protocol.ts';
+import { type AssertionKind, lineOf, simulatorSlot } from './protocol.ts';
 
 const ofProcess = fileChannel();
-const globals = globalThis as { readonly [simulatorChannel]?: Channel };
+const simulator = simulatorSlot();
 
 /** The condition must be true every time. A run in which it is not is `invalid`. */
 export function always(condition: unknown, message: string, details?: unknown): void {
@@ -30,7 +30,7 @@ export function unreachable(message: string, details?: unknown): void {
 
 /** True now and then while the nemesis `failpoint` acts: the caller then does what can go wrong. */
 export function failpoint(name: string): boolean {
-  return (globals[simulatorChannel] ?? ofProcess)?.fires(name) === true;
+  return (simulator.channel ?? ofProcess)?.fires(name) === true;
 }
 
 function report(
@@ -40,7 +40,7 @@ function report(
   message: unknown,
   details: unknown,
 ): void {
-  const channel = globals[simulatorChannel] ?? ofProcess;
+  const channel = simulator.channel ?? ofProcess;
   if (channel === undefined) return;
   // Plain JavaScript may pass anything.
   const text = typeof message === 'string' ? message : `${kind} without a message`;

@@ -9,8 +9,21 @@ export const outputVariable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 /** Names a file that holds a `FailpointFault` as JSON while one is in force. */
 export const failpointsVariable = 'DSP_FAILPOINTS';
 
-/** The global under which the simulator offers its `Channel`. */
-export const simulatorChannel = '__dspAssertions';
+const slotName = '__dspAssertions';
+
+/**
+ * Where the simulator puts its channel. All copies of this module share it through a global, which
+ * is not enumerable, so that simulated programs see it too. Looking for a missing global at every
+ * call would be ten times slower.
+ */
+export function simulatorSlot(): { channel: Channel | undefined } {
+  const existing = Reflect.get(globalThis, slotName) as
+    | ReturnType<typeof simulatorSlot>
+    | undefined;
+  const value = existing ?? { channel: undefined };
+  if (existing === undefined) Reflect.defineProperty(globalThis, slotName, { value });
+  return value;
+}
 
 export interface Channel {
   /** True once for each assertion and outcome, so that a hot path builds one line only. */

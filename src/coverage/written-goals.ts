@@ -20,7 +20,8 @@ export async function writtenGoals(folders: readonly string[]): Promise<Assertio
     if (source?.includes('dsp-harness/assert') !== true) continue;
     // Of a source and what it is compiled to, TypeScript is the source.
     for (const goal of await goalsIn(path, source))
-      if (!goals.has(assertionKey(goal)) || /ts$/.test(path)) goals.set(assertionKey(goal), goal);
+      if (!goals.has(assertionKey(goal)) || path.endsWith('ts'))
+        goals.set(assertionKey(goal), goal);
   }
   return [...goals.values()];
 }

@@ -1,5 +1,5 @@
 /** Assertions and failpoints of simulated nodes, which call dsp directly. */
-import { type Channel, firstTimes, isFiring, simulatorChannel } from '../../assert/protocol.ts';
+import { type Channel, firstTimes, isFiring, simulatorSlot } from '../../assert/protocol.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { ActiveFailpoints, Assertions } from '../../core/seams/assertions.ts';
 import { nsPerMs } from '../../core/time.ts';
@@ -14,15 +14,11 @@ function channelNow(): Channel | undefined {
   return process?.state === 'dead' ? undefined : process?.assertions;
 }
 
-// Not enumerable, so that a program's own copy of the library finds it too.
-Object.defineProperty(globalThis, simulatorChannel, {
-  configurable: true,
-  value: {
-    isNew: (kind, message, condition) => channelNow()?.isNew(kind, message, condition) === true,
-    write: (line) => channelNow()?.write(line),
-    fires: (name) => channelNow()?.fires(name) === true,
-  } satisfies Channel,
-});
+simulatorSlot().channel = {
+  isNew: (kind, message, condition) => channelNow()?.isNew(kind, message, condition) === true,
+  write: (line) => channelNow()?.write(line),
+  fires: (name) => channelNow()?.fires(name) === true,
+};
 
 export interface SimulatedAssertions extends Assertions {
   readonly channelOf: (node: NodeId) => Channel;
