@@ -6,7 +6,7 @@ import type { Row } from '../../src/campaign/row.ts';
 import type { Mutant } from './draw.ts';
 
 export interface Result {
-  /** `unknown`: most runs were, so the campaign fails too. */
+  /** `unknown` fails a campaign too, but may not be due to the mutant: see `isValid`. */
   readonly outcome: 'invalid' | 'error' | 'unknown' | 'survived';
   readonly runs: number;
   /** Of the runs, without the start of dsp. */
@@ -30,7 +30,7 @@ export async function campaignOn(
   const dsp = execa(
     process.execPath,
     [join(root, 'bin/dsp.js'), 'campaign', ...flags.split(' '), '--out', out],
-    { cwd: 'service' in target ? join(root, target.service) : root, reject: false },
+    { cwd: folderOf(root, target), reject: false },
   );
   const watch = setInterval(() => {
     if (secondsOf(rowsIn(out)) >= budgetSeconds) dsp.kill('SIGINT');
@@ -40,15 +40,32 @@ export async function campaignOn(
   if (all.length === 0)
     return { outcome: 'error', runs: 0, cpuSeconds: 0, why: stderr.split('\n')[0]! };
   const rows = all.filter((_, at) => at === 0 || secondsOf(all.slice(0, at + 1)) <= budgetSeconds);
-  const unknown = rows.filter(({ verdict }) => verdict === 'unknown');
   const failed =
     rows.find(({ verdict }) => verdict === 'invalid' || verdict === 'error') ??
-    (2 * unknown.length > rows.length ? unknown[0] : undefined);
+    rows.find(({ verdict }) => verdict === 'unknown');
   const spent = { runs: rows.length, cpuSeconds: Number(secondsOf(rows).toFixed(1)) };
   if (failed === undefined) return { outcome: 'survived', ...spent, why: '' };
   const outcome = failed.verdict as Result['outcome'];
   return { outcome, ...spent, why: failed.summary.slice(0, 200), replay: failed.replay };
 }
+
+/** Whether the run of this replay command is valid. */
+export async function isValid(
+  root: string,
+  target: Mutant['target'],
+  replay: string,
+): Promise<boolean> {
+  const words = [...replay.split(' ').slice('npx dsp'.split(' ').length), '--no-shrink'];
+  const { exitCode } = await execa(
+    process.execPath,
+    [join(root, 'bin/dsp.js'), ...words, '--out', join(root, 'out')],
+    { cwd: folderOf(root, target), reject: false },
+  );
+  return exitCode === 0;
+}
+
+const folderOf = (root: string, target: Mutant['target']): string =>
+  'service' in target ? join(root, target.service) : root;
 
 const secondsOf = (rows: readonly Row[]): number =>
   rows.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);

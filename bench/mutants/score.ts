@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
-import { campaignOn } from './campaign.ts';
+import { campaignOn, isValid } from './campaign.ts';
 import { copyCheckout } from './copy.ts';
 import { drawMutants } from './draw.ts';
 
@@ -38,7 +38,10 @@ async function work(): Promise<void> {
     writeFileSync(path, mutated());
     const result = await campaignOn(copy.path, target, Number(flags.seconds));
     writeFileSync(path, correct);
-    if (result.outcome !== 'survived') found += 1;
-    console.log(JSON.stringify({ ...mutant, ...result }));
+    const isChance =
+      result.outcome === 'unknown' && !(await isValid(copy.path, target, result.replay!));
+    const outcome = isChance ? 'survived' : result.outcome;
+    if (outcome !== 'survived') found += 1;
+    console.log(JSON.stringify({ ...mutant, ...result, outcome }));
   }
 }

@@ -10,7 +10,8 @@
  * 4. After a duplicate, `once` still waits for the actions that are missing. Simulated Node.js
  *    programs get merged and split reads, backpressure, resets and file calls out of order; their
  *    busy waits take time, and they exit when they are idle.
- * 5. The nodes' assertions are recorded and judged, and so are the bounds of a calm cluster.
+ * 5. The nodes' assertions are recorded and judged, and so are the bounds of a calm cluster. A node
+ *    that answered none of the final reads is read once more.
  */
 export const currentRules = 5;
 

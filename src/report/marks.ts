@@ -4,6 +4,7 @@
  */
 import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
 import { assertionFailed } from '../core/assertions.ts';
+import { fields } from '../core/fields.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import { withRunTimes } from '../core/timestamps.ts';
 import type { Trace, Traced } from '../core/trace.ts';
@@ -58,13 +59,14 @@ export function runMarkOf(entry: Entry | undefined): Mark[] {
     {
       timeUs: toUs(entry.timeNs),
       node: textOfLine(node, 40),
-      event: textOfLine(entry.f, 80),
-      description: textOfFields(rest),
+      ...(entry.f === assertionFailed
+        ? { event: 'violated:', description: textOfLine(String(fields(rest)['message']), 200) }
+        : { event: textOfLine(entry.f, 80), description: textOfFields(rest) }),
     },
   ];
 }
 
-const textOfFields = (fields: object): string =>
-  Object.entries(fields)
+const textOfFields = (values: object): string =>
+  Object.entries(values)
     .map(([name, value]) => `${textOfLine(name, 40)} ${textOfValue(value)}`)
     .join(', ');

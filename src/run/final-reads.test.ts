@@ -3,7 +3,7 @@ import { readEveryKey } from '../../workloads/objects.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { nodeIds } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
-import { ok } from '../core/seams/client.ts';
+import { fail, ok } from '../core/seams/client.ts';
 import { nsPerMs, nsPerSecond } from '../core/time.ts';
 import { simulate } from '../generator/simulate.ts';
 import { readEverywhere } from './final-reads.ts';
@@ -17,6 +17,7 @@ async function read({
   threads = 3,
   boundSeconds = 20,
   nemeses = [] as string[],
+  silentUntilSeconds = 0,
 } = {}) {
   const clock = new VirtualClock();
   const asked: Entry[][] = [];
@@ -27,18 +28,23 @@ async function read({
     threads,
     boundSeconds,
     anyOrder: undefined,
+    retriesSilent: true,
     keys: ['a', 'b'],
     finalReads: (keys) => readEveryKey(random, keys),
     async run(generator, offset) {
       const nodeOf = (thread: unknown) => nodes[(Number(thread) + offset) % nodes.length]!;
       const isOld = clock.now() < caughtUpSeconds * nsPerSecond;
+      const isSilent = clock.now() < silentUntilSeconds * nsPerSecond;
       const { history } = simulate({
         generator,
         clientThreads: threads,
         nemeses,
         answer: ({ key, thread }) => ({
           latencyNs: nsPerMs,
-          completion: ok(isOld && key === 'b' && nodeOf(thread) === 'n3' ? 'old' : 'new'),
+          completion:
+            isSilent && nodeOf(thread) === 'n1'
+              ? fail('timeout')
+              : ok(isOld && key === 'b' && nodeOf(thread) === 'n3' ? 'old' : 'new'),
         }),
       });
       const base = asked.flat().length;
@@ -68,6 +74,11 @@ describe('final reads at every node', () => {
     const { questions, seconds } = await read();
     expect(questions).toEqual([everything]);
     expect(seconds).toBe(0);
+  });
+
+  test('are made once more, and only once, if a node has answered none', async () => {
+    for (const silentUntilSeconds of [0.1, 100])
+      expect((await read({ silentUntilSeconds })).questions).toEqual([everything, everything]);
   });
 
   test('go round where there are fewer clients than nodes', async () => {

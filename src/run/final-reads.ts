@@ -31,6 +31,8 @@ export interface ReadEverywhere extends ReadAtNodes {
   /** Whether lists with the same elements are equal in any order; undefined if not specified. */
   readonly anyOrder: boolean | undefined;
   readonly keys: readonly Key[];
+  /** A node that gave no answer at all in the first round is read once more. */
+  readonly retriesSilent?: boolean;
   readonly onFirstRound?: () => void;
 }
 
@@ -48,9 +50,12 @@ export async function readEverywhere(options: ReadEverywhere): Promise<void> {
     entries.push(...(await readAtEveryNode(options, due)));
     if (pauseMs === pauseMsFirst) options.onFirstRound?.();
     const differing = differingIn(entries, anyOrder);
-    if (differing.length === 0 || isLast || signal.aborted) return;
+    const answering = new Set(entries.filter(({ type }) => type === 'ok').map(({ node }) => node));
+    const isSilent =
+      options.retriesSilent === true && pauseMs === pauseMsFirst && answering.size < options.nodes;
+    if ((differing.length === 0 && !isSilent) || isLast || signal.aborted) return;
     const named = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));
-    due = named.length === differing.length ? [...new Set(named)] : keys;
+    due = named.length === differing.length && !isSilent ? [...new Set(named)] : keys;
     await sleep(clock, Math.min(pauseMs * nsPerMs, Math.max(0, deadlineNs - clock.now())));
   }
 }

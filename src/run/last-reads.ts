@@ -10,6 +10,7 @@ import { type CalmBounds, firstReadsDone } from '../core/calm.ts';
 import type { Entry, Key } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { present } from '../core/present.ts';
+import { rulesOf } from '../core/rules.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../core/time.ts';
@@ -110,5 +111,14 @@ async function readUntilAgreed(
     interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
   };
   const keys = seen.keys();
-  return readEverywhere({ ...atNodes, clock, boundSeconds, anyOrder, keys, onFirstRound });
+  const retriesSilent = rulesOf(plan) >= 5 && withoutClients === undefined;
+  return readEverywhere({
+    ...atNodes,
+    clock,
+    boundSeconds,
+    anyOrder,
+    keys,
+    retriesSilent,
+    onFirstRound,
+  });
 }
