@@ -83,6 +83,7 @@ async function mutantsIn(root: string, names: readonly string[]): Promise<Mutant
 function targetOf(file: string): Mutant['target'] {
   const [top, second, third] = file.split('/') as [string, string, string];
   if (top === 'examples') return { service: `examples/services/${third}` };
-  if (second === 'kit') return { system: 'replicated-log' };
+  if (second === 'kit')
+    return { system: third === 'own-log.ts' ? 'quorum-store' : 'replicated-log' };
   return { system: second === 'patterns' ? patternNamed(third)!.system : second };
 }

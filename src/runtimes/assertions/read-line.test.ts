@@ -26,6 +26,14 @@ test('details that refer to themselves do not lose the assertion', () => {
   expect(readLine(lineOf({ kind: 'always', ...evaluated }), 'n1')).toHaveProperty('report');
 });
 
+test("a goal in dsp's own code has no place, and a violation there has one", () => {
+  const location = { file: import.meta.url, begin_line: 7 };
+  expect(read({ location, assert_type: 'sometimes' })).not.toHaveProperty('report.place');
+  expect(read({ location, must_hit: false })).toMatchObject({
+    report: { place: 'src/runtimes/assertions/read-line.test.ts:7' },
+  });
+});
+
 test('an entry of a catalog has no outcome, whatever its condition says', () => {
   expect(read({ hit: false })).toMatchObject({ report: { condition: undefined, isGoal: true } });
 });

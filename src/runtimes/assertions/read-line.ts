@@ -3,8 +3,7 @@ import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type AssertionReport, type Firing, messageLengthMax } from '../../core/assertions.ts';
 import { fields } from '../../core/fields.ts';
-import { pathInDsp } from '../../core/origin.ts';
-import { present } from '../../core/present.ts';
+import { isFileOfDsp, pathInDsp } from '../../core/origin.ts';
 import { shortened } from '../../core/visible-text.ts';
 
 export type Line =
@@ -39,13 +38,16 @@ function assertionIn(said: Readonly<Record<string, unknown>>, node: string): Lin
   if (kind === undefined || typeof message !== 'string' || !isWhole) return 'damaged';
   if (message === aboutCgo) return 'other';
   const json = JSON.stringify(details ?? {});
+  const { place, isOfDsp } = placeOf(fields(location));
+  // A valid run of a demo system must replay when its lines have moved, or are in the package.
+  const isOfDemo = isOfDsp && mustHit === true;
   const report: AssertionReport = {
     kind,
     message: shortened(message, messageLengthMax),
     node,
     condition: hit ? (condition as boolean) : undefined,
     isGoal: mustHit === true,
-    ...present({ place: placeOf(fields(location)) }),
+    ...(place !== undefined && !isOfDemo && { place }),
     ...(json !== '{}' && { details: shortened(json, detailsLengthMax) }),
   };
   return { report };
@@ -58,19 +60,23 @@ function kindOf(type: unknown, mustHit: unknown): AssertionReport['kind'] | unde
 }
 
 function placeOf({ file, begin_line: line }: Readonly<Record<string, unknown>>) {
-  if (typeof file !== 'string' || file === '') return undefined;
-  const name = shortened(shortPath(file), messageLengthMax);
-  return typeof line === 'number' && line > 0 ? `${name}:${line}` : name;
+  if (typeof file !== 'string' || file === '') return {};
+  const path = pathOf(file);
+  const name = shortened(shortPath(path), messageLengthMax);
+  const place = typeof line === 'number' && line > 0 ? `${name}:${line}` : name;
+  return { place, isOfDsp: isFileOfDsp(path) };
 }
 
-/** A run's history must not depend on where the project is. */
-function shortPath(file: string): string {
-  let path = file;
+function pathOf(file: string): string {
   try {
-    if (file.startsWith('file:///')) path = fileURLToPath(file);
+    return file.startsWith('file:///') ? fileURLToPath(file) : file;
   } catch {
     return file;
   }
+}
+
+/** A run's history must not depend on where the project is. */
+function shortPath(path: string): string {
   if (!isAbsolute(path)) return path;
   const [, top] = path.split('/');
   // A path in a container has nothing in common with the working folder.
