@@ -6,10 +6,9 @@ const { randomUUID } = require('node:crypto');
 const { appendFileSync, readFileSync } = require('node:fs');
 const { Session } = require('node:inspector');
 const { findSourceMap } = require('node:module');
-const { join } = require('node:path');
 const { fileURLToPath } = require('node:url');
 
-const output = join(__dirname, `coverage-${randomUUID()}.jsonl`);
+const output = `${__dirname}/coverage-${randomUUID()}.jsonl`;
 const described = new Set();
 const session = new Session();
 // Loaders that compile in memory, such as tsx, leave their maps only in this cache.
