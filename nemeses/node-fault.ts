@@ -69,7 +69,7 @@ export interface FaultKinds {
     readonly options: Readonly<Record<string, string>>;
   };
   /** Why this fault must not begin now; undefined if it may. */
-  whyNot(cluster: Cluster, start: object): Promise<string | undefined>;
+  whyNot?(cluster: Cluster, start: object): Promise<string | undefined>;
 }
 
 /** The nemesis of a node fault, with targets drawn by role and quorum. */
@@ -95,7 +95,7 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
     },
     async apply({ value }, cluster) {
       const start = value as TargetedFault;
-      const why = await kinds?.whyNot(cluster, start);
+      const why = await kinds?.whyNot?.(cluster, start);
       if (why !== undefined) return { outcome: 'skipped', evidence: { why } };
       const { targets, within, evidence } = await resolveTarget(start, cluster);
       const report = await applyToAll(fault, { cluster: within, whole: cluster }, targets, start);

@@ -26,7 +26,6 @@ const ofNodes = nodeFaultNemesis({
       if (others.length > 0) throw usageError(`option ${option} is either reset or stay`);
       return { fields: { connections }, options };
     },
-    whyNot: async () => undefined,
   },
   async apply({ links, nodes }, node, start) {
     const stays = 'connections' in start && start.connections === 'stay';
