@@ -18,6 +18,7 @@ import { readOptions } from './claims/options.ts';
 import { convergedFrom } from './converged/converged.ts';
 import { counterFrom } from './counter/counter.ts';
 import { detectionFrom } from './detection/detection.ts';
+import { echo } from './echo.ts';
 import { externalTimesFrom } from './external/external-times.ts';
 import { invariantCheckers } from './invariants.ts';
 import { leaks } from './leaks.ts';
@@ -96,6 +97,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   set: fixedClaim(set),
   'set-full': claim(setFullFrom),
   counter: claim(counterFrom),
+  echo: fixedClaim(echo),
   'unique-ids': fixedClaim(uniqueIds),
   'total-queue': claim(totalQueueFrom),
   bank: claim(bankFrom),

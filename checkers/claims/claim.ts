@@ -7,6 +7,7 @@
  * nothing to check.
  */
 import { dataError } from '../../src/core/errors.ts';
+import type { History } from '../../src/core/history/entry.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
@@ -68,6 +69,7 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
       const [problem] = problems;
       if (problem !== undefined) throw dataError(`entry ${problem.index}: ${problem.problem}`);
       refuseOthers(claim, operations);
+      refuseDurations(options, history);
       const objects =
         claim.objects === 'by-key'
           ? splitByObject(operations, {})
@@ -101,6 +103,21 @@ function refuseOthers({ name, reads }: Claim, operations: readonly Operation[]):
   if (other === undefined) return;
   throw dataError(
     `entry ${other.invokeIndex}: the checker ${name} does not know the function ${other.f}`,
-    `it reads ${reads.join(', ')}`,
+    `it reads ${reads.join(', ')}; if ${other.f} is one of them, use --rename ${other.f}=${likeliest(reads, operations)}`,
+  );
+}
+
+/** The first function that the history lacks. */
+const likeliest = (reads: readonly string[], operations: readonly Operation[]): string =>
+  reads.find((name) => !operations.some(({ f }) => f === name)) ?? reads[0]!;
+
+/** Without times every duration would look like zero, and pass any limit. */
+function refuseDurations(options: NonNullable<CheckerSpec['options']>, { columns }: History): void {
+  if (columns === undefined || columns.timeNs !== undefined) return;
+  const name = Object.keys(options).find((each) => /Ms(?:Max)?$/.test(each) && options[each] !== 0);
+  if (name === undefined) return;
+  throw dataError(
+    `the history has no times, which the option ${name} needs`,
+    'every entry of a client needs a time in nanoseconds, or a date; history.edn and jepsen.log have them',
   );
 }

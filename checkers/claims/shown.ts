@@ -1,6 +1,6 @@
 /** Formats values and lists for readable sentences. */
 import { grouped } from '../../src/core/numbers.ts';
-import type { Operation } from '../../src/core/history/operation.ts';
+import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 
 export function shown(value: unknown): string {
@@ -17,8 +17,11 @@ export function shownList(values: readonly unknown[]): string {
 }
 
 /** `client 3 at 4.2 s`; only the client for a history without times. */
-export const whoAndWhen = ({ process, callNs }: Operation): string =>
-  `client ${process}${callNs < nsPerSecond / 20 ? '' : ` at ${(callNs / nsPerSecond).toFixed(1)} s`}`;
+export function whoAndWhen(operation: Operation): string {
+  const { process, callNs } = operation;
+  if (!hasTime(operation) || callNs < nsPerSecond / 20) return `client ${process}`;
+  return `client ${process} at ${(callNs / nsPerSecond).toFixed(1)} s`;
+}
 
 /** `1 element`, `1,033 elements`. */
 export const counted = (count: number, what: string): string =>

@@ -28,6 +28,7 @@ import {
   models,
   startsAnywhere,
 } from './models/registry.ts';
+import { isVersioned, versionedKv } from './models/versioned-kv.ts';
 import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
 import { disputed, linear, undecided, unproven, unread, vacuous, violated } from './results.ts';
@@ -60,7 +61,10 @@ export function linearizable<State, Call>(
     ...(typeof model === 'string'
       ? { spec: { checker: 'linearizable', options: { model, ...options } } }
       : {}),
-    check: ({ history }, budget, found) => judge(chosen, history, options, budget, found),
+    check({ history }, budget, found) {
+      const fitting = model === 'kv' && isVersioned(history) ? versionedKv : chosen;
+      return judge(fitting, history, options, budget, found);
+    },
   };
 }
 
@@ -69,6 +73,8 @@ function named(model: ModelName, options: ModelOptions): Model {
     throw usageError(`unknown model ${model}`, nearestHint(model, modelNames));
   if (options.initial !== undefined && !startsAnywhere.has(model))
     throw usageError(`the model ${model} has no initial value to choose`);
+  if (options.nilMatchesAny !== undefined && !startsAnywhere.has(model))
+    throw usageError(`the model ${model} has no option nilMatchesAny; the registers have it`);
   if (options.staleReads !== undefined && model !== 'decree')
     throw usageError(`the model ${model} has no option staleReads; decree has it`);
   return models[model](options);

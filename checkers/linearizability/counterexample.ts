@@ -69,6 +69,14 @@ export function findingOfAll(key: Key | undefined, problem: Problem): Finding {
   return findingWith(problem, counterexampleOf(key, problem, evidence, orders));
 }
 
+/** Shows the given operations, the blocked one first, without orders. */
+export function findingOfSome(problem: Problem, needed: readonly number[]): Finding {
+  const retention = new Uint8Array(0);
+  const evidence = { needed, supporting: [], blocked: needed[0]!, retention, smallest: false };
+  const orders = { partials: [], exhaustive: false };
+  return findingWith(problem, counterexampleOf(undefined, problem, evidence, orders));
+}
+
 function findingWith(problem: Problem, details: LinearizabilityCounterexample): Finding {
   const blockedFirst = details.operations.toSorted(
     (a, b) => Number(b.invokeIndex === details.blocked) - Number(a.invokeIndex === details.blocked),

@@ -5,6 +5,7 @@ import type { Budget } from '../../src/core/seams/checker.ts';
 import { meterOf } from '../meter.ts';
 import type { Engine, Limits } from './engine.ts';
 import { type EngineName, engines, stepsFirst } from './engines.ts';
+import { searchByRevisions } from './etcd/search.ts';
 import type { Model } from './model.ts';
 import { type Part, quickParts, wholeParts } from './parts.ts';
 import { decideQueue } from './queue/order.ts';
@@ -54,7 +55,7 @@ export function decide(
 }
 
 const directOrSearch: Engine = (problem, limits) =>
-  decideQueue(problem) ?? engines.dsp(problem, limits);
+  decideQueue(problem) ?? searchByRevisions(problem, limits) ?? engines.dsp(problem, limits);
 
 /** Limits for an engine; the time counts from this call. */
 export const limitsOf = ({ timeMsMax, memoryBytesMax }: Budget): Omit<Limits, 'stepsMax'> => ({

@@ -12,6 +12,7 @@ import {
 } from './counterexample.ts';
 import type { Limits } from './engine.ts';
 import { type EngineName, engines } from './engines.ts';
+import { etcdFinding } from './etcd/finding.ts';
 import { onKey } from './headline.ts';
 import { furthestEventOf } from './jit/furthest.ts';
 import type { Part } from './parts.ts';
@@ -80,9 +81,11 @@ export function explainer(
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
     return bySearch({ place, problem, furthestEvent: outcome.furthestEvent });
   };
+  const byRevisions = ({ problem }: Violation): Finding | undefined =>
+    engine === 'dsp' ? etcdFinding(problem, limits) : undefined;
   return (violation) =>
     withCause(
-      byQueueCore(violation) ?? bySearch(violation),
+      byQueueCore(violation) ?? byRevisions(violation) ?? bySearch(violation),
       violation.problem.model,
       parts[violation.place]!.recorded(),
     );

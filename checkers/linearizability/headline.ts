@@ -7,6 +7,7 @@
  */
 import type { CounterexampleOperation } from '../../src/core/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
+import { hasTime } from '../../src/core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 import type { Effect } from './model.ts';
 import type { Problem } from './problem.ts';
@@ -34,7 +35,7 @@ export function headlineOf(
     return `impossible ${isRead ? 'read' : 'update'}${of}: ${found}, which no write before it explains`;
   const newer = newerValue(effect.needs, blocked, others);
   if (newer === undefined) return contradiction(key, blocked, others);
-  const after = `${durationOf(blocked.callNs - newer.returnNs!)}after`;
+  const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
   return `${isRead ? 'stale read' : 'lost update'}${of}: ${found}, ${after} ${state} had replaced it`;
 }
@@ -78,7 +79,7 @@ function newerValue(
 const stateAfter = ({ effect }: Explained): unknown =>
   effect && 'leaves' in effect ? effect.leaves : effect?.needs;
 
-/** `0.46 s ` or `2.1 ms `; empty for a history without times. */
+/** `0.46 s ` or `2.1 ms `; empty below a microsecond. */
 function durationOf(ns: number): string {
   if (ns < nsPerMs / 1000) return '';
   const [unit, name] = ns < nsPerSecond / 10 ? [nsPerMs, 'ms'] : [nsPerSecond, 's'];

@@ -41,6 +41,8 @@ export interface Model<State = unknown, Call = unknown> {
    * for example if it never reached the object.
    */
   refusal?(operation: Operation): Call | undefined;
+  /** Whether the call constrains nothing, and is left out. */
+  ignores?(call: Call): boolean;
   /** The state after the call took effect in `state`, or `illegal`. */
   step(state: State, call: Call): State | typeof illegal;
   /** True only for a call that never changes any state; a write may also be such a call. */

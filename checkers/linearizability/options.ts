@@ -18,6 +18,7 @@ export function linearizableFrom(given: GivenOptions): NamedChecker {
   const { model, ...options } = readOptions('linearizable', given, {
     model: oneKnown(modelNames),
     initial: anAtom,
+    nilMatchesAny: yesOrNo,
     staleReads: yesOrNo,
     failedIsEvidence: yesOrNo,
     counterexamples: yesOrNo,

@@ -95,6 +95,7 @@ export function meaningOf(model: Model, operation: Operation, failedIsEvidence: 
   const { outcome } = operation;
   if (outcome === 'fail') return failedIsEvidence ? model.refusal?.(operation) : undefined;
   const call = model.call(operation);
+  if (model.ignores?.(call) === true) return undefined;
   const isUnansweredRead = outcome === 'info' && call !== undefined && model.readOnly?.(call);
   return isUnansweredRead === true ? undefined : call;
 }

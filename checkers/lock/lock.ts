@@ -18,7 +18,7 @@
  * Where the store refuses outdated tokens, two clients may believe that they hold the lock, after a
  * pause or with a wrong clock: no harm is done. With `mayOverlap`, only tokens and writes count.
  */
-import type { Operation } from '../../src/core/history/operation.ts';
+import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import type { Period } from '../../src/core/period.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/verdict.ts';
@@ -209,6 +209,7 @@ function grantsOf(operations: readonly Operation[], stale: TokenUse, newest: Tok
     ),
   );
   if (old === undefined || next === undefined) return [];
+  if (!hasTime(stale.operation)) return [];
   const ago = ({ returnNs }: Operation) => offsetText(returnNs, stale.operation.callNs);
   return [
     `Client ${old.process} had got the lock ${ago(old)} this write, and client ${next.process} ${ago(next)} it.`,

@@ -2,6 +2,7 @@
  * The operations on each element of a grow-only set: its adds, and from when on it must be present.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
+import type { Ending } from '../claims/ending.ts';
 import { listAnswered } from '../claims/values.ts';
 import { violation } from '../claims/findings.ts';
 import { counted, shownList } from '../claims/shown.ts';
@@ -52,14 +53,16 @@ export interface SetRead {
   readonly twice: readonly Atom[];
 }
 
-export const readsOf = (operations: readonly Operation[]): SetRead[] =>
-  operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').map(toRead);
+/** In other tools' histories null is the empty set, because Go writes an empty slice so. */
+export const readsOf = (operations: readonly Operation[], { hasPhases }: Ending): SetRead[] =>
+  operations
+    .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
+    .map((read) => toRead(read, read.output === null && !hasPhases ? [] : listAnswered(read)));
 
-function toRead(operation: Operation): SetRead {
+function toRead(operation: Operation, list: readonly unknown[]): SetRead {
   const elements = new Set<Atom>();
   const twice = new Set<Atom>();
-  for (const each of listAnswered(operation).map(atom))
-    (elements.has(each) ? twice : elements).add(each);
+  for (const each of list.map(atom)) (elements.has(each) ? twice : elements).add(each);
   return { operation, answeredAt: operation.completeIndex!, elements, twice: [...twice] };
 }
 

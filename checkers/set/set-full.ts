@@ -8,7 +8,7 @@
  * that overlaps one without the element counts as later. But an element that is missing from any
  * node's final read is not stable, whatever other reads have (`final-round.ts`).
  */
-import type { Operation } from '../../src/core/history/operation.ts';
+import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
@@ -46,10 +46,17 @@ export function setFullFrom(given: GivenOptions): Claim {
     objects: 'by-key',
     judge: (operations, meter, ending) =>
       judge(operations, meter, ending, { staleIsViolation, staleMsMax, eventual }),
-    held: ({ elementsStable = 0, elementsNeverRead = 0, elementsStale = 0, staleMsMax = 0 }) =>
+    held: ({
+      elementsStable = 0,
+      elementsNeverRead = 0,
+      elementsStale = 0,
+      staleMsMax: longestMs,
+    }) =>
       [
         `${counted(elementsStable, 'element')} stable, ${elementsNeverRead} never read`,
-        ...(elementsStale > 0 ? [`${elementsStale} stale for up to ${staleMsMax} ms`] : []),
+        ...(elementsStale > 0
+          ? [`${elementsStale} stale${longestMs === undefined ? '' : ` for up to ${longestMs} ms`}`]
+          : []),
       ].join(', '),
     violated: {
       'lost-element': (count, { elementsStable = 0 }) =>
@@ -73,7 +80,7 @@ function judge(
   { staleIsViolation, staleMsMax, eventual }: Options,
 ): Judgement {
   const elements = elementsOf(operations);
-  const reads = readsOf(operations);
+  const reads = readsOf(operations, ending);
   const round = finalRoundOf(operations, reads, ending);
   // A run starts its final reads once the cluster has settled, which may be within `staleMsMax`.
   const toleratedMs = staleIsViolation && ending.hasPhases ? staleMsMax : 0;
@@ -103,7 +110,9 @@ function judge(
       elementsLost: lost.length,
       elementsNeverRead: of('never-read').length,
       elementsStale: stale.length,
-      staleMsMax: stale.reduce((max, { staleMs }) => Math.max(max, staleMs), 0),
+      ...(stale.every(({ late }) => hasTime(late!)) && {
+        staleMsMax: stale.reduce((max, { staleMs }) => Math.max(max, staleMs), 0),
+      }),
     },
     ...vacuityOf(elements, fates, reads.length),
     ...(lost.length < missing.length ? { undecided: mayBeLate ? endedEarly : stillSpreading } : {}),
@@ -172,6 +181,6 @@ const partialFinding = ({ element, known, late }: Fate): Finding =>
 const staleFinding = ({ element, known, late, staleMs }: Fate): Finding =>
   violation(
     'stale-read',
-    `element ${describeAtom(element)}, ${provedBy(known!)}, is not in a read of client ${late!.process} ${grouped(staleMs)} ms later`,
+    `element ${describeAtom(element)}, ${provedBy(known!)}, is not in a read of client ${late!.process} ${hasTime(late!) ? `${grouped(staleMs)} ms ` : ''}later`,
     [late!, known!],
   );

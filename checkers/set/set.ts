@@ -8,6 +8,8 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Ending } from '../claims/ending.ts';
+import type { Meter } from '../meter.ts';
 import { violation } from '../claims/findings.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -28,9 +30,9 @@ export const set: Claim = {
   },
 };
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[], _meter: Meter, ending: Ending): Judgement {
   const elements = elementsOf(operations);
-  const last = readsOf(operations).at(-1);
+  const last = readsOf(operations, ending).at(-1);
   const figures = { elementsAttempted: elements.size };
   if (last === undefined) return { findings: [], figures, vacuous: 'no read was answered' };
   const due = [...elements.values()].filter((each) => mustBeIn(each, last));

@@ -43,7 +43,7 @@ export class Check extends DspCommand {
       multiple: true,
       ignoreStdin: true,
       description:
-        'run folders, or histories of Jepsen, Elle, Porcupine, etcd, AWDIT or dsp as files, folders, .gz or .zip; latest is the newest run, - the standard input',
+        'run folders, or histories of Jepsen, Elle, Porcupine, Maelstrom, etcd, AWDIT, dbcop or dsp as files, folders, .gz or .zip; latest is the newest run, - the standard input',
     }),
   };
   static override flags = {
@@ -77,7 +77,7 @@ export class Check extends DspCommand {
     format: Flags.string({
       helpValue: 'jepsen-log',
       summary:
-        'file format: auto, jsonl, jepsen-log, porcupine-kv, elle-cli-json, edn, porcupine-json, elle-explanation or session-text [auto]',
+        'file format: auto, jsonl, jepsen-log, porcupine-kv, elle-cli-json, edn, porcupine-json, elle-explanation, session-text or dbcop-json [auto]',
     }),
     rename: Flags.string({
       multiple: true,

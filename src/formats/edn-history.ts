@@ -2,9 +2,8 @@
  * Histories in EDN, as Jepsen, Knossos and Elle keep them: one vector or list of maps, or a map a
  * line.
  *
- * `:type`, `:process`, `:f`, `:value`, `:key`, `:error` and `:final?` are read; `:index` and
- * `:time` are not, for the order of the file says the same. Transactions without an `:f` are given
- * `txn`; entries without a `:process` belong to one client.
+ * `:type`, `:process`, `:f`, `:value`, `:key`, `:error`, `:time` and `:final?` are read.
+ * Transactions without an `:f` are given `txn`; entries without a `:process` belong to one client.
  */
 import { type EdnValue, readValue, skipSpace } from './edn.ts';
 import type { Scan } from './edn-tokens.ts';

@@ -1,6 +1,6 @@
 /** Names of an operation's fields in any letter case: Go and C# write `Process` and `Value`. */
 
-const fields: ReadonlySet<string> = new Set('type process f key value error index'.split(' '));
+const fields: ReadonlySet<string> = new Set('type process f key value error index time'.split(' '));
 
 export const isFieldInOtherCase = (name: string): boolean =>
   !fields.has(name) && fields.has(name.toLowerCase());

@@ -12,6 +12,7 @@ export interface RawOperation {
   readonly value?: unknown;
   readonly error?: unknown;
   readonly index?: unknown;
+  readonly time?: unknown;
   readonly [finalFlag]?: unknown;
 }
 

@@ -40,7 +40,11 @@ describePublicHistories('recorded histories', () => {
     const { entries, torn } = parseHistory(text, path, 'auto');
     expect(torn).toBe(false);
     expect(entries.length).toBeGreaterThan(7);
-    expect(entries.every(({ index, timeNs }, i) => index === i && timeNs === i)).toBe(true);
+    expect(
+      entries.every(
+        ({ index, timeNs }, i) => index === i && timeNs > (entries[i - 1]?.timeNs ?? -1),
+      ),
+    ).toBe(true);
     expect(pair(entries).problems).toEqual([]);
   });
 });

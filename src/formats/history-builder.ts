@@ -2,25 +2,30 @@
  * Builds a well-formed history, which checkers rely on, from the operations that a reader finds.
  * Operations that cannot be trusted become unknown or are left out, and are noted as problems.
  *
- * - A completion without an invocation is left out, except as in `bare-transactions.ts`.
+ * - A completion without an invocation is left out, unless the file has no invocations
+ *   (`bare-transactions.ts`, `excerpt.ts`).
  * - Once a process invokes while its operation is open, its completions are ambiguous: they are
  *   left out, and all its later operations are unknown. Each new invocation ends the previous one
  *   with an `info`.
  * - A completion of another function than was invoked is left out, and the operation unknown.
  *
- * Time is the order of the file, unless entries bring their own.
+ * What came first is the order of the file; `times.ts` says when its times are used.
  */
 import { DspError } from '../core/errors.ts';
-import { type EntryColumns, giveTimes, historyInColumns } from '../core/history/entry-columns.ts';
+import { type EntryColumns, historyInColumns } from '../core/history/entry-columns.ts';
 import { type Entry, type History, type HistoryHeader, isClient } from '../core/history/entry.ts';
 import { leftOut, none } from './admission.ts';
-import { bareTransactions } from './bare-transactions.ts';
+import { isBareTransaction, placeBareTransactions } from './bare-transactions.ts';
+import { weakenPollsWithoutRecords } from './empty-polls.ts';
+import { placeExcerpt } from './excerpt.ts';
 import { at, type Fields, finalFlag, type RawOperation, toFields } from './foreign.ts';
 import { type InProgress, inProgress, type Room } from './in-progress.ts';
 import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
 import { needsValue } from './needed-values.ts';
 import { problemLog, type ProblemLog, type Problems } from './problems.ts';
 import { renameFunctions, type Renames } from './rename.ts';
+import { settleTimes, timeReader } from './times.ts';
+import { type Held, uninvokedOf } from './uninvoked.ts';
 
 export interface ReadHistory extends History {
   readonly columns: EntryColumns;
@@ -31,8 +36,8 @@ export interface ReadHistory extends History {
 export interface HistoryBuilder {
   readonly source: string;
   readonly log: ProblemLog;
-  /** Applied by `finish`. */
-  readonly rename: Renames;
+  /** Applied by `finish`; a reader that has applied them itself clears them. */
+  rename: Renames;
   /** For the quick reader; undefined if it may not add entries by itself. */
   readonly entries: InProgress | undefined;
   /** Adds an operation of another tool, or notes it as a problem. */
@@ -63,30 +68,31 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   const entries = inProgress(source, log, independent, options);
   const { columns, admission, lines, place } = entries;
   let header: HistoryHeader = foreignHeader;
-  let torn = false;
+  let [isOwn, torn] = [false, false];
   const flaggedFinal = new Set<number>();
-  const bare = bareTransactions(entries);
-  return {
+  const uninvoked = uninvokedOf(entries);
+  const timeOf = timeReader();
+  const builder: HistoryBuilder = {
     source,
     log,
     rename,
     entries: independent === 'yes' ? undefined : entries,
     addRaw(raw, line) {
       const said = readFields(raw, source, line, log);
-      if (said !== undefined && bare.holds(said, line)) return;
+      if (said !== undefined && uninvoked.holds(said, line)) return;
       noteOrder(entries, raw.index, (problem) => log.note(at(source, line, problem), 'misleads'));
       if (said === undefined) return;
       const invocation = admission.admit(said, line);
       if (invocation === leftOut) return;
-      const isOfClient = isClient(said.process);
-      const isLost = isOfClient && raw.value === undefined && needsValue(said.type, said.f);
+      const isLost =
+        isClient(said.process) && raw.value === undefined && needsValue(said.type, said.f);
       const problem = isLost
         ? `${said.type} of ${said.f} has no value`
-        : isOfClient && independent === 'yes'
+        : isClient(said.process) && independent === 'yes'
           ? splitPair(said, invocation, columns)
           : undefined;
       if (problem === undefined && raw[finalFlag] === true) flaggedFinal.add(columns.length);
-      if (problem === undefined) return place(said, line);
+      if (problem === undefined) return place(said, line, timeOf(raw.time));
       log.note(at(source, line, problem), isLost && invocation !== none ? 'weakens' : 'misleads');
       if (invocation !== none) entries.abandon(invocation, line);
     },
@@ -99,21 +105,45 @@ export function historyBuilder(source: string, options: BuilderOptions): History
     },
     skipEntry: () => void entries.lastIndex++,
     setHeader(own) {
-      header = own;
+      [header, isOwn] = [own, true];
       entries.lastIndex = -1;
-      giveTimes(columns);
     },
     setOrder: (order) => void (header = { ...header, order }),
     setTorn: () => void (torn = true),
     finish() {
-      if (bare.finish()) header = { ...header, order: 'none' };
-      renameFunctions(columns, rename, log);
-      if (independent === 'auto' && header === foreignHeader) splitIfKeyed(columns);
+      if (!isOwn)
+        header = finishForeign(builder, entries, header, independent, uninvoked.release());
+      else renameFunctions(columns, rename, log);
       const read = { problems: log.problems, lineOf: lines.lineOf };
       const flagged = flaggedFinal.size === 0 ? {} : { flaggedFinal };
       return Object.assign(historyInColumns(header, columns, torn), read, flagged);
     },
   };
+  return builder;
+}
+
+/** Applies the rules that need the whole file, and returns its header. */
+function finishForeign(
+  builder: HistoryBuilder,
+  entries: InProgress,
+  header: HistoryHeader,
+  independent: Independent,
+  uninvoked: readonly Held[],
+): HistoryHeader {
+  const { source, log, rename } = builder;
+  const { columns, admission } = entries;
+  const bare = uninvoked.filter(isBareTransaction);
+  if (bare.length > 0) {
+    for (const each of uninvoked)
+      if (!isBareTransaction(each)) admission.noteUninvoked(each.fields, each.line);
+    placeBareTransactions(bare, entries);
+  } else if (uninvoked.length > 0) placeExcerpt(uninvoked, entries, builder, independent);
+  renameFunctions(columns, rename, log);
+  weakenPollsWithoutRecords(entries, source, log);
+  settleTimes(columns);
+  if (bare.length > 0) return { ...header, order: 'none' };
+  if (independent === 'auto' && header.order === undefined) splitIfKeyed(columns);
+  return header;
 }
 
 /** A file that is not sorted by time would silently get a wrong verdict. */

@@ -1,6 +1,7 @@
 /** The entries of a history that is being read. */
 import {
   type GrowingColumns,
+  giveTimes,
   growingColumns,
   numberOfValue,
   pushEntry,
@@ -11,6 +12,7 @@ import { type Admission, admissionOf } from './admission.ts';
 import { type Independent, keyInPair } from './independent.ts';
 import { type LineNumbers, lineNumbers } from './line-numbers.ts';
 import type { ProblemLog } from './problems.ts';
+import { noTime } from './times.ts';
 
 export interface InProgress {
   readonly columns: GrowingColumns;
@@ -39,8 +41,9 @@ export function inProgress(
   { room, listRoom, memoryBytesMax }: Room,
 ): InProgress {
   const columns = growingColumns(room, listRoom, memoryBytesMax);
+  giveTimes(columns);
   const lines = lineNumbers();
-  const place: InProgress['place'] = (said, line, timeNs) => {
+  const place: InProgress['place'] = (said, line, timeNs = noTime) => {
     const at = pushEntry(columns, said, numberOfValue(columns, said.value), timeNs);
     lines.add(at, line);
     admission.placed(at);

@@ -2,8 +2,9 @@
  * Logs of Jepsen's operations, one a line: `3  :invoke  :write  4`, whatever stands before it. That
  * covers `history.txt`, `jepsen.log`, terminal output and JSON logs.
  *
- * Other messages are skipped with the lines that follow them, because results and stack traces span
- * many lines. Prose is noted. A line that may be a damaged operation is a problem of the file.
+ * Other messages are skipped with the lines that follow them, because settings, results and stack
+ * traces span many lines; so does an operation's error in plain words. Prose is noted. A line that
+ * may be a damaged operation is a problem of the file.
  */
 import { at, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
@@ -28,7 +29,9 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
       hasOwnLogger ||= isOwn;
       previous = { text, line };
       isInMessage = false;
-      return toOperation(words, source, line);
+      const operation = toOperation(words, source, line);
+      isInMessage = typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
+      return operation;
     }
     const logger = aLogger.exec(text);
     isInMessage ||= logger !== null;
@@ -38,7 +41,7 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
         ? isDamagedMessage(logger, previous.text, hasOwnLogger)
         : isIndented
           ? typeAndFunction.test(text)
-          : isDamaged(text, previous.text);
+          : isDamaged(text, previous.text) && !(isInMessage && isPrintedEllipsis(text));
     if (mayBeOperation || !(isInMessage || isProse(text)))
       throw at(source, line, `is not a line of a Jepsen log: ${shown(text)}`);
     if (!isInMessage) noteProse(builder, text, line);
@@ -86,6 +89,10 @@ const isDamaged = (text: string, model: string): boolean =>
   ownRemains.test(text) ||
   (isGap(text) && !endOfStackTrace.test(text)) ||
   shapeOf(model).startsWith(shapeOf(text));
+
+/** Clojure ends a long list with `...)`, and Maelstrom goes on with `... but instead received`. */
+const isPrintedEllipsis = (text: string): boolean =>
+  /^\.\.\.(?:[)\]}]| but )/.test(text) && !typeAndFunction.test(text);
 
 function isDamagedMessage(logger: RegExpExecArray, model: string, hasOwnLogger: boolean): boolean {
   const { input: text, index, 0: name } = logger;

@@ -6,6 +6,7 @@ import { refuseJavaObjects } from './edn-history.ts';
 import { scanOf } from './edn-tokens.ts';
 import { at, type RawOperation, shown } from './foreign.ts';
 import { isBalanced } from './prose.ts';
+import { dateIn } from './times.ts';
 
 export interface OperationWords {
   /** Whatever stands before the process: a time, a level, a logger, a line number. */
@@ -58,6 +59,12 @@ const operation =
 
 /** Throws a `data` error for a damaged value. */
 export function toOperation(words: OperationWords, source: string, line: number): RawOperation {
+  const operation = withoutTime(words, source, line);
+  const time = words.prefix === '' ? undefined : dateIn(words.prefix);
+  return time === undefined ? operation : { ...operation, time };
+}
+
+function withoutTime(words: OperationWords, source: string, line: number): RawOperation {
   const { type, f, rest } = words;
   const isNemesis = words.process.startsWith(':');
   const process = isNemesis ? words.process : Number(words.process);

@@ -134,7 +134,7 @@ describe('call and return in one record', () => {
 
   test.each([
     ['needs a name', record(0, 1, { Op: 1 })],
-    ['unknown field', record(0, 1, { ...put, Version: 3 })],
+    ['unknown field', record(0, 1, { ...put, Lease: 3 })],
     ['before Call', record(2, 1, put)],
     ['cut off', `[${stale}`],
   ])('is refused with "%s"', (message, text) => {

@@ -3,11 +3,13 @@
  * closed, as in Porcupine: an operation that is called when another returns overlaps it.
  */
 import { dataError, DspError } from '../core/errors.ts';
+import { watchedField } from '../core/history/etcd-watched.ts';
+import { etcdWatches } from './etcd-watches.ts';
 import { isTooDeep, parseExactly } from './exact-json.ts';
 import { at, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
-import { fieldsOf, type Request, requestOf } from './porcupine-requests.ts';
+import { fieldsOf, isVersioned, type Request, requestOf } from './porcupine-requests.ts';
 import { allBytes } from './unpack.ts';
 
 interface Interval extends Request {
@@ -27,16 +29,32 @@ export const isPorcupineOperations = (head: string): boolean =>
 export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder): void {
   const { source } = builder;
   const intervals: Interval[] = [];
+  const watches = etcdWatches();
   for (const { json, line } of recordsIn(allBytes(pieces, source, 2 ** 28).toString(), source)) {
     try {
-      intervals.push(intervalOf(json, line, builder));
+      if (isTooDeep(json)) throw dataError('values are nested more than 200 deep');
+      const record: unknown = isPlainEtcd(json)
+        ? JSON.parse(json)
+        : parseExactly(json, (parsed) => [parsed]);
+      if (!watches.add(record)) intervals.push(intervalOf(record, line, builder));
     } catch (thrown) {
       if (thrown instanceof SyntaxError) throw at(source, line, 'the record is not JSON');
       throw thrown instanceof DspError ? at(source, line, thrown.message, thrown.hint) : thrown;
     }
   }
+  for (const { type, input } of intervals) {
+    const watched = type === 'info' ? watches.of(input) : undefined;
+    if (watched !== undefined) Object.assign(input as object, { [watchedField]: watched });
+  }
+  if (intervals.some(isVersioned)) builder.rename = {};
   addInOrder(intervals, builder);
 }
+
+/** The model reads these field by field, so their keys need no sorting, which is slow. */
+const isPlainEtcd = (json: string): boolean =>
+  /"(?:Range|Txn|Responses)"\s*:\s*[{[]/.test(json) &&
+  /"Revision"/.test(json) &&
+  !/\d{16}/.test(json);
 
 /** The outermost objects, in an array or one after the other. */
 function* recordsIn(text: string, source: string): Generator<{ json: string; line: number }> {
@@ -52,9 +70,8 @@ function* recordsIn(text: string, source: string): Generator<{ json: string; lin
   if (depth !== 0 || arrays !== 0) throw at(source, firstLine, 'the operations are cut off');
 }
 
-function intervalOf(json: string, line: number, { rename }: HistoryBuilder): Interval {
-  if (isTooDeep(json)) throw dataError('values are nested more than 200 deep');
-  const record = fieldsOf(parseExactly(json, (parsed) => [parsed]));
+function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): Interval {
+  const record = fieldsOf(parsed);
   const client = record.get('clientid') ?? 0;
   if (typeof client !== 'number' || !Number.isSafeInteger(client))
     throw dataError(`ClientId is ${shown(client)}: expected a whole number`);
@@ -82,17 +99,18 @@ function addInOrder(intervals: readonly Interval[], builder: HistoryBuilder): vo
   let highest = intervals.reduce((most, { client }) => Math.max(most, client), 0);
   const [processOf, busy] = [new Map<Interval, number>(), new Set<number>()];
   const spare: number[] = [];
-  for (const { interval } of events) {
+  for (const { interval, time: exact } of events) {
+    const time = Number(exact);
     const { client, f, key, input, output, type, error, line } = interval;
     let process = processOf.get(interval);
     if (process === undefined) {
       process = busy.has(client) ? (spare.pop() ?? ++highest) : client;
       busy.add(client);
       processOf.set(interval, process);
-      builder.addRaw({ process, type: 'invoke', f, key, value: input }, line);
+      builder.addRaw({ process, type: 'invoke', f, key, value: input, time }, line);
       continue;
     }
-    builder.addRaw({ process, type, f, key, value: output, error }, line);
+    builder.addRaw({ process, type, f, key, value: output, error, time }, line);
     if (type === 'info') continue;
     if (process === client) busy.delete(client);
     else spare.push(process);

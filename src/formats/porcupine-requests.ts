@@ -42,6 +42,7 @@ export function requestOf(
   const f = functionOf(asked, renames);
   if (etcdRequests.some((name) => asked.has(name)))
     return isUnknown ? { f, input, type: 'info', error } : { f, input, type: 'ok', output };
+  if (asked.has('version')) return versioned(renamed(f, renames), asked, answer, isPending);
   refuseOthers('Input', asked, [...functionNames, 'key', 'value', 'from', 'to', 'old', 'new']);
   refuseOthers('Output', answer, [
     ...errorNames,
@@ -75,6 +76,27 @@ export function requestOf(
   return { ...request, type: 'ok', output: isRead ? result : value };
 }
 
+/** MIT 6.5840's store: a put names the version that it replaces. Its errors are responses. */
+function versioned(f: string, asked: Fields, answer: Fields, isPending: boolean): Request {
+  refuseOthers('Input', asked, [...functionNames, 'key', 'value', 'version']);
+  refuseOthers('Output', answer, ['err', 'value', 'version']);
+  if (f !== 'get' && f !== 'put')
+    throw dataError(`${f} has a Version, which only get and put take`, 'use --rename 0=get,1=put');
+  const stateIn = (fields: Fields) => [fields.get('value') ?? '', fields.get('version') ?? null];
+  const input = f === 'put' ? stateIn(asked) : null;
+  const request = { f: `${versionedPrefix}${f}`, key: asked.get('key'), input };
+  const error = answer.get('err') ?? '';
+  const responses: unknown[] = ['', 'OK', 'ErrNoKey', ...(f === 'put' ? putErrors : [])];
+  if (isPending || !responses.includes(error)) return { ...request, type: 'info', error };
+  if (f === 'put') return { ...request, type: 'ok', output: error === '' ? 'OK' : error };
+  return { ...request, type: 'ok', output: error === 'ErrNoKey' ? ['', 0] : stateIn(answer) };
+}
+
+const versionedPrefix = 'versioned-';
+const putErrors = ['ErrVersion', 'ErrMaybe'];
+
+export const isVersioned = ({ f }: Request): boolean => f.startsWith(versionedPrefix);
+
 const functionNames = ['op', 'operation', 'type', 'kind', 'f'];
 const errorNames = ['err', 'error', 'clienterror'];
 const unknownNames = ['unknown', 'persisted', 'partialresponse'];
@@ -89,7 +111,7 @@ function functionOf(asked: Fields, renames: Renames): string {
   if (typeof op === 'string') return name.toLowerCase();
   throw dataError(
     `Op is ${name}, which needs a name`,
-    "for Porcupine's own key-value model: --rename 0=get,1=put,2=append",
+    "for Porcupine's key-value model: --rename 0=get,1=put,2=append; for MIT 6.5840's: --rename 0=get,1=put",
   );
 }
 

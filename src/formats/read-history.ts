@@ -11,13 +11,14 @@ import {
   historyAmong,
   isJepsenBinary,
   isOfEtcdClient,
+  testsIn,
 } from './folders.ts';
 import { historyBuilder, type ReadHistory } from './history-builder.ts';
 import type { Independent } from './independent.ts';
 import { peek, type Pieces, piecesOfFile, piecesOfText, withoutMark } from './pieces.ts';
 import { type FormatName, formatNames, formats } from './registry.ts';
 import type { Renames } from './rename.ts';
-import { unpacked } from './unpack.ts';
+import { DamagedArchive, unpacked } from './unpack.ts';
 
 export type FormatChoice = FormatName | 'auto';
 
@@ -55,11 +56,13 @@ export function readHistoryFile(
     const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
     const pieces = piecesOfFiles(files);
     try {
-      return readPieces(unpacked(pieces, source), source, format, options, bytes);
+      const remark = choiceAmongTests(path, source);
+      return readPieces(unpacked(pieces, source), source, format, options, { bytes, remark });
     } finally {
       pieces.return?.();
     }
   } catch (thrown) {
+    if (thrown instanceof DamagedArchive) throw dataError(thrown.message);
     throw thrown instanceof DspError || (thrown as { code?: unknown }).code === undefined
       ? thrown
       : refusalOf(path, thrown);
@@ -74,6 +77,12 @@ export const parseHistory = (
   options: ReadOptions = {},
 ): ReadHistory => readPieces(piecesOfText(text), source, format, options);
 
+interface Origin {
+  /** The size on disk. */
+  readonly bytes: number;
+  readonly remark: string | undefined;
+}
+
 function readPieces(
   pieces: Pieces,
   source: string,
@@ -84,7 +93,7 @@ function readPieces(
     rename = {},
     memoryBytesMax = Number.POSITIVE_INFINITY,
   }: ReadOptions,
-  bytes = 0,
+  { bytes, remark }: Origin = { bytes: 0, remark: undefined },
 ): ReadHistory {
   const { head, all } = peek(withoutMark(pieces), lookedAtMax);
   const room = roomFor(bytes, bytesPerEntry, roomMax);
@@ -97,6 +106,7 @@ function readPieces(
     listRoom,
     memoryBytesMax,
   });
+  if (remark !== undefined) builder.log.remark(remark);
   const name = format === 'auto' ? (detectUnpaired(head) ?? detectFormat(head, source)) : format;
   formats[name].read(all, builder);
   return builder.finish();
@@ -113,7 +123,8 @@ function filesOf(path: string): readonly string[] {
   if (statSync(path).isDirectory()) {
     const candidates = candidatesIn(path);
     if (candidates.length === 0) throw dataError(`${path}: is a folder, not a history file`);
-    return historyAmong(candidates, path).map((name) => join(path, name));
+    const headOf = (name: string): Buffer => headOfFile(join(path, name));
+    return historyAmong(candidates, path, headOf).map((name) => join(path, name));
   }
   if (isJepsenBinary(path)) throw binaryRefusal(path);
   if (isOfEtcdClient(resolve(path)))
@@ -122,6 +133,20 @@ function filesOf(path: string): readonly string[] {
       `check the whole report: ${join(path, '../..')}`,
     );
   return [path];
+}
+
+/** A verdict on one test of many must not look like one on all of them. */
+function choiceAmongTests(path: string, source: string): string | undefined {
+  const count = source === path || dirname(source) === join(path, '.') ? 0 : testsIn(path).length;
+  if (count < 2) return undefined;
+  return `${path} has ${count} tests, and only ${dirname(source)} was checked; name their folders to check all`;
+}
+
+function headOfFile(file: string): Buffer {
+  const pieces = piecesOfFiles([file]);
+  const head = Buffer.from(pieces.next().value ?? []);
+  pieces.return?.();
+  return head;
 }
 
 function* piecesOfFiles(files: readonly string[]): Pieces {

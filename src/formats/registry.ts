@@ -1,4 +1,5 @@
 /** The formats of history files, by the names that `--format` takes. */
+import { readDbcopJson } from './dbcop-json.ts';
 import { readEdnHistory } from './edn-history.ts';
 import { readElleExplanation } from './elle-explanation.ts';
 import type { HistoryBuilder } from './history-builder.ts';
@@ -40,6 +41,7 @@ export const formats = {
     description: 'reads and writes by session, of AWDIT, IsoVista, Plume or PolySI',
     read: readSessionText,
   },
+  'dbcop-json': { description: 'JSON of dbcop: sessions of transactions', read: readDbcopJson },
 } satisfies Record<string, HistoryFormat>;
 
 export type FormatName = keyof typeof formats;

@@ -4,21 +4,14 @@
  *     w(KEY,VALUE,SESSION,TRANSACTION)   Plume, PolySI, IsoVista; transaction -1 was aborted
  *     w KEY VALUE                        AWDIT's tests; `---` ends a transaction, `===` a session
  *
- * A register starts at 0, unless the file itself writes 0 to it. In the first form, transaction 0
- * of session 0 only spells out that start if it does nothing but write zeros.
+ * In the first form, transaction 0 of session 0 only spells out that registers start at 0, if it
+ * does nothing but write zeros.
  */
-import { type MicroOperation, withoutResults } from './bare-transactions.ts';
 import { at, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { eachLine } from './lines.ts';
 import type { Pieces } from './pieces.ts';
-
-interface Transaction {
-  readonly process: number;
-  readonly type: 'ok' | 'fail';
-  readonly line: number;
-  readonly mops: MicroOperation[];
-}
+import { addSessions, type SessionTransaction } from './sessions.ts';
 
 const plumeLine = /^([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(\d+)\s*,\s*(-?\d+)\s*\)$/;
 const awditLine = /^([rw])\s+(\w+)\s+(-?\d+)$/;
@@ -26,24 +19,11 @@ const awditLine = /^([rw])\s+(\w+)\s+(-?\d+)$/;
 export const isSessionText = (head: string): boolean =>
   head.split('\n', 20).some((line) => plumeLine.test(line.trim()) || awditLine.test(line.trim()));
 
-export function readSessionText(pieces: Pieces, builder: HistoryBuilder): void {
-  const transactions = transactionsIn(pieces, builder);
-  const zeroed = new Set<unknown>();
-  for (const { mops, type } of transactions)
-    for (const [f, key, value] of mops)
-      if (type === 'ok' && f === 'w' && value === 0) zeroed.add(key);
-  builder.setOrder('sessions');
-  for (const { process, type, line, mops } of transactions) {
-    const value = mops.map((mop): MicroOperation =>
-      mop[0] === 'r' && mop[2] === 0 && !zeroed.has(mop[1]) ? ['r', mop[1], null] : mop,
-    );
-    builder.addRaw({ process, type: 'invoke', value: withoutResults(value) }, line);
-    builder.addRaw({ process, type, value }, line);
-  }
-}
+export const readSessionText = (pieces: Pieces, builder: HistoryBuilder): void =>
+  addSessions(transactionsIn(pieces, builder), builder);
 
-function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): Transaction[] {
-  const transactions = new Map<string, Transaction>();
+function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): SessionTransaction[] {
+  const transactions = new Map<string, SessionTransaction>();
   let [sessionCount, transactionCount] = [0, 0];
   let isPlume = false;
   const read = (text: string, line: number): void => {

@@ -1,29 +1,57 @@
-/**
- * Unpacks gzip and zip, which are recognised by their first bytes. It happens in memory, so that
- * the checksum is verified before anything is judged and no file is left behind.
- */
+/** Unpacks gzip and zip, which are recognised by their first bytes. No file is left behind. */
 import { createRequire } from 'node:module';
-import { gunzipSync } from 'node:zlib';
-import type AdmZip from 'adm-zip';
+import type * as Minizlib from 'minizlib';
 import { dataError, DspError, messageOf } from '../core/errors.ts';
-import { binaryRefusal, historyAmong } from './folders.ts';
+import { binaryRefusal } from './folders.ts';
 import { peek, type Pieces } from './pieces.ts';
+import { unzip, zipBytesMax } from './zip.ts';
 
-/** Other input passes through unchanged. Throws a `data` error for a damaged archive. */
+/**
+ * Thrown while the pieces are read. It is not a `data` error, because readers take those for the
+ * problem of one line, and go on.
+ */
+export class DamagedArchive extends Error {}
+
+/** Other input passes through unchanged. Throws a `data` error or `DamagedArchive`. */
 export function unpacked(pieces: Pieces, source: string): Pieces {
   const { head, all } = peek(pieces, 8);
   if (head.startsWith('JEPSEN\0')) throw binaryRefusal(source);
-  const isZip = head.startsWith('PK\x03\x04');
-  // The second byte of gzip, 0x8b, is not UTF-8.
-  if (!isZip && !head.startsWith('\x1F\uFFFD')) return all;
+  if (!head.startsWith('PK\x03\x04')) return withoutGzip(all, source);
   try {
-    const packed = allBytes(all, source, unpackedBytesMax);
-    return piecesOf(isZip ? unzip(packed, source) : gunzip(packed, source));
+    return withoutGzip(piecesOf(unzip(allBytes(all, source, zipBytesMax), source)), source);
   } catch (thrown) {
-    if (thrown instanceof DspError) throw thrown;
-    if ((thrown as { code?: unknown }).code === 'ERR_BUFFER_TOO_LARGE') throw tooLarge(source);
-    throw dataError(`${source}: cannot be unpacked: ${messageOf(thrown)}`);
+    throw thrown instanceof DspError ? thrown : damaged(source, thrown);
   }
+}
+
+function withoutGzip(pieces: Pieces, source: string): Pieces {
+  const packed = peek(pieces, 2);
+  // The second byte of gzip, 0x8b, is not UTF-8.
+  if (!packed.head.startsWith('\x1F\uFFFD')) return packed.all;
+  const { head, all } = peek(gunzipped(packed.all, source), 262);
+  if (head.slice(0, 262).includes('\0ustar'))
+    throw dataError(`${source}: is a tar archive`, 'unpack it with tar -xf, and check the folder');
+  return all;
+}
+
+/** In pieces, so that it costs no more memory than the plain file. */
+function* gunzipped(packed: Pieces, source: string): Pieces {
+  // Loaded here, because it would slow down the start of every check.
+  const { Gunzip } = createRequire(import.meta.url)('minizlib') as typeof Minizlib;
+  const gunzip = new Gunzip({});
+  const ready: Buffer[] = [];
+  let failure: unknown;
+  gunzip.on('data', (piece: Buffer) => void ready.push(piece));
+  gunzip.on('error', (thrown) => void (failure ??= thrown));
+  for (let { value } = packed.next(); value !== undefined; { value } = packed.next())
+    for (let at = 0; at < value.length; at += packedBytesAtOnce) {
+      gunzip.write(value.subarray(at, at + packedBytesAtOnce));
+      if (failure !== undefined) throw damaged(source, failure);
+      yield* piecesOf(Buffer.concat(ready.splice(0)));
+    }
+  gunzip.end();
+  if (failure !== undefined) throw damaged(source, failure);
+  yield* piecesOf(Buffer.concat(ready));
 }
 
 /** Throws a `data` error beyond `bytesMax`. */
@@ -41,35 +69,13 @@ export function allBytes(pieces: Pieces, source: string, bytesMax: number): Buff
   return Buffer.concat(copies);
 }
 
-function gunzip(packed: Buffer, source: string): Buffer {
-  const bytes = gunzipSync(packed, { maxOutputLength: unpackedBytesMax });
-  if (bytes.toString('latin1', 257, 262) === 'ustar' && bytes.subarray(0, 257).includes(0))
-    throw dataError(`${source}: is a tar archive`, 'unpack it with tar -xf, and check the folder');
-  return bytes;
-}
-
-function unzip(packed: Buffer, source: string): Buffer {
-  // Loaded here, because it would slow down the start of every check.
-  const require = createRequire(import.meta.url);
-  const Zip = require('adm-zip') as typeof AdmZip;
-  const files = new Map(
-    new Zip(packed)
-      .getEntries()
-      .filter(({ isDirectory, entryName }) => !isDirectory && !entryName.startsWith('__MACOSX/'))
-      .map((entry) => [entry.entryName.replaceAll('\\', '/'), entry]),
-  );
-  const chosen = historyAmong([...files.keys()], source).map((name) => files.get(name)!);
-  if (chosen.reduce((sum, { header }) => sum + header.size, 0) > unpackedBytesMax)
-    throw tooLarge(source);
-  const bytes = Buffer.concat(chosen.map((entry) => entry.getData()));
-  return chosen[0]!.entryName.endsWith('.gz') ? gunzip(bytes, source) : bytes;
-}
-
-function* piecesOf(bytes: Buffer): Pieces {
+function* piecesOf(bytes: Buffer): Generator<Buffer, undefined> {
   for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes);
 }
 
-const tooLarge = (source: string): DspError =>
-  dataError(`${source}: unpacks to more than 1 GiB`, 'unpack it, and check the unpacked file');
+const damaged = (source: string, thrown: unknown): DamagedArchive =>
+  new DamagedArchive(`${source}: cannot be unpacked: ${messageOf(thrown)}`);
 
-const [pieceBytes, unpackedBytesMax] = [2 ** 16, 2 ** 30];
+/** They unpack to at most 1,032 times as many. */
+const packedBytesAtOnce = 2 ** 13;
+const pieceBytes = 2 ** 16;

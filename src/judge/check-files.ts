@@ -17,6 +17,7 @@ import type { FormatChoice, ReadOptions } from '../formats/read-history.ts';
 import { toError } from './failure.ts';
 import { type Judge, openJudge } from './judge.ts';
 import { malformed, notesOf, trusted } from './malformed.ts';
+import { withNilHint } from './nil-hint.ts';
 import type { CheckSource, Judgement } from './request.ts';
 
 export interface CheckFileOptions extends ReadOptions {
@@ -97,7 +98,8 @@ export async function checkFileBy(
         : { kind: 'run', folder: runFolder };
     const request = { source, checks: [specOf(options)], budget };
     const judgement = await judge.judge(request, options.onViolation);
-    return toRow(file, judgement);
+    const row = toRow(file, judgement);
+    return runFolder === undefined ? withNilHint(row) : row;
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
     return unreadable(file, thrown);

@@ -1,5 +1,9 @@
-/** Reads requests and responses as etcd's robustness tests record them. */
+/**
+ * Reads requests and responses as etcd's robustness tests record them. A field of a request that is
+ * not known here is refused if it is set: it might change what the request means.
+ */
 import { dataError } from '../../../src/core/errors.ts';
+import { type Watched, watchedField } from '../../../src/core/history/etcd-watched.ts';
 import type { Operation } from '../../../src/core/history/operation.ts';
 
 export interface Row {
@@ -11,7 +15,13 @@ export interface Row {
 }
 
 export type EtcdStep =
-  | { readonly kind: 'range'; readonly key: string; readonly end: string; readonly limit: number }
+  | {
+      readonly kind: 'range';
+      readonly key: string;
+      readonly end: string;
+      readonly limit: number;
+      readonly keysOnly: boolean;
+    }
   | { readonly kind: 'put'; readonly key: string; readonly value: string; readonly lease: string }
   | { readonly kind: 'delete' | 'grant' | 'revoke'; readonly key: string };
 
@@ -30,17 +40,27 @@ export interface EtcdCall {
   readonly revision?: number;
   readonly succeeded?: boolean;
   readonly results?: readonly StepResult[];
+  /** Only for a failed request, in a report with watches. */
+  readonly watched?: Watched;
 }
 
+export const isWatched = ({ revisions }: Watched, revision: number): boolean =>
+  revisions.some((range) => range[0] <= revision && revision <= range[1]);
+
+/** Whether the watches allow that the request made this revision. */
+export const mayMake = ({ watched }: EtcdCall, revision: number): boolean =>
+  watched === undefined || !isWatched(watched, revision) || watched.fitting.includes(revision);
+
 export function etcdCall({ f, input, output, outcome }: Operation): EtcdCall {
+  refuseUnknownFields(input, 'Input');
   const isOk = outcome === 'ok';
-  const nothing = { f, conditions: [], onSuccess: [], onFailure: [] };
+  const nothing = { f, conditions: [], onSuccess: [], onFailure: [], ...watchedIn(input) };
   if (f === 'compact' || f === 'defragment') return nothing;
-  if (f === 'leasegrant')
-    return {
-      ...nothing,
-      onSuccess: [{ kind: 'grant', key: leaseOf(needed(input, 'LeaseGrant')) }],
-    };
+  if (f === 'leasegrant') {
+    // Without a response the client has no ID, and cannot use the lease.
+    const key = leaseOf(needed(input, 'LeaseGrant'));
+    return key === noLease ? nothing : { ...nothing, onSuccess: [{ kind: 'grant', key }] };
+  }
   const call = isOk ? { ...nothing, revision: Number(needed(output, 'Revision')) } : nothing;
   if (f === 'leaserevoke')
     return { ...call, onSuccess: [{ kind: 'revoke', key: leaseOf(needed(input, 'LeaseRevoke')) }] };
@@ -68,9 +88,70 @@ export function etcdCall({ f, input, output, outcome }: Operation): EtcdCall {
 
 export const noLease = '0';
 
+const stepFields = ['Type', 'Range', 'Put', 'Delete'];
+
+/** By the field that has the record, or a list of them. */
+const requestFields: Readonly<Record<string, readonly string[]>> = {
+  Input: [
+    'Type',
+    'Range',
+    'Txn',
+    'LeaseGrant',
+    'LeaseRevoke',
+    'Compact',
+    'Defragment',
+    watchedField,
+  ],
+  Range: ['Start', 'End', 'Limit', 'KeysOnly', 'Revision'],
+  Txn: ['Conditions', 'OperationsOnSuccess', 'OperationsOnFailure'],
+  Conditions: ['Key', 'ExpectedRevision', 'ExpectedVersion'],
+  OperationsOnSuccess: stepFields,
+  OperationsOnFailure: stepFields,
+  Put: ['Key', 'Value', 'LeaseID'],
+  Value: ['Value', 'Hash'],
+  Delete: ['Key'],
+  LeaseGrant: ['LeaseID'],
+  LeaseRevoke: ['LeaseID'],
+  Compact: ['Revision'],
+  Defragment: [],
+};
+
+function refuseUnknownFields(record: unknown, name: string): void {
+  if (typeof record !== 'object' || record === null || !Object.hasOwn(requestFields, name)) return;
+  if (Array.isArray(record)) return record.forEach((each) => refuseUnknownFields(each, name));
+  const known = requestFields[name]!;
+  for (const [inner, value] of Object.entries(record)) {
+    if (known.includes(inner)) refuseUnknownFields(value, inner);
+    else if (isSet(value))
+      throw dataError(
+        `${name} has the field ${JSON.stringify(inner)}, which the model etcd does not know`,
+        'it might change what the request means; the report may be of a newer etcd',
+      );
+  }
+}
+
+/** Go writes every field, also those that a request does not use. */
+const isSet = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(isSet) : Boolean(value);
+
+function watchedIn(input: unknown): Pick<EtcdCall, 'watched'> {
+  const watched = field(input, watchedField);
+  if (watched === undefined) return {};
+  return {
+    watched: {
+      revisions: list(watched, 'revisions'),
+      fitting: list(watched, 'fitting'),
+    } as Watched,
+  };
+}
+
 function stepOf(step: unknown): EtcdStep {
   const type = text(step, 'Type');
-  if (type === 'range-operation') return rangeOf(needed(step, 'Range'));
+  if (type === 'range-operation') {
+    const range = needed(step, 'Range');
+    if (number(range, 'Revision') === 0) return rangeOf(range);
+    throw dataError('a range in a txn has a Revision, which the model etcd does not know');
+  }
   if (type === 'delete-operation')
     return { kind: 'delete', key: text(needed(step, 'Delete'), 'Key') };
   if (type !== 'put-operation') throw dataError(`unknown step ${JSON.stringify(type)} of a txn`);
@@ -85,6 +166,7 @@ function rangeOf(range: unknown): EtcdStep {
     key: text(range, 'Start'),
     end: text(range, 'End'),
     limit: number(range, 'Limit'),
+    keysOnly: typed(range, 'KeysOnly', false),
   };
 }
 
@@ -97,6 +179,9 @@ const resultOf = (result: unknown): StepResult => ({
   })),
   count: number(result, 'Count') + number(result, 'Deleted'),
 });
+
+/** The value of a row in the response to a request for keys only. */
+export const noValue = '""';
 
 /** Long values are recorded by their hash. */
 function valueOf(record: unknown): string {

@@ -7,7 +7,9 @@ import {
   type EtcdCall,
   etcdCall,
   type EtcdStep,
+  mayMake,
   noLease,
+  noValue,
   type Row,
   type StepResult,
 } from './etcd-calls.ts';
@@ -15,11 +17,13 @@ import { unknownFunction } from './register.ts';
 import { outcomeSuffix } from './values.ts';
 
 /** Rows and leases are sorted, so that equal stores have equal JSON. */
-interface Store {
-  revision: number;
-  rows: readonly (Row & { readonly lease: string })[];
-  leases: readonly string[];
+export interface Store {
+  readonly revision: number;
+  readonly rows: readonly (Row & { readonly lease: string })[];
+  readonly leases: readonly string[];
 }
+
+export const emptyStore: Store = { revision: 1, rows: [], leases: [] };
 
 const functions = ['range', 'txn', 'leasegrant', 'leaserevoke', 'compact', 'defragment'];
 
@@ -27,31 +31,20 @@ export const etcd = (): Model<string, EtcdCall> => ({
   name: 'etcd',
   description: "etcd's keys, revisions and leases, as its robustness tests record them",
   functions,
-  initial: JSON.stringify({ revision: 1, rows: [], leases: [] }),
+  initial: JSON.stringify(emptyStore),
   call(operation) {
     if (functions.includes(operation.f)) return etcdCall(operation);
     throw unknownFunction({ name: 'etcd', functions }, operation.f);
   },
   step(state, call) {
-    const store = JSON.parse(state) as Store;
-    const succeeded = call.conditions.every(({ key, modified, version }) => {
-      const row = store.rows.find((each) => each.key === key);
-      return version > 0 ? row?.version === version : (row?.modified ?? 0) === modified;
-    });
-    const next = store.revision + 1;
-    const results = (succeeded ? call.onSuccess : call.onFailure).map((step) =>
-      apply(store, step, next),
-    );
-    const isAsRecorded =
-      (call.succeeded ?? succeeded) === succeeded &&
-      (call.revision ?? store.revision) === store.revision &&
-      (call.results ?? []).every((recorded, at) => matches(recorded, results[at]));
-    return isAsRecorded ? JSON.stringify(store) : illegal;
+    const store = storeAfter(JSON.parse(state) as Store, call);
+    return store === undefined ? illegal : JSON.stringify(store);
   },
   readOnly: ({ onSuccess, onFailure }) =>
     [...onSuccess, ...onFailure].every(({ kind }) => kind === 'range'),
-  describeCall({ f, onSuccess, onFailure, succeeded, results = [], revision }, outcome) {
-    const steps = (succeeded === false ? onFailure : onSuccess).map((step, at) => {
+  describeCall(call, outcome) {
+    const { f, results = [], revision } = call;
+    const steps = stepsTaken(call).map((step, at) => {
       if (step.kind === 'range')
         return `range ${step.key} → ${describeRows(results[at]?.rows ?? [])}`;
       return `${step.kind} ${step.key}${step.kind === 'put' ? ` ${step.value}` : ''}`;
@@ -65,46 +58,89 @@ export const etcd = (): Model<string, EtcdCall> => ({
   },
 });
 
-function apply(store: Store, step: EtcdStep, next: number): StepResult {
-  const { rows, leases } = store;
-  const { key } = step;
-  if (step.kind === 'range') {
-    const { end, limit } = step;
-    const found = rows.filter((row) =>
-      end === '' ? row.key === key : row.key >= key && (end === '\0' || row.key < end),
-    );
-    return { rows: limit > 0 ? found.slice(0, limit) : found, count: found.length };
+export const isEtcd = (model: Model): boolean => model.name === 'etcd' && model.isOwn !== true;
+
+/** As far as the response says. */
+export const stepsTaken = ({ succeeded, onSuccess, onFailure }: EtcdCall): readonly EtcdStep[] =>
+  succeeded === false ? onFailure : onSuccess;
+
+/** Undefined if the call cannot have had its response in this store. */
+export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
+  const succeeded = call.conditions.every(({ key, modified, version }) => {
+    const row = before.rows.find((each) => each.key === key);
+    return version > 0 ? row?.version === version : (row?.modified ?? 0) === modified;
+  });
+  if ((call.succeeded ?? succeeded) !== succeeded) return undefined;
+  const steps = succeeded ? call.onSuccess : call.onFailure;
+  if ((call.results?.length ?? 0) > steps.length) return undefined;
+  const next = before.revision + 1;
+  let store = before;
+  for (const [at, step] of steps.entries()) {
+    const after = changed(store, step, next);
+    if (after === undefined) return undefined;
+    const recorded = call.results?.[at];
+    if (recorded !== undefined && !matches(recorded, resultOf(step, store, after)))
+      return undefined;
+    store = after;
   }
-  if (step.kind === 'put') {
-    const { value, lease } = step;
-    if (lease !== noLease && !leases.includes(lease)) return noResult;
-    const version = (rows.find((row) => row.key === key)?.version ?? 0) + 1;
-    store.rows = [
-      ...rows.filter((row) => row.key !== key),
-      { key, value, modified: next, version, lease },
-    ].toSorted((a, b) => (a.key < b.key ? -1 : 1));
-    store.revision = next;
-    return noResult;
-  }
-  if (step.kind === 'grant') {
-    store.leases = [...new Set([...leases, key])].toSorted();
-    return noResult;
-  }
-  if (step.kind === 'revoke') {
-    if (key === noLease) return noResult;
-    store.leases = leases.filter((lease) => lease !== key);
-  }
-  store.rows = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
-  if (store.rows.length < rows.length) store.revision = next;
-  return { rows: [], count: rows.length - store.rows.length };
+  if (store.revision === next && !mayMake(call, next)) return undefined;
+  return (call.revision ?? store.revision) === store.revision ? store : undefined;
 }
 
-const noResult: StepResult = { rows: [], count: 0 };
+/** Undefined for a put with a lease that does not exist, which fails the whole request. */
+function changed(store: Store, step: EtcdStep, next: number): Store | undefined {
+  const { revision, rows, leases } = store;
+  const { key } = step;
+  if (step.kind === 'range') return store;
+  if (step.kind === 'grant')
+    return { revision, rows, leases: [...new Set([...leases, key])].toSorted() };
+  if (step.kind === 'put') {
+    const { value, lease } = step;
+    if (lease !== noLease && !leases.includes(lease)) return undefined;
+    const after = rows.findIndex((row) => row.key >= key);
+    const at = after < 0 ? rows.length : after;
+    const old = rows[at]?.key === key ? rows[at] : undefined;
+    const row = { key, value, modified: next, version: (old?.version ?? 0) + 1, lease };
+    return { revision: next, rows: rows.toSpliced(at, old === undefined ? 0 : 1, row), leases };
+  }
+  if (step.kind === 'revoke' && key === noLease) return store;
+  const left = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
+  return {
+    revision: left.length < rows.length ? next : revision,
+    rows: left,
+    leases: step.kind === 'delete' ? leases : leases.filter((lease) => lease !== key),
+  };
+}
 
-const matches = (recorded: StepResult, due: StepResult | undefined): boolean =>
-  recorded.count === due?.count &&
-  describeRows(recorded.rows) === describeRows(due.rows) &&
-  recorded.rows.every(({ version }, at) => version === 0 || version === due.rows[at]?.version);
+function resultOf(step: EtcdStep, before: Store, after: Store): StepResult {
+  if (step.kind === 'range') return rangeIn(before, step);
+  return { rows: [], count: Math.max(0, before.rows.length - after.rows.length) };
+}
+
+export function rangeIn({ rows }: Store, step: EtcdStep & { kind: 'range' }): StepResult {
+  const { limit, keysOnly } = step;
+  const found = rows.filter(({ key }) => isInRange(key, step));
+  const returned = limit > 0 ? found.slice(0, limit) : found;
+  return { rows: keysOnly ? returned.map(withoutValue) : returned, count: found.length };
+}
+
+export const isInRange = (
+  key: string,
+  { key: start, end }: EtcdStep & { kind: 'range' },
+): boolean => (end === '' ? key === start : key >= start && (end === '\0' || key < end));
+
+const withoutValue = (row: Row): Row => ({ ...row, value: noValue });
+
+const matches = (recorded: StepResult, due: StepResult): boolean =>
+  recorded.count === due.count &&
+  recorded.rows.length === due.rows.length &&
+  recorded.rows.every((row, at) => isSameRow(row, due.rows[at]));
+
+export const isSameRow = (recorded: Row, due: Row | undefined): boolean =>
+  recorded.key === due?.key &&
+  recorded.value === due.value &&
+  recorded.modified === due.modified &&
+  (recorded.version === 0 || recorded.version === due.version);
 
 const describeRows = (rows: readonly Row[]): string =>
   `{${rows.map(({ key, value, modified }) => `${key}: ${value} @${modified}`).join(', ')}}`;

@@ -45,7 +45,7 @@ const inputs: Record<string, unknown> = {
   'compare-and-set': [1, 2],
   txn: [['r', 'x', null]],
 };
-const ofEtcd = { Range: { Start: 'x' }, Txn: {}, LeaseGrant: {}, LeaseRevoke: {}, Revision: 1 };
+const ofEtcd = { Range: { Start: 'x' }, Txn: {}, LeaseGrant: {}, LeaseRevoke: {} };
 const answers: Record<string, unknown> = { txn: [['r', 'x', 1]] };
 
 describe.each(modelNames)('the model %s', (name) => {
@@ -55,7 +55,9 @@ describe.each(modelNames)('the model %s', (name) => {
   test('reads each of its functions', () => {
     for (const f of model.functions) {
       const [input, output] =
-        name === 'etcd' ? [ofEtcd, ofEtcd] : [inputs[f] ?? 1, answers[f] ?? answer];
+        name === 'etcd'
+          ? [ofEtcd, { ...ofEtcd, Revision: 1 }]
+          : [inputs[f] ?? 1, answers[f] ?? answer];
       expect(() => model.call(operation({ f, input, output }))).not.toThrow();
     }
   });

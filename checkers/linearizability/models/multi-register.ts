@@ -42,8 +42,11 @@ export const multiRegister = (options: RegisterOptions = {}): MultiRegister => (
   initial: '[]',
   initialValue: atom(options.initial),
   call(operation) {
-    if (operation.f === 'txn') return { steps: stepsOf(operation) };
-    throw unknownFunction({ name: 'multi-register', functions }, operation.f);
+    if (operation.f !== 'txn')
+      throw unknownFunction({ name: 'multi-register', functions }, operation.f);
+    const steps = stepsOf(operation);
+    if (options.nilMatchesAny !== true) return { steps };
+    return { steps: steps.filter(({ kind, value }) => kind === 'write' || value !== null) };
   },
   step(state, { steps }) {
     const registers = new Map(registersOf(state));

@@ -18,6 +18,8 @@ export type RegisterCall =
 
 export interface RegisterOptions {
   readonly initial?: Atom;
+  /** A read of null constrains nothing, as in Knossos. */
+  readonly nilMatchesAny?: boolean;
 }
 
 /** Reads and writes only. */
@@ -31,8 +33,12 @@ export const casRegister = (options: RegisterOptions = {}): Model<Atom, Register
 /** All registers share their functions, so that these stay compiled. */
 const startingAt = (
   model: Model<Atom, RegisterCall>,
-  { initial }: RegisterOptions,
-): Model<Atom, RegisterCall> => ({ ...model, initial: atom(initial) });
+  { initial, nilMatchesAny = false }: RegisterOptions,
+): Model<Atom, RegisterCall> => ({
+  ...model,
+  initial: atom(initial),
+  ...(nilMatchesAny && { ignores: ({ kind, value }) => kind === 'read' && value === null }),
+});
 
 type Named = Pick<Model, 'name' | 'description' | 'functions'>;
 
@@ -138,7 +144,7 @@ const refusalCodes: ReadonlySet<string> = new Set(['other-value', 'other value']
 export const unknownFunction = (model: Pick<Model, 'name' | 'functions'>, f: string) =>
   dataError(
     `the model ${model.name} has no function ${f}`,
-    `it knows ${model.functions.join(', ')}; choose the model that fits the history with --model`,
+    `it knows ${model.functions.join(', ')}; choose the model that fits the history with --model, or use --rename ${f}=NAME`,
   );
 
 const readAndWrite = registerModel({

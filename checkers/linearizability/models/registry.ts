@@ -14,6 +14,8 @@ import type { Atom } from './values.ts';
 /** Options of a named model. They are data, so that they can be sent to a worker. */
 export interface ModelOptions {
   readonly initial?: Atom;
+  /** For registers: a read of null matches any value, as in Knossos. */
+  readonly nilMatchesAny?: boolean;
   /** For a decree: a read may return null although a value is chosen. */
   readonly staleReads?: boolean;
 }
@@ -35,7 +37,7 @@ export type ModelName = keyof typeof models;
 
 export const modelNames = Object.keys(models) as readonly ModelName[];
 
-/** Models with the option `initial`. */
+/** Models with the options `initial` and `nilMatchesAny`. */
 export const startsAnywhere: ReadonlySet<ModelName> = new Set([
   'register',
   'cas-register',

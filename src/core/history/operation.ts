@@ -31,6 +31,13 @@ export interface Operation {
   readonly returnNs: number;
 }
 
+/** In a history without times, the time of an entry is its index, and gives no durations. */
+export const hasTime = ({
+  callNs,
+  invokeIndex,
+}: Pick<Operation, 'callNs' | 'invokeIndex'>): boolean =>
+  callNs !== invokeIndex || invokeIndex === 0;
+
 /** A violation of the order of entries, at the given entry's index. */
 export interface PairingProblem {
   readonly index: number;

@@ -10,6 +10,7 @@ import { isSpace } from '../edn-tokens.ts';
 import { leftOut } from '../admission.ts';
 import type { InProgress } from '../in-progress.ts';
 import { needsValue } from '../needed-values.ts';
+import { noTime } from '../times.ts';
 import { bits, noRecord, type QuickRecord, readRecord, tablesOf } from './record.ts';
 import { textNumbers } from './text-numbers.ts';
 import { codes, type Cursor } from './values.ts';
@@ -121,7 +122,8 @@ function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: nu
   columns.node[place] = isOwn && (has & bits.node) !== 0 ? record.node : absent;
   columns.value[place] = value;
   if ((has & bits.error) !== 0) columns.errors.set(place, record.error);
-  if (isOwn) columns.timeNs![place] = record.timeNs;
+  const time = (has & bits.time) === 0 ? noTime : record.time;
+  columns.timeNs![place] = isOwn ? record.timeNs : time;
   if (isNumbered) entries.lastIndex = index;
   entries.lines.add(place, line);
   admission.placed(place);

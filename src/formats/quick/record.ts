@@ -53,6 +53,7 @@ export interface QuickRecord {
   error: string;
   index: number;
   timeNs: number;
+  time: number;
 }
 
 /** Numbers of the texts in each field. */
@@ -96,6 +97,7 @@ export const noRecord = (): QuickRecord => ({
   error: '',
   index: 0,
   timeNs: 0,
+  time: 0,
 });
 
 /** Reads the record at the cursor and moves behind it; false if any of it is unusual. */
@@ -201,7 +203,7 @@ function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: n
     case 'node':
       return (record.node = wordHere(cursor, tables.nodes)) >= 0;
     case 'time':
-      return !Number.isNaN(wholeNumber(cursor));
+      return !Number.isNaN((record.time = wholeNumber(cursor)));
   }
 }
 

@@ -1,0 +1,38 @@
+/** echo: every response has the value of its request. */
+import type { Operation } from '../src/core/history/operation.ts';
+import type { Claim, Judgement } from './claims/claim.ts';
+import { violation } from './claims/findings.ts';
+import { counted, share, shown } from './claims/shown.ts';
+import { atom } from './linearizability/models/values.ts';
+
+export const echo: Claim = {
+  name: 'echo',
+  description: 'every response has the value of its request',
+  reads: ['echo'],
+  objects: 'together',
+  judge,
+  held: ({ echoes = 0 }) => `${counted(echoes, 'response')}, each with the value of its request`,
+  violated: {
+    'wrong-echo': (count, { echoes = 0 }) =>
+      `${share(count, echoes, 'response')} had another value`,
+  },
+};
+
+function judge(operations: readonly Operation[]): Judgement {
+  const answered = operations.filter(({ outcome }) => outcome === 'ok');
+  const findings = answered
+    .filter(
+      (each) => atom(each.input) !== atom(each.output) && atom(each.input) !== atom(echoIn(each)),
+    )
+    .map((each) =>
+      violation('wrong-echo', `${shown(each.input)} came back as ${shown(echoIn(each))}`, [each]),
+    );
+  const figures = { echoes: answered.length };
+  return answered.length > 0
+    ? { findings, figures }
+    : { findings, figures, vacuous: 'no request got a response' };
+}
+
+/** Maelstrom records the whole body of the response. */
+const echoIn = ({ output }: Operation): unknown =>
+  typeof output === 'object' && output !== null && 'echo' in output ? output.echo : output;

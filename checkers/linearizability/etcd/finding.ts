@@ -1,0 +1,120 @@
+/** Says why a history of etcd has no order, in terms of its revisions. */
+import type { Finding } from '../../../src/core/verdict.ts';
+import { findingOfSome } from '../counterexample.ts';
+import type { Limits } from '../engine.ts';
+import type { EtcdCall, Row } from '../models/etcd-calls.ts';
+import {
+  emptyStore,
+  isEtcd,
+  isSameRow,
+  rangeIn,
+  type Store,
+  stepsTaken,
+  storeAfter,
+} from '../models/etcd.ts';
+import type { Problem } from '../problem.ts';
+import { type Contradiction, contradictionIn } from './contradiction.ts';
+import { type DeadEnd, searchByRevisions } from './search.ts';
+import { certainlyWrites } from './sightings.ts';
+
+/** Undefined for another model, and if the limits end first. */
+export function etcdFinding(
+  problem: Problem,
+  limits: Omit<Limits, 'stepsMax'>,
+): Finding | undefined {
+  if (!isEtcd(problem.model)) return undefined;
+  const contradiction = contradictionIn(problem);
+  if (contradiction !== undefined) {
+    const { blocked, other } = contradiction;
+    return {
+      ...findingOfSome(problem, [blocked, other]),
+      summary: summaryOf(problem, contradiction),
+    };
+  }
+  const deadEnds: DeadEnd[] = [];
+  searchByRevisions(
+    problem,
+    { ...limits, stepsMax: Infinity },
+    (each) => void (deadEnds[0] = each),
+  );
+  return deadEnds[0] && findingAt(problem, deadEnds[0]);
+}
+
+function summaryOf(problem: Problem, contradiction: Contradiction): string {
+  const [blocked, other] = [contradiction.blocked, contradiction.other].map((each) =>
+    named(problem, each),
+  );
+  if (contradiction.kind === 'row') {
+    const done = problem.model.describeCall(
+      { ...(problem.calls[contradiction.other] as EtcdCall), revision: undefined },
+      'ok',
+    );
+    return `${blocked} has ${inWords(contradiction.read)} for ${contradiction.key}, but ${other} was ${done}`;
+  }
+  return contradiction.kind === 'twice'
+    ? `${blocked} made the same revision as ${other}`
+    : `the revision went back: ${blocked} began after ${other} had returned`;
+}
+
+function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
+  const { store, open } = position;
+  const calls = problem.calls as readonly EtcdCall[];
+  const revisionOf = (number: number): number => calls[number]!.revision ?? Infinity;
+  const blocked = open.reduce((a, b) => (revisionOf(b) < revisionOf(a) ? b : a));
+  const finding = (summary: string, revision: number): Finding => {
+    const writer = writerOf(revision, calls, order);
+    const others = writer === undefined ? [] : [writer];
+    return { ...findingOfSome(problem, [blocked, ...others]), summary };
+  };
+  const difference =
+    revisionOf(blocked) === store.revision ? differenceOf(calls[blocked]!, store) : undefined;
+  if (difference !== undefined) {
+    const { key, read, due } = difference;
+    const summary = `${named(problem, blocked)} has ${inWords(read)} for ${key}, where the requests before it leave ${inWords(due)}`;
+    return finding(summary, due?.modified ?? read!.modified);
+  }
+  const needs = revisionOf(blocked) - Number(certainlyWrites(calls[blocked]!));
+  const summary =
+    needs > store.revision
+      ? `no request that had begun explains revision ${store.revision + 1}, which ${named(problem, blocked)} needs`
+      : `${named(problem, blocked)} does not fit the keys and leases of revision ${store.revision}`;
+  return finding(summary, store.revision);
+}
+
+/** The first key of a range that is not as the store has it. */
+function differenceOf(call: EtcdCall, store: Store) {
+  for (const [at, step] of stepsTaken(call).entries()) {
+    if (step.kind !== 'range') return undefined;
+    const [recorded, expected] = [call.results?.[at]?.rows ?? [], rangeIn(store, step).rows];
+    for (const { key } of [...recorded, ...expected]) {
+      const [read, due] = [recorded, expected].map((rows) => rows.find((row) => row.key === key));
+      if (read === undefined || !isSameRow(read, due)) return { key, read, due };
+    }
+  }
+  return undefined;
+}
+
+function writerOf(
+  revision: number,
+  calls: readonly EtcdCall[],
+  order: readonly number[],
+): number | undefined {
+  let store = emptyStore;
+  return order.find((number) => {
+    const before = store.revision;
+    store = storeAfter(store, calls[number]!)!;
+    return before < revision && store.revision === revision;
+  });
+}
+
+const inWords = (row: Row | undefined): string =>
+  row === undefined
+    ? 'nothing'
+    : `${row.value} of revision ${row.modified}${row.version === 0 ? '' : `, version ${row.version}`}`;
+
+/** `the range of client 3 at revision 7 (operation 812)` */
+function named({ operations, calls }: Problem, number: number): string {
+  const { f, process, invokeIndex } = operations[number]!;
+  const { revision } = calls[number] as EtcdCall;
+  return `the ${f} of client ${process} at revision ${revision} (operation ${invokeIndex})`;
+}

@@ -1,0 +1,134 @@
+/**
+ * Decides a history of etcd by its revisions, which give the order of all requests with a response.
+ * A choice remains only at a revision that none of them made: a failed request must have, and what
+ * reads and watches show of that revision usually leaves one.
+ *
+ *     put a at revision 2;  put b and put c fail;  range → {a @2, c @3} at revision 3
+ *
+ * Only put c can have made revision 3. Put b is never tried, because no revision is left for it.
+ */
+import { addTo } from '../../claims/groups.ts';
+import { type Limits, type Outcome, stepCounter } from '../engine.ts';
+import { type EtcdCall, isWatched } from '../models/etcd-calls.ts';
+import { isEtcd, type Store, storeAfter } from '../models/etcd.ts';
+import type { Problem } from '../problem.ts';
+import { contradictionIn } from './contradiction.ts';
+import { sightingsOf } from './sightings.ts';
+import { type Position, type RevisionWalk, revisionWalk } from './walk.ts';
+
+/** The furthest position from which no request leads on, and the order that led there. */
+export interface DeadEnd {
+  readonly position: Position;
+  readonly order: readonly number[];
+}
+
+interface Move {
+  readonly number: number;
+  readonly store: Store;
+}
+
+/** Undefined for another model. `onDeadEnd` is called whenever the search fails further on. */
+export function searchByRevisions(
+  problem: Problem,
+  limits: Limits,
+  onDeadEnd?: (deadEnd: DeadEnd) => void,
+): Outcome | undefined {
+  if (!isEtcd(problem.model)) return undefined;
+  const contradiction = contradictionIn(problem);
+  if (contradiction !== undefined)
+    return { kind: 'not-linearizable', furthestEvent: contradiction.event, steps: 0 };
+  const walk = revisionWalk(problem);
+  const movesFrom = movesOf(problem, walk);
+  const choices: { readonly from: Position; readonly moves: Move[] }[] = [];
+  const visited = new Set<string>();
+  let [placedMax, furthestEvent, bytes] = [-1, 0, 0];
+  const budget = stepCounter(limits, {
+    linearizedMax: () => Math.max(0, placedMax),
+    bytes: () => bytes,
+  });
+  for (let position = walk.start(); position.left > 0;) {
+    const exhausted = budget.spend();
+    if (exhausted !== undefined) return exhausted;
+    let moves = movesFrom(position);
+    if (moves.length > 1) {
+      const name = walk.nameOf(position);
+      bytes += 2 * name.length;
+      if (visited.has(name)) moves = [];
+      visited.add(name);
+    }
+    const isFurther = problem.required - position.left > placedMax;
+    if (moves.length > 0) choices.push({ from: position, moves });
+    else if (isFurther) {
+      [placedMax, furthestEvent] = [problem.required - position.left, position.event];
+      onDeadEnd?.({ position, order: [...walk.order] });
+    }
+    const choice = choices.at(-1);
+    if (choice === undefined)
+      return { kind: 'not-linearizable', furthestEvent, steps: budget.spent() };
+    const { number, store } = choice.moves.pop()!;
+    if (choice.moves.length === 0) choices.pop();
+    position = walk.take(choice.from, number, store);
+  }
+  return { kind: 'linearizable', order: Int32Array.from(walk.order), steps: budget.spent() };
+}
+
+/** The possible moves, the likeliest last. */
+function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => Move[] {
+  const { required, size } = problem;
+  const calls = problem.calls as readonly EtcdCall[];
+  const sightings = sightingsOf(calls, required);
+  const failed = Array.from({ length: size - required }, (_, at) => required + at);
+  const failedGrants = Map.groupBy(
+    failed.filter((number) => calls[number]!.onSuccess[0]?.kind === 'grant'),
+    (number) => calls[number]!.onSuccess[0]!.key,
+  );
+  const candidatesFor = candidatesByRevision(calls, failed);
+  const failedWrites = ({ store, begun }: Position): Move[] => {
+    const next = store.revision + 1;
+    if (sightings.isTaken(next)) return [];
+    const moves: Move[] = [];
+    for (const alike of candidatesFor(next)) {
+      // Failed requests that have begun never end, so one of several equal ones is as good as any.
+      const number = alike.find((each) => !walk.isPlaced(each)) ?? size;
+      const after = number < begun ? storeAfter(store, calls[number]!) : undefined;
+      if (after?.revision === next && sightings.allow(store, after))
+        moves.push({ number, store: after });
+    }
+    return moves;
+  };
+  return (position) => {
+    const { store, open, begun, leftAtRevision } = position;
+    const moves = leftAtRevision === 0 ? failedWrites(position) : [];
+    const grants = [...failedGrants]
+      .filter(([lease]) => !store.leases.includes(lease))
+      .map(([, numbers]) => numbers.find((number) => !walk.isPlaced(number)) ?? size)
+      .filter((number) => number < begun);
+    for (const number of [...grants, ...open]) {
+      const { revision = store.revision } = calls[number]!;
+      if (revision > store.revision + Number(leftAtRevision === 0)) continue;
+      const after = storeAfter(store, calls[number]!);
+      if (after !== undefined) moves.push({ number, store: after });
+    }
+    return moves;
+  };
+}
+
+/** The failed requests that may have made a revision, in groups of equal ones. */
+function candidatesByRevision(
+  calls: readonly EtcdCall[],
+  failed: readonly number[],
+): (revision: number) => readonly (readonly number[])[] {
+  const nameOf = (number: number): string =>
+    JSON.stringify({ ...calls[number], watched: undefined });
+  const groups = [...Map.groupBy(failed, nameOf).values()];
+  const callOf = (group: readonly number[]): EtcdCall => calls[group[0]!]!;
+  const fitting = new Map<number, number[][]>();
+  for (const group of groups)
+    for (const revision of new Set(callOf(group).watched?.fitting)) addTo(fitting, revision, group);
+  const watched = groups.map(callOf).find((call) => call.watched !== undefined)?.watched;
+  const unwatched = groups.filter((group) => callOf(group).watched === undefined);
+  return (revision) =>
+    watched !== undefined && isWatched(watched, revision)
+      ? [...unwatched, ...(fitting.get(revision) ?? [])]
+      : groups;
+}

@@ -1,0 +1,110 @@
+/** What the responses say about the revisions that no response has made. */
+import { addTo } from '../../claims/groups.ts';
+import { type EtcdCall, noLease, noValue, type Row } from '../models/etcd-calls.ts';
+import { isInRange, type Store, stepsTaken } from '../models/etcd.ts';
+
+export interface Sightings {
+  /** Whether a request with a response certainly made the revision. */
+  isTaken(revision: number): boolean;
+  /** False if a failed request cannot have made this change, because some read contradicts it. */
+  allow(before: Store, after: Store): boolean;
+}
+
+/** `calls` are those of a problem, of which the first `required` have a response. */
+export function sightingsOf(calls: readonly EtcdCall[], required: number): Sightings {
+  const taken = new Set<number>();
+  const rowsByRevision = new Map<number, Row[]>();
+  /** By key and the revision that changed it: the latest revision at which it was still so. */
+  const unchangedUntil = new Map<string, number>();
+  /** By key and value: the revision that wrote it. */
+  const writtenAt = new Map<string, number>();
+  for (const call of calls.slice(0, required)) {
+    const { revision, results = [] } = call;
+    if (revision === undefined) continue;
+    if (certainlyWrites(call)) taken.add(revision);
+    // A transaction may read a key before it changes it.
+    const readAt = stepsTaken(call).every(({ kind }) => kind === 'range') ? revision : revision - 1;
+    for (const row of [...results.flatMap(({ rows }) => rows), ...comparedRows(call)]) {
+      const name = versionOf(row);
+      if (!unchangedUntil.has(name)) addTo(rowsByRevision, row.modified, row);
+      unchangedUntil.set(name, Math.max(unchangedUntil.get(name) ?? 0, readAt));
+      if (row.value !== noValue) writtenAt.set(contentOf(row), row.modified);
+    }
+  }
+  const writers = writersIn(calls);
+  const absentUntil = absenceIn(calls, required);
+  const isDueLater = (row: Row): boolean =>
+    writers.get(contentOf(row)) === 1 && (writtenAt.get(contentOf(row)) ?? 0) > row.modified;
+  return {
+    isTaken: (revision) => taken.has(revision),
+    allow(before, { revision, rows }) {
+      const kept = new Set(rows);
+      const written = rows.filter(({ modified }) => modified === revision);
+      return (
+        before.rows.every(
+          (row) => kept.has(row) || (unchangedUntil.get(versionOf(row)) ?? 0) < revision,
+        ) &&
+        !written.some((row) => isDueLater(row) || absentUntil(row.key) >= revision) &&
+        (rowsByRevision.get(revision) ?? []).every((seen) => written.some((row) => fits(seen, row)))
+      );
+    },
+  };
+}
+
+export const certainlyWrites = (call: EtcdCall): boolean =>
+  call.revision !== undefined &&
+  stepsTaken(call).some(
+    ({ kind }, at) => kind === 'put' || (kind === 'delete' && (call.results?.[at]?.count ?? 0) > 0),
+  );
+
+/** A condition that held shows the revision of a key. */
+const comparedRows = ({ succeeded, conditions }: EtcdCall): Row[] =>
+  conditions
+    .filter(({ modified, version }) => succeeded === true && modified > 0 && version === 0)
+    .map(({ key, modified }) => ({ key, modified, value: noValue, version: 0 }));
+
+/** For a key that nothing can remove: the last revision at which a read shows it absent, or 0. */
+function absenceIn(calls: readonly EtcdCall[], required: number): (key: string) => number {
+  const known = new Map<string, number>();
+  for (const { onSuccess, onFailure } of calls)
+    for (const step of [...onSuccess, ...onFailure])
+      if (step.kind === 'delete' || (step.kind === 'put' && step.lease !== noLease))
+        known.set(step.key, 0);
+  const reads = calls
+    .slice(0, required)
+    .filter(({ f, results }) => f === 'range' && results !== undefined)
+    .toSorted((a, b) => a.revision! - b.revision!);
+  return (key) => {
+    if (!known.has(key)) known.set(key, reads.findLast((read) => lacks(read, key))?.revision ?? 0);
+    return known.get(key)!;
+  };
+}
+
+function lacks({ onSuccess: [range], results }: EtcdCall, key: string): boolean {
+  const { rows, count } = results![0]!;
+  const isCovered = rows.length === count || key < (rows.at(-1)?.key ?? '');
+  return (
+    range?.kind === 'range' &&
+    isInRange(key, range) &&
+    isCovered &&
+    !rows.some((row) => row.key === key)
+  );
+}
+
+/** By key and value: how many requests put it. */
+function writersIn(calls: readonly EtcdCall[]): ReadonlyMap<string, number> {
+  const writers = new Map<string, number>();
+  for (const { onSuccess, onFailure } of calls)
+    for (const step of [...onSuccess, ...onFailure])
+      if (step.kind === 'put')
+        writers.set(contentOf(step), (writers.get(contentOf(step)) ?? 0) + 1);
+  return writers;
+}
+
+const fits = (seen: Row, row: Row): boolean =>
+  seen.key === row.key &&
+  (seen.value === noValue || seen.value === row.value) &&
+  (seen.version === 0 || seen.version === row.version);
+
+const versionOf = ({ key, modified }: Row): string => `${modified} ${key}`;
+const contentOf = ({ key, value }: Pick<Row, 'key' | 'value'>): string => `${value} ${key}`;

@@ -1,0 +1,118 @@
+/** Places requests of etcd for as long as there is no choice, and takes them back. */
+import type { EtcdCall } from '../models/etcd-calls.ts';
+import { emptyStore, type Store, storeAfter } from '../models/etcd.ts';
+import type { Problem } from '../problem.ts';
+import { momentsOf } from '../witness.ts';
+
+export interface Position {
+  readonly store: Store;
+  /** The first return of a request that is not placed. Only those called before it can be next. */
+  readonly event: number;
+  /** Those of them that have a response. */
+  readonly open: readonly number[];
+  /** The failed requests with lower numbers have been called. */
+  readonly begun: number;
+  /** Requests with a response that are not placed: all, and those of the store's revision. */
+  readonly left: number;
+  readonly leftAtRevision: number;
+  readonly orderLength: number;
+}
+
+export interface RevisionWalk {
+  /** It leads to the position that was returned last. */
+  readonly order: readonly number[];
+  start(): Position;
+  /** Places a request after any earlier position, and then all that need no choice. */
+  take(from: Position, number: number, store: Store): Position;
+  isPlaced(number: number): boolean;
+  /** Equal for positions with the same future. Only for the one that was returned last. */
+  nameOf(position: Position): string;
+}
+
+export function revisionWalk(problem: Problem): RevisionWalk {
+  const { events, required, size } = problem;
+  const calls = problem.calls as readonly EtcdCall[];
+  const isHarmless = harmlessOnes(problem);
+  const countAt = new Map<number | undefined, number>();
+  for (const { revision } of calls.slice(0, required))
+    countAt.set(revision, (countAt.get(revision) ?? 0) + 1);
+  const placed = Buffer.alloc(size);
+  const order: number[] = [];
+  const place = (from: Position, number: number, store: Store): Position => {
+    placed[number] = 1;
+    const isNew = store.revision > from.store.revision;
+    const atRevision = isNew ? (countAt.get(store.revision) ?? 0) : from.leftAtRevision;
+    return withCalls({
+      ...from,
+      store,
+      open: from.open.filter((other) => other !== number),
+      left: from.left - Number(number < required),
+      leftAtRevision: atRevision - Number(calls[number]!.revision !== undefined),
+      orderLength: order.push(number),
+    });
+  };
+  const withCalls = (position: Position): Position => {
+    let { event, begun } = position;
+    const open = [...position.open];
+    for (; event < events.length && (events[event]! >= 0 || placed[~events[event]!] === 1); event++)
+      if (events[event]! >= required) begun++;
+      else if (events[event]! >= 0) open.push(events[event]!);
+    return { ...position, event, begun, open };
+  };
+  const settled = (from: Position): Position => {
+    let position = from;
+    for (let at = 0; at < position.open.length; at++) {
+      const number = position.open[at]!;
+      const { store } = position;
+      if ((calls[number]!.revision ?? store.revision) !== store.revision || !isHarmless(number))
+        continue;
+      const after = storeAfter(store, calls[number]!);
+      if (after === undefined) continue;
+      position = place(position, number, after);
+      at--;
+    }
+    return position;
+  };
+  const first = {
+    store: emptyStore,
+    event: 0,
+    open: [],
+    begun: required,
+    left: required,
+    orderLength: 0,
+  };
+  return {
+    order,
+    start: () =>
+      settled(withCalls({ ...first, leftAtRevision: countAt.get(emptyStore.revision) ?? 0 })),
+    take(from, number, store) {
+      for (const later of order.splice(from.orderLength)) placed[later] = 0;
+      return settled(place(from, number, store));
+    },
+    isPlaced: (number) => placed[number] === 1,
+    nameOf: ({ store, event, open, begun }) =>
+      JSON.stringify([store, event, open]) + placed.toString('latin1', required, begun),
+  };
+}
+
+/**
+ * A request that leaves the revision as it is can be placed as soon as it fits, because it changes
+ * no key. The exception is the grant of a lease that may have been revoked first.
+ */
+function harmlessOnes({ calls, events, size }: Problem): (number: number) => boolean {
+  const { calledAt, returnedAt } = momentsOf(events, size);
+  const firstRevoked = new Map<string, number>();
+  const stepOf = (number: number) => (calls[number] as EtcdCall).onSuccess[0];
+  for (let number = 0; number < size; number++) {
+    const step = stepOf(number);
+    if (step?.kind === 'revoke')
+      firstRevoked.set(
+        step.key,
+        Math.min(firstRevoked.get(step.key) ?? Infinity, calledAt[number]!),
+      );
+  }
+  return (number) => {
+    const step = stepOf(number);
+    return step?.kind !== 'grant' || (firstRevoked.get(step.key) ?? Infinity) > returnedAt[number]!;
+  };
+}

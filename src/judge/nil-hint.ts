@@ -1,0 +1,24 @@
+/** Knossos lets a read of nil match any value, so a history that passed there may fail here. */
+import type { LinearizabilityCounterexample } from '../core/counterexample.ts';
+import type { Finding } from '../core/verdict.ts';
+
+export function withNilHint<Row extends { readonly findings: readonly Finding[] }>(row: Row): Row {
+  return row.findings.some(needsReadOfNil) ? { ...row, findings: [...row.findings, hint] } : row;
+}
+
+function needsReadOfNil({ type, details }: Finding): boolean {
+  if (type !== 'not-linearizable' || details === undefined) return false;
+  const { model, operations } = details as LinearizabilityCounterexample;
+  return (
+    model.endsWith('register') &&
+    operations.some(({ description }) => /(?:→|\br \S+) null(?:,|$)/.test(description))
+  );
+}
+
+const hint: Finding = {
+  type: 'read-of-nil',
+  kind: 'note',
+  summary:
+    'if a read of nil may match any value, as in Knossos, check with --option nilMatchesAny=true',
+  entries: [],
+};
