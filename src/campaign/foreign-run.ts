@@ -8,7 +8,7 @@ import { dataError } from '../core/errors.ts';
 import { shown } from '../core/shown.ts';
 import { writeGateFiles } from '../gate/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
-import { recheckCommand } from '../run/replay.ts';
+import { recheckCommand } from '../store/run-commands.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { writeVerdict } from '../store/run-folder.ts';
 import type { Row } from './row.ts';

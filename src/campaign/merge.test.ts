@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { campaignOf, rowWith } from '../../test/support/campaign.ts';
@@ -8,7 +8,7 @@ import { createCampaignFolder } from './campaign-folder.ts';
 import { openMerge } from './merge.ts';
 import type { Row } from './row.ts';
 import { appendRow } from './row-file.ts';
-import { runCampaign } from './run-campaign.ts';
+import { runCampaign, type RowSource } from './run-campaign.ts';
 
 let out: string;
 beforeEach(() => {
@@ -29,9 +29,13 @@ const ignore = (): void => {};
 
 function merged() {
   const { campaign, source } = openMerge([out]);
-  const { signal } = new AbortController();
   const folder = join(out, 'merged');
   mkdirSync(folder);
+  return completed(campaign, folder, source);
+}
+
+function completed(campaign: Campaign, folder: string, source: RowSource) {
+  const { signal } = new AbortController();
   const callbacks = { onRow: ignore, onTally: ignore, onNote: ignore, onActive: ignore };
   const stops = { signal, stopNow: signal, stopAtFirst: false };
   return runCampaign(campaign, { folder, source, policy: undefined, ...stops, ...callbacks });
@@ -47,6 +51,33 @@ test('a violation counts, though its run passed another time and its folder is g
   shard([rowWith(), rowWith({ seed: '2' })]);
   shard([rowWith({ verdict: 'invalid', folder: 'runs/cell/gone' })]);
   expect(await merged()).toMatchObject({ verdict: 'invalid', runs: 2, valid: 1 });
+});
+
+const foreign = (seed: string, verdict: Row['verdict']): Row =>
+  rowWith({ seed, verdict, replay: 'echo foreign' });
+
+function expectOwnCommands(folder: string, files: readonly string[]): void {
+  for (const file of ['summary.md', 'summary.json', 'junit.xml', ...files]) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    expect(text).not.toContain('foreign');
+    expect(text).toMatch(/npx dsp test .*--seed 2/);
+  }
+}
+
+test('the commands of a shard are not taken over', async () => {
+  shard([foreign('1', 'valid'), foreign('2', 'invalid')]);
+  await merged();
+  expectOwnCommands(join(out, 'merged'), ['rows.jsonl']);
+});
+
+test.each([
+  ['in order', [foreign('1', 'valid'), foreign('2', 'invalid')]],
+  ['to be sorted', [foreign('2', 'invalid'), foreign('1', 'valid')]],
+])('nor are those of a resumed campaign, with rows %s', async (_, rows) => {
+  const folder = createCampaignFolder(out, whole, new Date(0));
+  for (const row of rows) appendRow(folder, row);
+  await completed(whole, folder, async () => {});
+  expectOwnCommands(folder, []);
 });
 
 test.each<[string, Partial<Campaign>]>([

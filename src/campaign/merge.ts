@@ -6,7 +6,7 @@ import { dataError, messageOf, usageError } from '../core/errors.ts';
 import type { Campaign } from './campaign.ts';
 import { campaignFiles, readCampaign } from './campaign-folder.ts';
 import { adoptRun, dataFilesIn, withoutFolder } from './foreign-run.ts';
-import type { Row } from './row.ts';
+import { withOwnReplay, type Row } from './row.ts';
 import { storedRows } from './row-file.ts';
 import type { RowSource, Work } from './run-campaign.ts';
 import { openRunSet } from './run-set.ts';
@@ -41,7 +41,8 @@ export function openMerge(paths: readonly string[]): Merge {
         if (work.noMore.aborted) return;
         // A shard that was made twice may have passed once: that must not hide its violation.
         if (invalid.has(run) && row.verdict !== 'invalid') continue;
-        if (taken.add(run)) work.record(await withCopiedFolder(row, folder, work));
+        if (!taken.add(run)) continue;
+        work.record(await withCopiedFolder(withOwnReplay(row, campaign, run), folder, work));
       }
   };
   return { campaign, folders, source };

@@ -6,7 +6,7 @@ import { verdictWords } from '../gate/judged-run.ts';
 import { replayCommand } from '../run/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
 import type { BriefVerdict, Outcome } from '../workers/task.ts';
-import type { PlannedRun } from './campaign.ts';
+import { easedRun, plannedRun, type Campaign, type PlannedRun } from './campaign.ts';
 import { failureKindsOf, type FailureKind } from './fingerprint.ts';
 
 export interface Row extends Pick<
@@ -74,6 +74,12 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: Outcome): Row | undef
     cpuSeconds: rounded(cpuSeconds),
     memoryMegabytes,
   };
+}
+
+/** Users paste `replay` into a shell, so it is never taken from a file or from the queue. */
+export function withOwnReplay(row: Row, campaign: Campaign, run: number): Row {
+  const planned = plannedRun(campaign, run);
+  return { ...row, replay: replayCommand(((row.isEased && easedRun(planned)) || planned).plan) };
 }
 
 export const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;

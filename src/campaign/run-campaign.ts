@@ -12,8 +12,8 @@ import { campaignFiles } from './campaign-folder.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
 import { runFails, type Policy } from './policy.ts';
-import type { Row } from './row.ts';
-import { appendRow, dropIncompleteRow, readRows, storedRows } from './row-file.ts';
+import { withOwnReplay, type Row } from './row.ts';
+import { appendRow, dropIncompleteRow, storedRows, type StoredRow } from './row-file.ts';
 import { openRunSet } from './run-set.ts';
 import { sortRows } from './sort-rows.ts';
 import { openTally, type CampaignSummary, type Counts } from './summary.ts';
@@ -69,7 +69,7 @@ export async function runCampaign(
     lastRun = run;
   };
   dropIncompleteRow(folder);
-  for (const { run, row } of storedRows(folder, campaign)) if (made.add(run)) count(run, row);
+  for (const { run, row } of rowsToShow(folder, campaign)) if (made.add(run)) count(run, row);
   const earlier = tally.total();
   options.onTally(earlier);
   const enough = new AbortController();
@@ -98,11 +98,19 @@ export async function runCampaign(
   if (!isSorted && tally.total().runs === earlier.planned) {
     sortRows(folder, campaign);
     tally = openTally(campaign, policy);
-    for (const row of readRows(folder, campaign)) tally.add(row);
+    for (const { row } of rowsToShow(folder, campaign)) tally.add(row);
   }
   const summary = { ...tally.summary(), ...(coverage && { coverage: coverage.finish() }) };
   writeSummary(campaign, summary, folder);
   return summary;
+}
+
+/** The command of a valid run is never shown, and there may be millions of them. */
+function* rowsToShow(folder: string, campaign: Campaign): Generator<StoredRow, void> {
+  for (const stored of storedRows(folder, campaign)) {
+    const { row, run } = stored;
+    yield row.verdict === 'valid' ? stored : { ...stored, row: withOwnReplay(row, campaign, run) };
+  }
 }
 
 /**

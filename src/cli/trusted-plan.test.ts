@@ -19,6 +19,7 @@ test.each<[string, Plan, string]>([
   ['program', withProgram, '--toxiproxy ./toxiproxy-server'],
   ['image', withImage, '--image toxiproxy=theirs'],
   ['module', withModule, '--config theirs/dsp.config.ts'],
+  ['command', { ...withProgram, toxiproxy: './x; echo y' }, "--toxiproxy './x; echo y'"],
 ])('a %s that only the plan names is refused', async (_, recorded, flag) => {
   await expect(trustedPlan(recorded, {})).rejects.toMatchObject({
     code: 'usage',

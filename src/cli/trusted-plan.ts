@@ -8,6 +8,7 @@ import { findConfig } from '../config/load.ts';
 import { resolveConfig } from '../config/resolve.ts';
 import { type DspError, usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import { quoted } from '../core/shell-quoting.ts';
 import { toxiproxyChoices } from '../links/server-program.ts';
 import { isBuiltIn } from '../run/definitions.ts';
 import type { ParsedFlags } from './select-pattern.ts';
@@ -52,5 +53,5 @@ function withConfig(plan: Plan, config: string | undefined): Plan {
 const refusal = (does: string, flag: string, value: string): DspError =>
   usageError(
     `the recorded plan ${does} ${value}: dsp does so only if you name it yourself`,
-    `if you trust it: --${flag} ${value}`,
+    `if you trust it: --${flag} ${quoted(value)}`,
   );

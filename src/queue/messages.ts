@@ -1,17 +1,10 @@
 /** What coordinator and workers send each other. Each side checks all that it receives. */
 import { z } from 'zod';
-import {
-  easedRun,
-  plannedRun,
-  runNumberOf,
-  runsInMatrix,
-  type Campaign,
-} from '../campaign/campaign.ts';
+import { runNumberOf, runsInMatrix, type Campaign } from '../campaign/campaign.ts';
 import { campaignSchema } from '../campaign/campaign-schema.ts';
-import type { Row } from '../campaign/row.ts';
+import { withOwnReplay, type Row } from '../campaign/row.ts';
 import { checkedRow } from '../campaign/row-file.ts';
 import { dataError } from '../core/errors.ts';
-import { replayCommand } from '../run/replay.ts';
 import { checked, count, object, parseJson, text, textsByName } from '../store/read-json.ts';
 
 export const messageBytesMax = 16 * 2 ** 20;
@@ -73,10 +66,7 @@ export function parseAnswer(
     const run = runNumberOf(campaign, row);
     if (run === undefined || !batch.includes(run) || made.has(run))
       throw dataError(`worker ${worker} sent a row that is not of its batch`);
-    // Users paste this command into a shell, so it is never taken from the queue.
-    const planned = plannedRun(campaign, run);
-    const replay = replayCommand(((row.isEased && easedRun(planned)) || planned).plan);
-    made.set(run, { ...each, row: { ...row, replay } });
+    made.set(run, { ...each, row: withOwnReplay(row, campaign, run) });
   }
   return { worker, made };
 }

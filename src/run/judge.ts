@@ -11,7 +11,8 @@ import { readPlan, readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { budgetOf, specsOf } from './judgements.ts';
-import { canRepeatByFlags, recheckCommand, replayFolderCommand } from './replay.ts';
+import { recheckCommand, replayFolderCommand } from '../store/run-commands.ts';
+import { canRepeatByFlags } from './replay.ts';
 import { verdictFrom } from './verdict-from.ts';
 
 /** The limits of each checker. */

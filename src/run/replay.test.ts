@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
 import { simPlan } from './plan.fixture.ts';
-import { canRepeatByFlags, recheckCommand, recheckFileCommand, replayCommand } from './replay.ts';
+import { recheckCommand } from '../store/run-commands.ts';
+import { canRepeatByFlags, recheckFileCommand, replayCommand } from './replay.ts';
 
 const commandOf = (config: object) => replayCommand(settingsOf(configSchema.parse(config)));
 

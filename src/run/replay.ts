@@ -8,6 +8,8 @@ import { type ConfigKey, configSchema } from '../config/schema.ts';
 import { checkSecondsOf, type Settings, settingsOf } from '../config/settings.ts';
 import type { Plan } from '../core/plan.ts';
 import { currentRules, rulesOf } from '../core/rules.ts';
+import { quoted } from '../core/shell-quoting.ts';
+import { recheckCommand } from '../store/run-commands.ts';
 import { settingsThatShow } from './bug-settings.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
@@ -59,14 +61,8 @@ const emptied: Readonly<Record<string, readonly string[]>> = {
 export const canRepeatByFlags = (plan: Plan): boolean =>
   plan.schedule === undefined && rulesOf(plan) === currentRules;
 
-/** The command that repeats a run which flags cannot express. */
-export const replayFolderCommand = (folder: string): string => `npx dsp replay ${quoted(folder)}`;
-
 /** The command that searches for a smaller run with the same failure. */
 export const shrinkCommand = (folder: string): string => `npx dsp shrink ${quoted(folder)}`;
-
-/** The command that judges the run's history again. */
-export const recheckCommand = (folder: string): string => `npx dsp check ${quoted(folder)}`;
 
 /**
  * The command that judges another tool's history again, with the same flags. A list becomes a
@@ -120,7 +116,3 @@ const pairs = (record: Readonly<Record<string, string>>): readonly string[] =>
 
 const list = (items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : [items.join(',')];
-
-/** Quotes are left out if the text has no special characters for a shell. */
-export const quoted = (text: string): string =>
-  /^[\w./:=,@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Plan } from '../core/plan.ts';
 import { planSchema } from './plan-schema.ts';
 import { readJson } from './read-json.ts';
+import { withPlainCommands } from './run-commands.ts';
 import { runFiles } from './run-folder.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import { verdictSchema } from './verdict-schema.ts';
@@ -10,4 +11,4 @@ import { verdictSchema } from './verdict-schema.ts';
 export const readPlan = (folder: string): Plan => readJson(join(folder, runFiles.plan), planSchema);
 
 export const readVerdict = (folder: string): VerdictFile =>
-  readJson(join(folder, runFiles.verdict), verdictSchema);
+  withPlainCommands(readJson(join(folder, runFiles.verdict), verdictSchema), folder);

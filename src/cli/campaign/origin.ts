@@ -3,7 +3,7 @@ import { localRuns } from '../../campaign/local-runs.ts';
 import type { RowSource } from '../../campaign/run-campaign.ts';
 import { usageError } from '../../core/errors.ts';
 import { lostSecondsMax } from '../../queue/messages.ts';
-import { quoted } from '../../run/replay.ts';
+import { quoted } from '../../core/shell-quoting.ts';
 import { wholeNumber } from '../numbers.ts';
 import { say } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';

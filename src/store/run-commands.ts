@@ -1,0 +1,24 @@
+/** The commands in a run's verdict. */
+import { isPlainCommand, quoted } from '../core/shell-quoting.ts';
+import type { VerdictFile } from './verdict-file.ts';
+
+/** The command that repeats a run which flags cannot express. */
+export const replayFolderCommand = (folder: string): string => `npx dsp replay ${quoted(folder)}`;
+
+/** The command that judges the run's history again. */
+export const recheckCommand = (folder: string): string => `npx dsp check ${quoted(folder)}`;
+
+/**
+ * The folder may be a stranger's, and users paste these commands into a shell. One that is more
+ * than a call of dsp is replaced. Others stay: only the version that made a run knows its flags.
+ */
+export function withPlainCommands(verdict: VerdictFile, folder: string): VerdictFile {
+  const { replay, recheck } = verdict;
+  const isReplay = /^(npx )?dsp (test|replay) /.test(replay) && isPlainCommand(replay);
+  const isRecheck = /^(npx )?dsp check /.test(recheck) && isPlainCommand(recheck);
+  return {
+    ...verdict,
+    replay: isReplay ? replay : replayFolderCommand(folder),
+    recheck: isRecheck ? recheck : recheckCommand(folder),
+  };
+}
