@@ -87,7 +87,8 @@ function isInstalled(what: string, needs: readonly string[]): boolean {
   return missing.length === 0;
 }
 
-function rowOf({ server, finding, source }: ExampleFinding, version: string, run: Run): string[] {
+function rowOf(shown: ExampleFinding, version: string, run: Run): string[] {
+  const { server, finding, source = 'planted' } = shown;
   const { setting, expected, seen, seconds, output } = run;
   say(
     `${server}, ${setting}: ${seen} after ${seconds} s${seen === expected ? '' : `, expected ${expected}:\n${output}`}`,

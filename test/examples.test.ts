@@ -1,6 +1,7 @@
 /** Examples: what they claim can be read, and become commands. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { trackRecord } from '../scripts/examples/track-record.ts';
 import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
 
 const folder = new URL('../examples/', import.meta.url);
@@ -11,6 +12,12 @@ test('every example says what it shows, but for the gallery and the code of the 
     'services',
     'tutorial',
   ]);
+});
+
+test('the track record leaves out a planted bug, also once it is measured', () => {
+  expect(readExamples(folder).get('redis-workers')![0]!.measured).toBeDefined();
+  expect(trackRecord().join()).not.toContain('redis-workers');
+  expect(trackRecord().join()).toContain('examples/valkey');
 });
 
 const written = {

@@ -17,11 +17,12 @@ const header: Row = [
   'seconds until found',
 ];
 
+/** A finding without a source is planted, and says nothing about the server. */
 const measured: readonly Measured[] = [
   ...readExamples(new URL('../../examples/', import.meta.url)),
 ].flatMap(([example, findings]) =>
   findings
-    .filter((finding) => finding.measured !== undefined)
+    .filter((finding) => finding.measured !== undefined && finding.source !== undefined)
     .map((finding) => ({ example, finding })),
 );
 
@@ -43,7 +44,7 @@ const rowFrom =
   ({ example, finding: { server, finding, source, unsafe, safe, measured } }: Measured): Row => [
     `[${server} ${measured!.version}](${examples}${example})`,
     finding,
-    `[${new URL(source).hostname.replace('www.', '')}](${source})`,
+    `[${new URL(source!).hostname.replace('www.', '')}](${source})`,
     unsafe.setting,
     safe.setting,
     String(measured!.seconds),

@@ -16,7 +16,8 @@ const exampleFinding = z.strictObject({
   needs: z.array(z.string().min(1)).min(1),
   /** What goes wrong, in a few words. */
   finding: z.string().min(1),
-  source: z.url(),
+  /** Where the server's behaviour is described; absent for a bug planted in the example's code. */
+  source: z.url().optional(),
   unsafe: setting,
   safe: setting,
   /** The time limit of both runs. */
