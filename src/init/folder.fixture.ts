@@ -1,7 +1,7 @@
 /** Folders with the files of a server, for the tests of what is found in them. */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 /** A fresh folder called `name` with these files; the caller removes the folder that holds it. */
 export function folderWith(
@@ -11,6 +11,9 @@ export function folderWith(
   const holder = mkdtempSync(join(tmpdir(), 'dsp-init-'));
   const folder = join(holder, name);
   mkdirSync(folder);
-  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
   return { folder, holder };
 }

@@ -17,7 +17,8 @@ import {
 import { survey } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
-import { type CiService, newWorkflowFile, writeWorkflow } from './write-workflow.ts';
+import type { CiService } from './workflow-text.ts';
+import { newWorkflow, writeWorkflow } from './write-workflow.ts';
 
 export interface Initialized {
   /** Paths of the new files. */
@@ -63,10 +64,10 @@ export function init(
 /** Writes a CI job, and a configuration if the folder has none. */
 export function initWithCi(service: CiService, ...asked: Parameters<typeof init>): Initialized {
   const [folder, server, , , openapi] = asked;
-  const file = newWorkflowFile(folder, service);
+  const workflow = newWorkflow(folder, service);
   const hasConfig = configFileNames.some((name) => existsSync(join(folder, name)));
   const { written, rows } =
     hasConfig && (server ?? openapi) === undefined ? { written: [], rows: [] } : init(...asked);
-  const steps = writeWorkflow(folder, service, file);
-  return { written: [...written, join(folder, file)], rows: [...rows, ...steps] };
+  const steps = writeWorkflow(workflow);
+  return { written: [...written, workflow.path], rows: [...rows, ...steps] };
 }

@@ -51,6 +51,20 @@ export const dependenciesIn = (text: string): readonly string[] => {
   return Object.keys({ ...(dependencies as object), ...(devDependencies as object) });
 };
 
+/** The name and version that it asks for, such as `['pnpm', '10.1.0']`; empty if it does not. */
+export function packageManagerIn(text: string): readonly (string | undefined)[] {
+  const { packagemanager: pinned, devengines: engines } = fieldsOf(text);
+  const [wanted] = [lowerCaseFields(engines)['packagemanager']].flat();
+  const { name, version } = lowerCaseFields(wanted);
+  return textOf(pinned)?.split(/[@+]/) ?? (textOf(name) ? [textOf(name), textOf(version)] : []);
+}
+
+/** The patterns of the members' folders. Yarn and Bun also accept them as `packages`. */
+export function workspacesIn(text: string): unknown {
+  const { workspaces } = fieldsOf(text);
+  return lowerCaseFields(workspaces)['packages'] ?? workspaces;
+}
+
 /** Why the text is not JSON, if it is not. */
 export const packageProblem = (text: string): string | undefined => parsed(text).problem;
 

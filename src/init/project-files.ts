@@ -1,5 +1,6 @@
 /** Reads the files of a project however an editor has saved them. */
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { decodeText } from '../core/decode-text.ts';
 
 /** Undefined for a file that cannot be read. */
@@ -10,6 +11,12 @@ export function readProjectFile(path: string): string | undefined {
     return undefined;
   }
 }
+
+/** The folder and those above it, as far as `top`. Both are absolute. */
+export const foldersUp = (folder: string, top?: string): readonly string[] =>
+  folder === top || folder === dirname(folder)
+    ? [folder]
+    : [folder, ...foldersUp(dirname(folder), top)];
 
 /** Empty for anything but a mapping. */
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
