@@ -18,8 +18,11 @@ export interface Backend<Started extends Cluster = Cluster> {
   readonly health: HealthChecks;
   /** Removes everything from the disk of a dead node, unless `disks` does. */
   readonly emptyDisk: DiskInjector['emptyDisk'];
-  /** `check` throws if a node runs a program whose clock cannot be skewed. */
-  readonly clocks: (Clocks & { check?(): void }) | undefined;
+  /**
+   * `check` throws if a node runs a program whose clock cannot be skewed. The cluster is lost with
+   * its clocks.
+   */
+  readonly clocks: (Clocks & { check?(): Promise<void>; readonly lost?: AbortSignal }) | undefined;
   readonly disks: DiskInjector | undefined;
   /** The rest of the cluster: its links, its clients, and what its network can detect. */
   readonly cluster: Omit<Started, Common>;
@@ -51,14 +54,16 @@ export async function startCluster<Started extends Cluster>(
   await using starting = new AsyncDisposableStack();
   const backend = await open(starting);
   const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
-  const { explain, lost, links } = cluster as Omit<Cluster, Common>;
+  const { explain, lost: ownLost, links } = cluster as Omit<Cluster, Common>;
+  const lost = clocks?.lost === undefined ? ownLost : AbortSignal.any([ownLost, clocks.lost]);
   const nodes = starting.use(launchedNodes(spec, launch, health, disks ?? { emptyDisk }));
   try {
     await nodes.startAll(AbortSignal.any([signal, lost]));
   } catch (error) {
+    clocks?.lost?.throwIfAborted();
     throw (await explain?.(error)) ?? error;
   }
-  clocks?.check?.();
+  await clocks?.check?.();
   const started = starting.move();
   const injectors = present({
     clocks,
@@ -77,7 +82,7 @@ export async function startCluster<Started extends Cluster>(
   // Jobs have ended, and their links with them.
   const isUp = (host: HostId) => host === clientsHost || nodes.ids.includes(host);
   const all = links.all.filter(({ from, to }) => isUp(from) && isUp(to));
-  return { ...(cluster as Started), ...common, links: { ...links, all } };
+  return { ...(cluster as Started), ...common, lost, links: { ...links, all } };
 }
 
 /** For a cluster that depends on nothing that it could outlive. */

@@ -1,9 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import fs from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
 import { createInterface } from 'node:readline';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { isAvailable } from '../../../test/support/needs.ts';
 import { type NodeId, nodeIds } from '../../core/ids.ts';
 import { hostDate } from '../../core/time.ts';
@@ -27,7 +25,8 @@ interface Reader {
 }
 
 async function start(node: NodeId, command = [process.execPath, '-e', program]): Promise<Reader> {
-  const child = spawn(command[0]!, command.slice(1), {
+  const [file, ...args] = [...clocks.launcher, ...command];
+  const child = spawn(file!, args, {
     detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],
   });
@@ -45,7 +44,7 @@ async function start(node: NodeId, command = [process.execPath, '-e', program]):
     return { wallMs: late(wall - wallBefore), monotonicMs: late(monotonic - monotonicBefore) };
   };
   await ahead();
-  clocks.check();
+  await clocks.check();
   return { pid: child.pid!, ahead };
 }
 
@@ -56,12 +55,12 @@ const anHour = { wallMs: expect.closeTo(hourMs, -4) as number, monotonicMs: 0 };
 const canSkew = isAvailable('clocks', (await noClockSkew())?.why);
 
 describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () => {
-  beforeEach(() => {
-    clocks = processClocks([n1, n2]);
+  beforeEach(async () => {
+    clocks = await processClocks([n1, n2]);
     started = [];
   });
-  afterEach(() => {
-    clocks[Symbol.dispose]();
+  afterEach(async () => {
+    await clocks[Symbol.asyncDispose]();
     for (const { pid } of started) signalNode(pid!, 'SIGKILL');
   });
 
@@ -111,33 +110,16 @@ describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () =
     expect(await clocks.read(n1)).not.toHaveProperty('isPlanned');
   });
 
-  describe('on a kernel that forbids writes to code through /proc', () => {
-    beforeEach(() => {
-      const { writeSync } = fs;
-      vi.spyOn(fs, 'writeSync').mockImplementation((fd, ...rest) => {
-        if (!fs.readlinkSync(`/proc/self/fd/${fd}`).endsWith('/mem')) return writeSync(fd, ...rest);
-        throw Object.assign(new Error('EIO: i/o error, write'), { code: 'EIO' });
-      });
-      syncBuiltinESMExports();
-    });
-    afterEach(() => {
-      vi.restoreAllMocks();
-      syncBuiltinESMExports();
-    });
+  test('are left alone in all processes if a container has ended, and has the pid 0', async () => {
+    clocks.started(n1, 0);
+    expect(await clocks.read(n1)).toHaveProperty('isPlanned');
+  });
 
-    test('are refused, and read as unchanged', async () => {
-      await expect(start(n1)).rejects.toMatchObject({
-        code: 'environment',
-        message: expect.stringContaining('the clock of n1 cannot be changed: the kernel') as string,
-        hint: expect.stringContaining('proc_mem.force_override') as string,
-      });
-      await clocks.offset(n1, hourMs);
-      const { wallMs, trueMs } = await clocks.read(n1);
-      expect(wallMs - trueMs).toBeCloseTo(0, 0);
-    });
-
-    test('are reported as impossible to skew, with the kernel setting', async () => {
-      expect((await noClockSkew())?.remedy).toContain('proc_mem.force_override=always');
-    });
+  test('are not given to a command that does not exist, which exits with 127', async () => {
+    const [file, ...args] = [...clocks.launcher, 'no-such-program'];
+    const child = spawn(file, args, { detached: true });
+    clocks.started(n1, child.pid!);
+    const [said, ended] = await Promise.all([child.stderr.toArray(), once(child, 'exit')]);
+    expect([said.join(''), ended[0]]).toEqual(['cannot execute no-such-program\n', 127]);
   });
 });

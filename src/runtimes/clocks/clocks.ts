@@ -1,9 +1,9 @@
 /**
  * Wrong wall clocks for any server that runs as a process of this host: implements the runtime
- * seam's `Clocks` in the memory of the node's processes; see `patch.ts`.
+ * seam's `Clocks` in the memory of the node's processes; see `tracer/main.ts`.
  *
- * A node's clock stays as it is while the node is dead or frozen. Programs that it starts get it
- * within milliseconds.
+ * A node's clock stays as it is while the node is dead or frozen. Programs that it starts have it
+ * from their first instruction.
  */
 import { correctClock, NodeClock, type ClockState } from '../../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -12,39 +12,37 @@ import type { ClockReading, Clocks } from '../../core/seams/host-faults.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { clockCapabilities } from '../capabilities.ts';
-import { NodeProcesses } from './node-processes.ts';
-import { patchClocks, places, readSettings } from './patch.ts';
-import { refuseUnchangeable, type Updated } from './refuse.ts';
+import { refuseUnchangeable } from './refuse.ts';
 import { decodeSettings, encodeSettings } from './settings.ts';
+import { startTracer } from './start-tracer.ts';
 
-/** How often new processes are looked for. */
-const watchMs = 20;
-/** A new process may soon become another program, as a shell does; an old one rarely does. */
-const roundsYoung = 50;
-const roundsBetweenChecks = 10;
-
-export interface ProcessClocks extends Clocks, Disposable {
-  /** To be called at once when a node's process was started. */
+export interface ProcessClocks extends Clocks, AsyncDisposable {
+  /** Precedes the command of a node that is started on this host, and waits for `started`. */
+  readonly launcher: readonly string[];
+  /** Aborted when the clocks cannot be kept up; the run must end without a verdict then. */
+  readonly lost: AbortSignal;
+  /** To be called at once when a node's process was started, with or without the launcher. */
   started(node: NodeId, leader: number): void;
   /** Throws an environment error if a node runs a program whose clock cannot be changed. */
-  check(): void;
+  check(): Promise<void>;
 }
 
 /**
  * For runs with faults of servers' clocks; undefined for others. Throws an environment error if
  * this host's processes cannot have clocks of their own.
  */
-export const clocksOfServers = ({
+export const clocksOfServers = async ({
   system,
   needs,
   topology,
-}: ClusterSpec): ProcessClocks | undefined =>
+}: ClusterSpec): Promise<ProcessClocks | undefined> =>
   !usesEnv(system) && needs.some((need) => clockCapabilities.includes(need))
     ? processClocks(topology.nodes)
     : undefined;
 
-export function processClocks(nodes: readonly NodeId[]): ProcessClocks {
-  places();
+export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessClocks> {
+  await using starting = new AsyncDisposableStack();
+  const tracer = starting.use(await startTracer());
   const epochMs = hostDate().getTime() - trueMsNow();
   const correct = correctClock(epochMs);
   const planned = new Map(nodes.map((node) => [node, { state: correct, changes: 0 }]));
@@ -52,59 +50,43 @@ export function processClocks(nodes: readonly NodeId[]): ProcessClocks {
     const { state, changes } = planned.get(node)!;
     return encodeSettings(state, changes);
   };
-  const processes = new NodeProcesses();
-  const update = (isDue: (pid: number) => boolean = () => true): readonly Updated[] => {
-    const settings = new Map(nodes.map((node) => [node, settingsOf(node)]));
-    return [...processes.find()]
-      .filter(([pid]) => isDue(pid))
-      .map(([pid, node]) => ({ pid, node, patched: patchClocks(pid, settings.get(node)!) }));
-  };
-  let round = 0;
-  const watch = setInterval(() => {
-    round += 1;
-    update((pid) => round % roundsBetweenChecks === 0 || processes.roundsOf(pid) < roundsYoung);
-  }, watchMs);
+  const set = (node: NodeId) => tracer.ask({ type: 'set', node, settings: settingsOf(node) });
+  await Promise.all(nodes.map(set));
 
   const change = async (node: NodeId, fault: (clock: NodeClock) => void): Promise<void> => {
     const { state, changes } = planned.get(node)!;
     const clock = new NodeClock(state, trueMsNow);
     fault(clock);
     planned.set(node, { state: clock.state, changes: changes + 1 });
-    update();
+    await set(node);
   };
 
+  const resources = starting.move();
   return {
-    started: (node, leader) => processes.add(node, leader),
-    check: () => refuseUnchangeable(update()),
+    launcher: tracer.launcher,
+    lost: tracer.lost,
+    // `lost` reports a failure.
+    started: (node, leader) => void tracer.ask({ type: 'attach', node, leader }).catch(() => {}),
+    check: async () => refuseUnchangeable(await tracer.ask({ type: 'read' })),
     offset: (node, offsetMs) => change(node, (clock) => clock.offset(offsetMs)),
     drift: (node, rate) => change(node, (clock) => clock.drift(rate)),
     strobe: (node, offsetMs, periodMs) => change(node, (clock) => clock.strobe(offsetMs, periodMs)),
     heal: (node) => change(node, (clock) => clock.heal()),
     async read(node) {
-      const running = update().filter((each) => each.node === node);
-      const inMemory = settingsInMemory(running);
-      if (inMemory.length === 0)
+      const running = (await tracer.ask({ type: 'read' })).filter((each) => each.node === node);
+      if (running.length === 0)
         return { ...readingOf(planned.get(node)!.state, trueMsNow()), isPlanned: true };
       // If the processes disagree, the reading must not confirm the plan.
-      const differing = inMemory.filter((each) => each?.equals(settingsOf(node)) !== true);
-      const [settings] = differing.length > 0 ? differing : inMemory;
+      const differing = running.find((each) => each.settings?.equals(settingsOf(node)) !== true);
+      const { settings } = differing ?? running[0]!;
       const state = settings === undefined ? correct : decodeSettings(settings, epochMs);
       return readingOf(state, trueMsNow());
     },
-    [Symbol.dispose]: () => clearInterval(watch),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
 }
 
 const trueMsNow = (): number => trueTimeNow() / nsPerMs;
-
-/** The settings of each live process; undefined for one that has the kernel's own clock. */
-const settingsInMemory = (processes: readonly Updated[]): (Buffer | undefined)[] =>
-  processes.flatMap(({ pid, patched }) => {
-    if (patched === 'gone') return [];
-    const settings = readSettings(pid);
-    // A process that was just patched and has no settings has ended, or is another program by now.
-    return patched === 'done' && settings === undefined ? [] : [settings];
-  });
 
 function readingOf(state: ClockState, atMs: number): ClockReading {
   const clock = new NodeClock(state, () => atMs);

@@ -31,18 +31,25 @@ export function encodeSettings(
   return bytes;
 }
 
+/** `struct settings` of `vdso-clock.c`. */
+export type Skew = Readonly<Record<'since' | 'rate' | 'offset' | 'period', bigint>>;
+
+/** The state in use. */
+export function skewOf(bytes: Buffer): Skew {
+  const begin = stateOffset(bytes.readUInt8(changesOffset));
+  const field = (n: number): bigint => bytes.readBigInt64LE(begin + n * 8);
+  return { since: field(0), rate: field(1), offset: field(2), period: field(3) };
+}
+
 /** The state in use. The bytes have no `epochMs`. */
 export function decodeSettings(bytes: Buffer, epochMs: number): ClockState {
-  const begin = stateOffset(bytes.readUInt8(changesOffset));
-  const [since, rate, offset, period] = Array.from({ length: 4 }, (_, n) =>
-    Number(bytes.readBigInt64LE(begin + n * 8)),
-  ) as [number, number, number, number];
-  const trueMs = since / nsPerMs;
+  const { since, rate, offset, period } = skewOf(bytes);
+  const trueMs = Number(since) / nsPerMs;
   return {
     epochMs,
     base: { trueMs, monotonicMs: trueMs },
-    rate: 1 + rate / unitsPerRate,
-    offsetMs: offset / nsPerMs,
-    strobePeriodMs: period === 0 ? null : period / nsPerMs,
+    rate: 1 + Number(rate) / unitsPerRate,
+    offsetMs: Number(offset) / nsPerMs,
+    strobePeriodMs: period === 0n ? null : Number(period) / nsPerMs,
   };
 }

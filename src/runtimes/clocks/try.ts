@@ -1,48 +1,48 @@
 /** Finds out by trying it whether the clocks of this host's processes can be changed. */
-import { spawn } from 'node:child_process';
-import { correctClock } from '../../../nodes/sdk/node-clock.ts';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { messageOf } from '../../core/errors.ts';
-import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
-import { type Patched, patchClocks, places } from './patch.ts';
-import { readOnlyCode, readOnlyHint } from './refuse.ts';
-import { encodeSettings } from './settings.ts';
-
-const triesMax = 100;
-const pauseMs = 5;
+import { nodeIds } from '../../core/ids.ts';
+import { hostDate } from '../../core/time.ts';
+import { type ProcessClocks, processClocks } from './clocks.ts';
 
 export interface NoClockSkew {
   readonly why: string;
   readonly remedy: string;
 }
 
+const simulate = 'use --runtime sim for a Node.js service';
+const node = nodeIds(1)[0]!;
+const dayMs = 86_400_000;
+
 /** Undefined if they can. */
 export async function noClockSkew(): Promise<NoClockSkew | undefined> {
   try {
-    places();
+    await using clocks = await processClocks([node]);
+    await clocks.offset(node, 2 * dayMs);
+    const [file, ...args] = [...clocks.launcher, 'date', '+%s'];
+    const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    try {
+      await once(child, 'spawn');
+      return await whyNotAhead(clocks, child);
+    } finally {
+      child.kill('SIGKILL');
+    }
   } catch (error) {
-    return { why: messageOf(error), remedy: 'use --runtime sim for a Node.js service' };
+    return { why: messageOf(error), remedy: (error as { hint?: string }).hint ?? simulate };
   }
-  const patched = await patchChild();
-  if (patched === 'done') return undefined;
-  if (patched === 'read-only') return { why: readOnlyCode, remedy: readOnlyHint };
-  return {
-    why: "the memory of this host's processes cannot be changed",
-    remedy: 'run dsp as root',
-  };
 }
 
-async function patchChild(): Promise<Patched> {
-  const settings = encodeSettings(correctClock(0), 0);
-  const child = spawn('sleep', ['10'], { stdio: 'ignore' });
-  child.on('error', () => {});
-  try {
-    let patched: Patched = 'gone';
-    for (let tries = 0; tries < triesMax && (patched === 'gone' || patched === 'busy'); tries++) {
-      await sleep(hostClock, pauseMs * nsPerMs);
-      patched = child.pid === undefined ? 'gone' : patchClocks(child.pid, settings);
-    }
-    return patched;
-  } finally {
-    child.kill('SIGKILL');
-  }
+async function whyNotAhead(
+  clocks: ProcessClocks,
+  date: ChildProcess,
+): Promise<NoClockSkew | undefined> {
+  const printed = date.stdout!.toArray();
+  clocks.started(node, date.pid!);
+  await clocks.check();
+  const aheadMs = Number((await printed).join('')) * 1000 - hostDate().getTime();
+  clocks.lost.throwIfAborted();
+  return aheadMs > dayMs
+    ? undefined
+    : { why: 'a process whose clock was changed still read the right date', remedy: simulate };
 }

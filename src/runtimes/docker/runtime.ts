@@ -113,7 +113,7 @@ async function openBackend(
   const containers = nodeContainers(run, places, { faults: host, disks, versions });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
   resources.use(disks);
-  const clocks = resources.use(clocksOfServers(spec));
+  const clocks = resources.use(await clocksOfServers(spec));
   return {
     async launch(node) {
       assertions.beforeStart(node);

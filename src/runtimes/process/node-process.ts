@@ -11,7 +11,13 @@ import type { NodeId } from '../../core/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import type { RunningNode } from '../nodes.ts';
-import { groupState, type GroupState, signalLeader, signalNode } from '../supervisor/group.ts';
+import {
+  groupState,
+  type GroupState,
+  signalLeader,
+  signalNode,
+  unpausedState,
+} from '../supervisor/group.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 
 export interface NodeCommand {
@@ -38,13 +44,18 @@ export interface NodeProcess extends RunningNode {
   readonly pid: number;
 }
 
-/** Starts the command. The caller has to wait until the node is ready. */
-export function startNode(command: NodeCommand, supervisor: Supervisor): NodeProcess {
+/** Starts the command, through `launcher`. The caller has to wait until the node is ready. */
+export function startNode(
+  command: NodeCommand,
+  supervisor: Supervisor,
+  launcher: readonly string[] = [],
+): NodeProcess {
   const { node, folder, address } = command;
   mkdirSync(command.dataFolder, { recursive: true });
   const output = openSync(join(folder, 'stdout.log'), 'a');
   const errors = openSync(join(folder, 'stderr.log'), 'a');
-  const [file, ...args] = [...(command.networkPrefix ?? []), command.file, ...command.arguments];
+  const prefix = [...launcher, ...(command.networkPrefix ?? [])];
+  const [file, ...args] = [...prefix, command.file, ...command.arguments];
   const subprocess = execa(file!, args, {
     env: command.environment,
     cwd: command.workingFolder ?? process.cwd(),
@@ -62,6 +73,7 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
   supervisor.started(pid, node);
   subprocess.stdin.on('error', () => {});
   let orphans: readonly number[] = [];
+  let isPaused = false;
   const ended = subprocess.then((result) => {
     orphans = signalNode(pid, 'SIGKILL');
     supervisor.ended(pid);
@@ -71,7 +83,7 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
     pid,
     address,
     ended,
-    state: async () => nodeStates[groupState(pid)],
+    state: async () => nodeStates[isPaused ? groupState(pid) : unpausedState(pid)],
     async kill() {
       const members = signalNode(pid, 'SIGKILL');
       await ended;
@@ -83,12 +95,14 @@ export function startNode(command: NodeCommand, supervisor: Supervisor): NodePro
     },
     orphans: () => orphans.length,
     async pause() {
+      isPaused = true;
       signalNode(pid, 'SIGSTOP');
       await untilState(pid, 'stopped');
     },
     async resume() {
       signalNode(pid, 'SIGCONT');
       await untilState(pid, 'running');
+      isPaused = false;
     },
   };
 }

@@ -99,7 +99,7 @@ async function openBackend(
   );
   const processes = new Map<NodeId, NodeProcess>();
   const host = hostFaultsOfPrograms(spec);
-  const clocks = resources.use(clocksOfServers(spec));
+  const clocks = resources.use(await clocksOfServers(spec));
   const disks = resources.use(disksOfServers(spec, supervisor, places.toxiproxyIn));
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
@@ -107,7 +107,8 @@ async function openBackend(
     async launch(node) {
       const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
       assertions.beforeStart(node);
-      const started = startNode((await disks?.mounted(command)) ?? command, supervisor);
+      const mounted = (await disks?.mounted(command)) ?? command;
+      const started = startNode(mounted, supervisor, clocks?.launcher);
       processes.set(node, started);
       clocks?.started(node, started.pid);
       return started;

@@ -50,8 +50,18 @@ function send(pid: number, signal: NodeJS.Signals): void {
 }
 
 /** The state of the group's leader; a zombie counts as gone. */
-export function groupState(leader: number): GroupState {
+export const groupState = (leader: number): GroupState => stateOf(processStatus(leader)?.state);
+
+/**
+ * The same for a group that was not paused. A traced process stops briefly for its tracer, and
+ * looks then as it does after SIGSTOP.
+ */
+export function unpausedState(leader: number): GroupState {
   const letter = processStatus(leader)?.state;
+  return letter === 't' ? 'running' : stateOf(letter);
+}
+
+function stateOf(letter: string | undefined): GroupState {
   if (letter === undefined || letter === 'Z' || letter === 'X') return 'gone';
   return letter === 'T' || letter === 't' ? 'stopped' : 'running';
 }

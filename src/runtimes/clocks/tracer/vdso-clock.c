@@ -1,12 +1,11 @@
 /*
- * The clock functions of a node whose wall clock is wrong, for x86-64 Linux. dsp writes this code
- * over the vDSO's own functions in the memory of the node's processes, and changes the settings
- * while they run. `node scripts/build-vdso-clock.ts` compiles it into vdso-clock-code.ts.
+ * The clock functions of a node whose wall clock is wrong, for x86-64 Linux. dsp maps this code
+ * into the node's processes, makes the vDSO's own functions jump to it, and changes the settings
+ * while they run. `node scripts/build-clock-code.ts` compiles it into vdso-clock-code.ts.
  *
  * Monotonic clocks stay right: the kernel ends waits by them.
  *
- * It is position-independent, shorter than the kernel's clock_gettime, begins with its own, and has
- * no data but its settings.
+ * It is position-independent, and has no data but its settings, which are on the next page.
  */
 typedef long ns_t;
 
@@ -28,7 +27,7 @@ struct settings {
 __attribute__((visibility("hidden"))) volatile struct {
   struct settings settings[2];
   unsigned char changes;
-} node = {{{1}}};
+} node;
 
 /* CLOCK_REALTIME, its coarse and alarm variants, CLOCK_TAI */
 static const int wall_clocks = 1 << 0 | 1 << 5 | 1 << 8 | 1 << 11;
@@ -42,8 +41,9 @@ static inline long system_call(long number, long first, void *second) {
   return result;
 }
 
+/* The kernel ignores the upper half of the clock's number. It marks the call for dated-calls.ts. */
 static inline long real_time(int clock, struct timespec *time) {
-  return system_call(228, clock, time);
+  return system_call(228, (unsigned)clock | 0x647370L << 32, time);
 }
 
 long clock_gettime(int clock, struct timespec *time) {

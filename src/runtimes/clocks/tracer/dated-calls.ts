@@ -1,0 +1,134 @@
+/**
+ * The system calls that take or return a date, and the seccomp filter that stops a thread at them.
+ * No other call stops.
+ */
+import { calls, realtime, wallClocks } from './kernel.ts';
+import { argumentRegisters, register, type Registers } from './thread.ts';
+
+/** Holds if the masked lower 32 bits of an argument have the value. */
+interface Condition {
+  readonly argument: number;
+  readonly value: number;
+  readonly mask?: number;
+}
+
+export interface DatedCall {
+  readonly number: number;
+  readonly kind: 'wait' | 'timer' | 'reading';
+  readonly when: readonly Condition[];
+  /** The argument that points to the date. The call is left alone if it is null, except `time`. */
+  readonly date: number;
+  /** CLOCK_REALTIME if absent; a timer has its own. */
+  readonly clock?: number;
+}
+
+/** TIMER_ABSTIME and TFD_TIMER_ABSTIME. */
+const isAbsolute: Condition = { argument: 1, mask: 1, value: 1 };
+const futexPrivate = 128;
+const futexRealtime = 256;
+/** WAIT_BITSET, WAIT_REQUEUE_PI and LOCK_PI2 by the wall clock, and LOCK_PI, which has no other. */
+const futexOperations = [9 | futexRealtime, 11 | futexRealtime, 13 | futexRealtime, 6];
+
+const wait = (number: number, date: number, ...when: readonly Condition[]): DatedCall => ({
+  number,
+  kind: 'wait',
+  when,
+  date,
+});
+
+const datedCalls: readonly DatedCall[] = [
+  ...futexOperations.map((value) =>
+    wait(calls.futex, 3, { argument: 1, mask: ~futexPrivate, value }),
+  ),
+  wait(calls.futexWaitv, 3, { argument: 4, value: realtime }),
+  wait(calls.futexWait, 4, { argument: 5, value: realtime }),
+  wait(calls.mqTimedsend, 4),
+  wait(calls.mqTimedreceive, 4),
+  ...wallClocks.flatMap((clock): DatedCall[] => {
+    const isClock: Condition = { argument: 0, value: clock };
+    return [
+      { ...wait(calls.clockNanosleep, 2, isClock, isAbsolute), clock },
+      { number: calls.clockGettime, kind: 'reading', when: [isClock], date: 1, clock },
+    ];
+  }),
+  { number: calls.gettimeofday, kind: 'reading', when: [], date: 0 },
+  { number: calls.time, kind: 'reading', when: [], date: 0 },
+  { number: calls.timerfdSettime, kind: 'timer', when: [isAbsolute], date: 2 },
+  { number: calls.timerSettime, kind: 'timer', when: [isAbsolute], date: 2 },
+];
+
+export const argumentOf = (registers: Registers, n: number): bigint =>
+  registers[argumentRegisters[n]!]!;
+
+/** The call that a thread with these registers is making, if the filter stops it. */
+export function datedCallOf(registers: Registers): DatedCall | undefined {
+  const holds = ({ argument, value, mask = -1 }: Condition): boolean => {
+    const half = BigInt.asIntN(32, argumentOf(registers, argument));
+    return (Number(half) & mask) === value;
+  };
+  const made = Number(registers[register.call]);
+  return datedCalls.find(({ number, when }) => number === made && when.every(holds));
+}
+
+/** An instruction of classic BPF. A jump to `next` goes to the test for the next call. */
+type Instruction = readonly [code: number, operand: number, ifEqual?: Jump, otherwise?: Jump];
+type Jump = number | 'next';
+
+const [load, and, compare, finish] = [0x20, 0x54, 0x15, 0x06];
+const [allow, trace] = [0x7fff_0000, 0x7ff0_0000];
+const x64 = 0xc000_003e;
+/** The upper half of the first argument, where `vdso-clock.c` calls clock_gettime. */
+const ownCall = 0x647370;
+/** Offsets in `struct seccomp_data`. */
+const [numberAt, architectureAt] = [0, 4];
+const argumentAt = (n: number, isUpperHalf = false): number => 16 + 8 * n + (isUpperHalf ? 4 : 0);
+
+function testFor({ number, when, date }: DatedCall): readonly Instruction[] {
+  // glibc also waits without a limit by the wall clock, and far more often than with one.
+  const hasDate: readonly Instruction[] = [
+    [load, argumentAt(date)],
+    [compare, 0, 0, 2],
+    [load, argumentAt(date, true)],
+    [compare, 0, 'next', 0],
+  ];
+  return [
+    [load, numberAt],
+    [compare, number, 0, 'next'],
+    ...when.flatMap(({ argument, value, mask = -1 }): Instruction[] => [
+      [load, argumentAt(argument)],
+      [and, mask],
+      [compare, value, 0, 'next'],
+    ]),
+    ...(number === calls.time ? [] : hasDate),
+    [finish, trace],
+  ];
+}
+
+function assemble(block: readonly Instruction[]): Buffer {
+  const bytes = Buffer.alloc(block.length * 8);
+  for (const [n, [code, operand, ifEqual = 0, otherwise = 0]] of block.entries()) {
+    const distance = (jump: Jump): number => (jump === 'next' ? block.length - n - 1 : jump);
+    bytes.set([code, 0, distance(ifEqual), distance(otherwise)], n * 8);
+    bytes.writeUInt32LE(operand >>> 0, n * 8 + 4);
+  }
+  return bytes;
+}
+
+/** An array of `struct sock_filter`. */
+export const filter: Buffer = Buffer.concat([
+  assemble([
+    [load, architectureAt],
+    [compare, x64, 'next', 0],
+    [finish, allow],
+  ]),
+  // The calls of `vdso-clock.c` are by far the most frequent.
+  assemble([
+    [load, numberAt],
+    [compare, calls.clockGettime, 0, 'next'],
+    [load, argumentAt(0, true)],
+    [compare, ownCall, 0, 'next'],
+    [finish, allow],
+  ]),
+  ...datedCalls.map((call) => assemble(testFor(call))),
+  assemble([[finish, allow]]),
+]);

@@ -1,0 +1,45 @@
+/** Has a trapped thread make system calls for the tracer, and leaves it as it was. */
+import { argumentRegisters, Killed, register, type Stop, type Thread } from './thread.ts';
+
+/** Resolves with the negated `errno` after a failure. */
+export type Inject = (number: number, ...args: readonly number[]) => Promise<number>;
+
+const allSignals = Buffer.alloc(8, 0xff);
+
+/** `instruction` is the address of a `syscall`. Afterwards the thread is held in a new trap. */
+export async function injecting(
+  thread: Thread,
+  instruction: number,
+  work: (inject: Inject) => Promise<void>,
+): Promise<void> {
+  const { registers, blockedSignals } = thread;
+  thread.blockedSignals = allSignals;
+  await work(async (number, ...args) => {
+    const changed = registers.slice();
+    changed[register.instruction] = BigInt(instruction);
+    changed[register.result] = BigInt(number);
+    // Keeps the kernel from restarting the call that the trap has interrupted.
+    changed[register.call] = -1n;
+    for (const [n, index] of argumentRegisters.entries()) changed[index] = BigInt(args[n] ?? 0);
+    thread.registers = changed;
+    await until(thread, 'system-call');
+    await until(thread, 'system-call');
+    return Number(thread.registers[register.result]);
+  });
+  thread.registers = registers;
+  // The kernel restarts an interrupted call on its way out of a trap, and not out of other stops.
+  thread.held = await until(thread, 'trap');
+  thread.blockedSignals = blockedSignals;
+}
+
+async function until(thread: Thread, kind: Stop['kind']): Promise<Stop> {
+  for (let signal = 0; ;) {
+    if (kind === 'trap') thread.interrupt();
+    thread.step(signal);
+    const stop = await new Promise<Stop>((resolve) => (thread.onStop = resolve));
+    if (stop.kind === kind) return stop;
+    if (stop.kind === 'ended') throw new Killed();
+    // SIGSTOP cannot be blocked. The last trap shows whether it is still in force.
+    signal = stop.kind === 'signal' ? stop.signal : 0;
+  }
+}

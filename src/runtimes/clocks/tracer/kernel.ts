@@ -1,0 +1,61 @@
+/** System calls of the tracer itself, through the addon `native.c`. */
+
+/** A buffer stands for its address. */
+export type Word = number | bigint | Buffer;
+type SystemCall = (number: number, ...args: readonly Word[]) => number;
+
+let native: SystemCall;
+
+export function loadNative(path: string): void {
+  const module = { exports: {} };
+  process.dlopen(module, path);
+  native = module.exports as SystemCall;
+}
+
+/** Returns the negated `errno` after a failure. */
+export const systemCall: SystemCall = (number, ...args) => native(number, ...args);
+
+/** The numbers of x86-64. */
+export const calls = {
+  mmap: 9,
+  wait4: 61,
+  gettimeofday: 96,
+  ptrace: 101,
+  prctl: 157,
+  time: 201,
+  futex: 202,
+  timerSettime: 223,
+  timerGettime: 224,
+  clockGettime: 228,
+  clockNanosleep: 230,
+  mqTimedsend: 242,
+  mqTimedreceive: 243,
+  timerfdSettime: 286,
+  timerfdGettime: 287,
+  seccomp: 317,
+  futexWaitv: 449,
+  futexWait: 455,
+} as const;
+
+export const realtime = 0;
+export const monotonic = 1;
+/** CLOCK_REALTIME, its coarse and alarm variants, and CLOCK_TAI. */
+export const wallClocks: readonly number[] = [realtime, 5, 8, 11];
+
+export const second = 1_000_000_000n;
+export const timespecBytes = 16;
+
+export const nsOf = (timespec: Buffer, at = 0): bigint =>
+  timespec.readBigInt64LE(at) * second + timespec.readBigInt64LE(at + 8);
+
+export const words = (...values: readonly bigint[]): Buffer =>
+  Buffer.from(BigInt64Array.from(values).buffer);
+
+export const timespecOf = (ns: bigint): Buffer => words(ns / second, ns % second);
+
+/** A clock of the host. */
+export function hostNs(clock: number): bigint {
+  const timespec = Buffer.alloc(timespecBytes);
+  systemCall(calls.clockGettime, clock, timespec);
+  return nsOf(timespec);
+}

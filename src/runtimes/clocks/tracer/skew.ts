@@ -1,0 +1,36 @@
+/** Converts between the dates of a node and those of the host. All times are in nanoseconds. */
+import type { Skew } from '../settings.ts';
+
+/** The host's clocks at one moment. */
+export interface Moment {
+  readonly date: bigint;
+  readonly monotonic: bigint;
+}
+
+const unit = 1n << 32n;
+
+const hasOffset = ({ period }: Skew, elapsed: bigint): boolean =>
+  period === 0n || (elapsed / period) % 2n === 0n;
+
+/** What `vdso-clock.c` returns at that moment. */
+export function nodeDate(skew: Skew, now: Moment): bigint {
+  const elapsed = now.monotonic - skew.since;
+  return now.date + ((elapsed * skew.rate) >> 32n) + (hasOffset(skew, elapsed) ? skew.offset : 0n);
+}
+
+/** The host's date when the node's clock first shows `date` or later; now at the earliest. */
+export function hostDateOf(date: bigint, skew: Skew, now: Moment): bigint {
+  const { rate, period } = skew;
+  const elapsed = now.monotonic - skew.since;
+  const left = date - now.date - ((elapsed * rate) >> 32n);
+  const waitWith = (isOffset: boolean): bigint => {
+    const distance = left - (isOffset ? skew.offset : 0n);
+    const wait = distance <= 0n ? 0n : (distance * unit + unit + rate - 1n) / (unit + rate);
+    const then = elapsed + wait;
+    // A strobe that is in its other state then reaches the date with its next jump.
+    return hasOffset(skew, then) === isOffset ? wait : wait + period - (then % period);
+  };
+  if (period === 0n) return now.date + waitWith(true);
+  const [one, other] = [waitWith(true), waitWith(false)];
+  return now.date + (one < other ? one : other);
+}

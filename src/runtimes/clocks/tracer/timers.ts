@@ -1,0 +1,78 @@
+/**
+ * The timers of one process that are set to a date: those of timerfd_create(2) and timer_create(2).
+ * When the node's clock changes, they are set again, as the kernel would move them.
+ */
+import { readFileSync } from 'node:fs';
+import type { Inject } from './inject.ts';
+import { calls, hostNs, nsOf, timespecBytes, timespecOf } from './kernel.ts';
+import type { Patch } from './patch.ts';
+
+export interface Timer {
+  /** The call that has set it, with its first two arguments. */
+  readonly call: number;
+  readonly id: number;
+  readonly flags: number;
+  readonly clock: number;
+  readonly interval: Buffer;
+  /** Of its first expiry, by the node's clock and by the host's. */
+  readonly date: bigint;
+  readonly hostDate: bigint;
+}
+
+/** Undefined if there is no such timer. */
+export function clockOfTimer(thread: number, call: number, id: number): number | undefined {
+  const [path, pattern] =
+    call === calls.timerfdSettime
+      ? [`fdinfo/${id}`, /^clockid: (\d+)$/m]
+      : ['timers', new RegExp(`^ID: ${id}\\n(?:.*\\n)*?ClockID: (-?\\d+)$`, 'm')];
+  try {
+    const clock = pattern.exec(readFileSync(`/proc/${thread}/${path}`, 'latin1'))?.[1];
+    return clock === undefined ? undefined : Number(clock);
+  } catch (error) {
+    const isClosed = call === calls.timerfdSettime && (error as { code: string }).code === 'ENOENT';
+    if (isClosed) return undefined;
+    throw error;
+  }
+}
+
+export class Timers {
+  readonly #timers = new Map<string, Timer>();
+
+  add(timer: Timer): void {
+    this.#timers.set(`${timer.call} ${timer.id}`, timer);
+  }
+
+  delete(call: number, id: number): void {
+    this.#timers.delete(`${call} ${id}`);
+  }
+
+  /** Those that have not expired. */
+  pending(): readonly Timer[] {
+    for (const { call, id, clock, hostDate } of this.#timers.values())
+      if (hostDate <= hostNs(clock)) this.delete(call, id);
+    return [...this.#timers.values()];
+  }
+
+  /** All threads must be stopped. */
+  async move(inject: Inject, patch: Patch, hostDateOf: (timer: Timer) => bigint): Promise<void> {
+    for (const timer of this.pending()) {
+      const { call, id, flags, interval } = timer;
+      this.delete(call, id);
+      if (!(await isStillSet(inject, patch, timer))) continue;
+      const hostDate = hostDateOf(timer);
+      patch.memory.write(patch.scratch, Buffer.concat([interval, timespecOf(hostDate)]));
+      if ((await inject(call, id, flags, patch.scratch)) === 0) this.add({ ...timer, hostDate });
+    }
+  }
+}
+
+/** The filter does not show when a timer is closed, disarmed or set to a duration. */
+async function isStillSet(inject: Inject, patch: Patch, timer: Timer): Promise<boolean> {
+  const get = timer.call === calls.timerfdSettime ? calls.timerfdGettime : calls.timerGettime;
+  const before = hostNs(timer.clock);
+  if ((await inject(get, timer.id, patch.scratch)) !== 0) return false;
+  const bytes = patch.memory.read(patch.scratch + timespecBytes, timespecBytes);
+  const left = bytes.length === timespecBytes ? nsOf(bytes) : 0n;
+  const askedAt = timer.hostDate - left;
+  return left > 0n && before <= askedAt && askedAt <= hostNs(timer.clock);
+}

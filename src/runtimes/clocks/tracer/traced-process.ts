@@ -1,0 +1,204 @@
+/**
+ * One traced process of a node. Some work needs all of its threads stopped: replacing the clock
+ * functions of a new program, and moving timers. While such work is due, each thread is held at its
+ * next trap, and the last one to arrive starts the work.
+ */
+import { readFileSync } from 'node:fs';
+import type { NodeId } from '../../../core/ids.ts';
+import { groupState } from '../../supervisor/group.ts';
+import type { Obstacle, ProcessClock } from '../messages.ts';
+import { type Skew, skewOf } from '../settings.ts';
+import { datedCallOf } from './dated-calls.ts';
+import { type Inject, injecting } from './inject.ts';
+import { nsOf } from './kernel.ts';
+import { Memory } from './memory.ts';
+import { hasClockFunctions, isInsideJump, Patch } from './patch.ts';
+import { Killed, register, type Stop, type Thread } from './thread.ts';
+import { Timers } from './timers.ts';
+import { firstExpiry, momentOf, restartFromTheBeginning, translate } from './translate.ts';
+import { readVdso, type Vdso } from './vdso.ts';
+
+export class TracedProcess {
+  readonly pid: number;
+  readonly node: NodeId;
+  readonly threads = new Set<Thread>();
+  readonly #onFailure: (error: unknown) => void;
+  #settings: Buffer;
+  #skew: Skew;
+  #hasFilter = false;
+  /** What follows belongs to the program that it runs. */
+  #memory: Memory | undefined;
+  #vdso: Vdso | undefined;
+  #patch: Patch | undefined;
+  #obstacle: Obstacle | undefined;
+  #timers = new Timers();
+  #hasStaleTimers = false;
+  #isWorking = false;
+
+  constructor(pid: number, node: NodeId, settings: Buffer, onFailure: (error: unknown) => void) {
+    this.pid = pid;
+    this.node = node;
+    this.#settings = settings;
+    this.#skew = skewOf(settings);
+    this.#onFailure = onFailure;
+  }
+
+  /** Whether it has work that must be done before it runs on. */
+  get isDue(): boolean {
+    return this.#obstacle === undefined && (!this.#hasClock || this.#hasStaleTimers);
+  }
+
+  get #hasClock(): boolean {
+    return this.#patch !== undefined && this.#hasFilter;
+  }
+
+  /** For a new process, before it runs. */
+  inherit(parent: TracedProcess): void {
+    this.#hasFilter = parent.#hasFilter;
+    if (parent.#patch === undefined) return;
+    this.#open(this.pid);
+    // It has its parent's clock, which could never be corrected.
+    if (this.#obstacle === 'denied') throw new Error('this user may not write to its memory');
+    if (this.#vdso !== undefined) this.#patch = Patch.find(this.#memory!, this.#vdso);
+    this.#patch?.writeSettings(this.#settings);
+  }
+
+  /** Forgets its program, after it has ended or become another. */
+  forget(): void {
+    this.#memory?.close();
+    this.#memory = this.#vdso = this.#patch = this.#obstacle = undefined;
+    this.#timers = new Timers();
+    this.#hasStaleTimers = false;
+  }
+
+  set(settings: Buffer): void {
+    this.#settings = settings;
+    this.#skew = skewOf(settings);
+    this.#patch?.writeSettings(settings);
+    this.#hasStaleTimers ||= this.#timers.pending().length > 0;
+    // An interrupted wait begins again, and is translated by the new clock.
+    for (const thread of this.threads)
+      if (!this.#isWorking && !thread.held && (this.isDue || thread.atExit)) thread.interrupt();
+  }
+
+  /** Undefined if it has ended, or cannot run before it has its clock. */
+  read(): ProcessClock | undefined {
+    const clock = { node: this.node, name: nameOf(this.pid), obstacle: this.#obstacle };
+    if (this.#obstacle !== undefined)
+      return isGone(this.pid) ? undefined : { ...clock, settings: undefined };
+    if (this.#patch === undefined) return undefined;
+    const settings = this.#patch.readSettings();
+    // The memory is gone as soon as it begins to exit or to become another program.
+    const hasMemory = this.#memory!.read(this.#vdso!.address, 1).length > 0;
+    return hasMemory ? { ...clock, settings } : undefined;
+  }
+
+  /** Handles a stop that concerns this process alone, and lets the thread go on if it may. */
+  onStop(thread: Thread, stop: Stop): void {
+    if (stop.kind === 'trap') {
+      if (!this.isDue) return thread.leave(stop);
+      thread.held = stop;
+      return this.advance();
+    }
+    if (stop.kind === 'filter' && this.#patch !== undefined)
+      translate(thread, {
+        patch: this.#patch,
+        timers: this.#timers,
+        skew: () => this.#skew,
+        onStaleTimer: () => this.set(this.#settings),
+      });
+    if (stop.kind === 'system-call' && thread.atExit !== undefined) {
+      const { atExit, registers } = thread;
+      thread.atExit = undefined;
+      atExit(registers);
+      thread.registers = registers;
+    }
+    if (this.isDue) thread.interrupt();
+    thread.resume(stop.kind === 'signal' ? stop.signal : 0);
+  }
+
+  /** Starts the work that is due, if all threads are held. */
+  advance(): void {
+    if (this.#isWorking || !this.isDue) return;
+    const all = [...this.threads];
+    const held = all.filter((thread) => thread.held !== undefined);
+    // A main thread that has ended before the others is reported only after them.
+    const isAwaited = ({ id, held: trap }: Thread) => !trap && (id !== this.pid || !isGone(id));
+    if (held.length === 0 || all.some(isAwaited)) return;
+    this.#isWorking = true;
+    void this.#work(held)
+      .catch(this.#onFailure)
+      .finally(() => {
+        this.#isWorking = false;
+        for (const thread of held) {
+          if (thread.held !== undefined) thread.leave(thread.held);
+          thread.held = undefined;
+        }
+        if (this.isDue) setTimeout(() => this.set(this.#settings), 1);
+      });
+  }
+
+  async #work(held: readonly Thread[]): Promise<void> {
+    // A thread in a system call is in no restartable sequence, which a detour would break.
+    const thread = held.find((each) => each.registers[register.call]! >= 0n) ?? held[0]!;
+    if (this.#memory === undefined) this.#open(thread.id);
+    const vdso = this.#vdso;
+    if (vdso === undefined) return;
+    const isInTheWay = (each: Thread): boolean =>
+      isInsideJump(vdso, Number(each.registers[register.instruction]));
+    if (this.#patch === undefined && held.some(isInTheWay)) return;
+    if (!this.#hasFilter) held.forEach(repeatWait);
+    await injecting(thread, vdso.systemCall, async (inject) => {
+      this.#patch ??= await Patch.install(thread, inject, this.#memory!, vdso);
+      this.#patch.writeSettings(this.#settings);
+      if (!this.#hasFilter) await this.#patch.installFilter(inject);
+      this.#hasFilter = true;
+      await this.#moveTimers(inject, this.#patch);
+    });
+  }
+
+  async #moveTimers(inject: Inject, patch: Patch): Promise<void> {
+    const skew = this.#skew;
+    await this.#timers.move(inject, patch, ({ date, interval, clock }) =>
+      firstExpiry(date, nsOf(interval), skew, momentOf(clock)),
+    );
+    this.#hasStaleTimers = skew !== this.#skew;
+  }
+
+  #open(thread: number): void {
+    try {
+      this.#memory = new Memory(thread);
+      const vdso = readVdso(thread, this.#memory);
+      if (vdso !== undefined && hasClockFunctions(vdso)) this.#vdso = vdso;
+      else this.#obstacle = 'foreign';
+    } catch (error) {
+      if (isDying(thread)) throw new Killed();
+      if ((error as NodeJS.ErrnoException).code !== 'EACCES') throw error;
+      this.#obstacle = 'denied';
+    }
+  }
+}
+
+/** Makes a wait that began before there was a filter pass through it. */
+function repeatWait(thread: Thread): void {
+  const { registers } = thread;
+  if (datedCallOf(registers)?.kind !== 'wait') return;
+  restartFromTheBeginning(registers);
+  thread.registers = registers;
+}
+
+export const isGone = (pid: number): boolean => groupState(pid) === 'gone';
+
+/** An exiting thread gives up its memory long before it counts as gone. */
+export const isDying = (thread: number): boolean => !/^VmSize:/m.test(fromProc(thread, 'status'));
+
+export const nameOf = (pid: number): string => fromProc(pid, 'comm').trim() || `process ${pid}`;
+
+/** Empty for a process that has ended. */
+export function fromProc(pid: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+  } catch {
+    return '';
+  }
+}

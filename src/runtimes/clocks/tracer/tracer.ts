@@ -1,0 +1,181 @@
+/** Follows the processes of all nodes, with their threads and children, and no other process. */
+import { readdirSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { messageOf } from '../../../core/errors.ts';
+import type { NodeId } from '../../../core/ids.ts';
+import { membersOf } from '../../supervisor/group.ts';
+import { launcherName, type ProcessClock, waitingName } from '../messages.ts';
+import { Killed, nextStop, type Stop, Thread } from './thread.ts';
+import { fromProc, isDying, isGone, nameOf, TracedProcess } from './traced-process.ts';
+
+/** A reading waits for new programs to get their clocks, but those of a frozen container cannot. */
+const settleMsMax = 500;
+/** Requests must be answered even while the nodes stop without a break. */
+const stopsPerTurn = 256;
+
+export class Tracer {
+  readonly #onFailure: (why: string, hint?: string) => void;
+  readonly #settings = new Map<NodeId, Buffer>();
+  readonly #processes = new Map<number, TracedProcess>();
+  readonly #threads = new Map<number, { thread: Thread; owner: TracedProcess }>();
+  /** The first stops of new threads whose parents have not reported them yet. */
+  readonly #early = new Map<number, Stop>();
+  readonly #denied = new Map<number, NodeId>();
+
+  constructor(onFailure: (why: string, hint?: string) => void) {
+    this.#onFailure = onFailure;
+  }
+
+  set(node: NodeId, settings: Buffer): void {
+    this.#settings.set(node, settings);
+    for (const each of this.#processes.values()) if (each.node === node) each.set(settings);
+  }
+
+  /** Attaches to a process that leads its own group, and to those that it has started so far. */
+  async attach(node: NodeId, leader: number): Promise<void> {
+    // Docker reports the pid 0 for a container that has ended.
+    if (leader <= 1) return;
+    while (nameOf(leader) === launcherName && !isGone(leader)) await pause(1);
+    const seen = new Set<number>();
+    for (let before = -1; before < seen.size;) {
+      before = seen.size;
+      for (const pid of new Set([leader, ...membersOf(leader)]))
+        for (const id of threadsOf(pid).filter((each) => !seen.has(each))) {
+          seen.add(id);
+          this.#seize(node, pid, new Thread(id));
+        }
+    }
+    if (this.#denied.has(leader) && nameOf(leader) === waitingName)
+      this.#onFailure(
+        'this host does not let dsp trace the processes that it starts',
+        'set kernel.yama.ptrace_scope to 0 or 1, and run dsp outside a debugger or strace',
+      );
+  }
+
+  async read(): Promise<readonly ProcessClock[]> {
+    const all = [...this.#processes.values()];
+    const isSettled = () => all.every((each) => !each.isDue || each.threads.size === 0);
+    for (let ms = 0; ms < settleMsMax && !isSettled(); ms++) await pause(1);
+    for (const pid of this.#denied.keys()) if (isGone(pid)) this.#denied.delete(pid);
+    return [
+      ...[...this.#processes.values()].flatMap((each) => each.read() ?? []),
+      ...Array.from(this.#denied, ([pid, node]): ProcessClock => {
+        return { node, name: nameOf(pid), settings: undefined, obstacle: 'denied' };
+      }),
+    ];
+  }
+
+  /** Handles the stops that are waiting. */
+  drain(): void {
+    for (let count = 0; count < stopsPerTurn; count++) {
+      const stop = nextStop();
+      if (stop === undefined) return;
+      this.#onStop(stop);
+    }
+    setImmediate(() => this.drain());
+  }
+
+  /** The end of a main thread is not reported, so work that waits for it is looked at again. */
+  advance(): void {
+    for (const each of this.#processes.values()) each.advance();
+  }
+
+  #seize(node: NodeId, pid: number, thread: Thread): void {
+    if (thread.seize()) {
+      this.#add(this.#processes.get(pid) ?? this.#newProcess(pid, node), thread);
+      thread.interrupt();
+    } else if (fieldOf(thread.id, 'TracerPid') !== process.pid && !isDying(thread.id))
+      this.#denied.set(pid, node);
+  }
+
+  #newProcess(pid: number, node: NodeId): TracedProcess {
+    const onFailure = (error: unknown): void => this.#fail(traced, error);
+    const traced = new TracedProcess(pid, node, this.#settings.get(node)!, onFailure);
+    this.#processes.set(pid, traced);
+    return traced;
+  }
+
+  #add(owner: TracedProcess, thread: Thread): Thread {
+    owner.threads.add(thread);
+    this.#threads.set(thread.id, { thread, owner });
+    return thread;
+  }
+
+  #remove(owner: TracedProcess, thread: Thread): void {
+    owner.threads.delete(thread);
+    this.#threads.delete(thread.id);
+    thread.held = undefined;
+  }
+
+  #onStop(stop: Stop): void {
+    const known = this.#threads.get(stop.thread);
+    if (known === undefined) {
+      if (stop.kind === 'ended') this.#early.delete(stop.thread);
+      else this.#early.set(stop.thread, stop);
+      return;
+    }
+    const { thread, owner } = known;
+    const { onStop } = thread;
+    thread.onStop = undefined;
+    try {
+      onStop?.(stop);
+      if (stop.kind === 'ended') return this.#onEnd(owner, thread);
+      if (onStop !== undefined) return;
+      if (stop.kind === 'child') this.#adopt(owner, thread.child);
+      owner.onStop(stop.kind === 'exec' ? this.#onExec(owner) : thread, stop);
+    } catch (error) {
+      this.#fail(owner, error);
+    }
+  }
+
+  #onEnd(owner: TracedProcess, thread: Thread): void {
+    this.#remove(owner, thread);
+    if (owner.threads.size > 0) return owner.advance();
+    owner.forget();
+    this.#processes.delete(owner.pid);
+  }
+
+  /** The thread that executes a program takes the pid as its id, and all others are gone. */
+  #onExec(owner: TracedProcess): Thread {
+    for (const each of owner.threads) this.#remove(owner, each);
+    owner.forget();
+    return this.#add(owner, new Thread(owner.pid));
+  }
+
+  #adopt(parent: TracedProcess, id: number): void {
+    const pid = fieldOf(id, 'Tgid');
+    // It was killed before it ran.
+    if (pid === undefined || fieldOf(id, 'TracerPid') !== process.pid) return;
+    const owner = this.#processes.get(pid) ?? this.#newProcess(pid, parent.node);
+    this.#add(owner, new Thread(id));
+    try {
+      if (pid === id) owner.inherit(parent);
+    } catch (error) {
+      this.#fail(owner, error);
+    }
+    const first = this.#early.get(id);
+    this.#early.delete(id);
+    if (first !== undefined) this.#onStop(first);
+  }
+
+  /** Whatever fails for a process that is being killed does not matter. */
+  #fail({ pid, node, threads }: TracedProcess, error: unknown): void {
+    if (error instanceof Killed || [...threads].every(({ id }) => isDying(id))) return;
+    this.#onFailure(
+      `the clock of ${node} cannot be changed in ${nameOf(pid)}: ${messageOf(error)}`,
+    );
+  }
+}
+
+function threadsOf(pid: number): readonly number[] {
+  try {
+    return readdirSync(`/proc/${pid}/task`).map(Number);
+  } catch {
+    return [];
+  }
+}
+
+function fieldOf(thread: number, name: string): number | undefined {
+  const value = new RegExp(`^${name}:\\t(\\d+)`, 'm').exec(fromProc(thread, 'status'))?.[1];
+  return value === undefined ? undefined : Number(value);
+}
