@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 
 export type Need =
   | 'antithesis'
+  | 'brokers'
   | 'chromium'
   | 'clocks'
   | 'compiler'
@@ -16,6 +17,7 @@ export type Need =
   | 'docker'
   | 'etcd'
   | 'histories'
+  | 'mongodb'
   | 'mysql'
   | 'namespaces'
   | 'networks'
