@@ -2,7 +2,8 @@
 import type { NodeId } from '../../../core/ids.ts';
 import { type Gateway, openGateway } from '../rootless/gateway.ts';
 import { addressesOf, type NetworkAddresses, networksMax, prefixOf } from './addresses.ts';
-import { configureHost, connectClients, connectHost, disconnectHost } from './namespaces.ts';
+import { configureHost } from './host-routes.ts';
+import { connectClients, connectHost, disconnectHost, interfaceOf } from './namespaces.ts';
 import { isRootless } from './privileges.ts';
 
 export interface HostEnd extends AsyncDisposable {
@@ -31,6 +32,6 @@ export async function openHostEnd(
   const network = await connectHost(hub, process.pid % networksMax);
   starting.defer(() => disconnectHost(network));
   const addresses = addressesOf(prefixOf(network), nodes);
-  await configureHost(network, addresses);
+  await configureHost(interfaceOf(network), addresses);
   return opened({ addresses });
 }

@@ -76,7 +76,7 @@ export async function inNetwork(
 }
 
 /** The name of this host's end of a network; it exists once, so it also reserves the number. */
-const interfaceOf = (network: number): string => `dsp${network}`;
+export const interfaceOf = (network: number): string => `dsp${network}`;
 
 /**
  * Connects the hub with this host. Returns the number of the network, the first free one from
@@ -99,17 +99,6 @@ export async function connectHost(hub: number, first: number): Promise<number> {
 export async function disconnectHost(network: number): Promise<void> {
   const link = ['link', 'delete', interfaceOf(network)];
   await execa('ip', link, { stdin: 'ignore', reject: false });
-}
-
-/** Gives this host's end of the network its address and routes. */
-export async function configureHost(network: number, addresses: NetworkAddresses): Promise<void> {
-  const own = interfaceOf(network);
-  await onHost([
-    `address add ${addresses.clients}/32 dev ${own}`,
-    `link set ${own} up`,
-    `route add ${addresses.hub} dev ${own} src ${addresses.clients}`,
-    `route add ${addresses.subnet} via ${addresses.hub} dev ${own} src ${addresses.clients}`,
-  ]);
 }
 
 /** Connects the hub with the namespace of this process, which stands in for the host. */
@@ -194,11 +183,3 @@ export const hubSettings = [
 ].join(' && ');
 
 const lines = (commands: readonly string[]): string => `${commands.join('\n')}\n`;
-
-async function onHost(commands: readonly string[]): Promise<void> {
-  const { failed, stderr } = await execa('ip', ['-batch', '-'], {
-    input: lines(commands),
-    reject: false,
-  });
-  if (failed) throw environmentError(`this host's end of the network: ${stderr.trim()}`);
-}
