@@ -84,7 +84,9 @@ export function lossText(effects: readonly unknown[]): string | undefined {
     ...(gone.length === 0 ? [] : [`lost ${gone.join(' and ')}`]),
     ...(restored === undefined ? [] : [`brought back ${restored}`]),
   ];
-  return parts.join(', ') || 'lost 0 unsynced bytes';
+  if (parts.length === 0) return 'lost 0 unsynced bytes';
+  const isBlind = losses.some(({ missesSyncfs }) => missesSyncfs === true);
+  return `${parts.join(', ')}${isBlind ? ' (sync and syncfs do not count on this host: see dsp doctor)' : ''}`;
 }
 
 function filesText(all: readonly unknown[]): string | undefined {

@@ -7,4 +7,6 @@ export interface PowerLoss {
   readonly filesLost?: readonly string[];
   /** Names of removed or replaced files that are back; absent if there are none. */
   readonly filesRestored?: readonly string[];
+  /** Present if the disk could not notice `sync` and `syncfs`, and lost data in spite of them. */
+  readonly missesSyncfs?: true;
 }

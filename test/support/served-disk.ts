@@ -9,11 +9,14 @@ import {
 import { noServedDisks } from '../../src/runtimes/disks/served/no-disks.ts';
 import { isAvailable } from './needs.ts';
 
-export const canServeDisks = (): boolean =>
-  isAvailable('disks', process.getuid?.() === 0 ? noServedDisks() : 'only root can look into them');
+const whyNot = process.getuid?.() === 0 ? await noServedDisks() : 'only root can look into them';
+
+export const canServeDisks = (): boolean => isAvailable('disks', whyNot);
 
 export interface DiskForTests extends AsyncDisposable {
   readonly disk: DiskProcess['disk'];
+  /** The process that serves it. */
+  readonly pid: number;
   /** What comes before a command that shall see the mounted disk at `below`. */
   readonly prefix: readonly string[];
   /** Where the mounted disk is seen from here. */
@@ -28,6 +31,7 @@ export async function mountedDisk(seed: string): Promise<DiskForTests> {
   await disk.open();
   return {
     disk,
+    pid,
     prefix,
     inside: `/proc/${pid}/root${below}`,
     below,

@@ -84,7 +84,7 @@ async function openBackend(
     mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const docker = await connectDocker();
   if (needServedDisks(spec)) {
-    const why = noDisksInContainers();
+    const why = await noDisksInContainers({ signal });
     refuseWithoutDisks(why && `the disks of containers cannot have faults here: ${why}`);
   }
   const images = await presentImages(docker, spec, choice, signal);

@@ -100,7 +100,7 @@ async function openBackend(
   const processes = new Map<NodeId, NodeProcess>();
   const host = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
-  const disks = resources.use(disksOfServers(spec, supervisor, places.toxiproxyIn));
+  const disks = resources.use(await disksOfServers(spec, supervisor, places.toxiproxyIn, signal));
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
   return {

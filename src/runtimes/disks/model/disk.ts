@@ -35,7 +35,7 @@ export class SimulatedDisk {
   /** The duration of a sync without a fault, and with the current one. */
   readonly usualSyncMs: number;
   syncMs: number;
-  /** Whether files cannot become longer. */
+  /** Whether nothing gets new space. */
   isFull = false;
   #writes = 0;
   readonly #hits = { full: 0, slow: 0 };
@@ -100,9 +100,15 @@ export class SimulatedDisk {
     this.write(file, file.size, bytes);
   }
 
-  write(file: SimulatedFile, position: number, bytes: Uint8Array): void {
+  /** By default, only a write that makes the file longer needs space. */
+  write(
+    file: SimulatedFile,
+    position: number,
+    bytes: Uint8Array,
+    needsSpace: boolean = position + bytes.length > file.size,
+  ): void {
     this.#writes += 1;
-    if (position + bytes.length > file.size) this.allocate();
+    if (needsSpace) this.allocate();
     this.#attempt('write', (random) =>
       file.write(position, bytes.subarray(0, tornLength(file, position, bytes.length, random))),
     );

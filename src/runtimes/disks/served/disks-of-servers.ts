@@ -35,13 +35,14 @@ export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
  * any namespace of the run's network: without root, a node can only join a disk's user namespace if
  * it is nested in that of the network.
  */
-export function disksOfServers(
+export async function disksOfServers(
   spec: ClusterSpec,
   supervisor: Supervisor,
   networkPrefix: readonly string[],
-): DisksOfServers | undefined {
+  signal: AbortSignal,
+): Promise<DisksOfServers | undefined> {
   if (!needServedDisks(spec)) return undefined;
-  refuseWithoutDisks(noServedDisks());
+  refuseWithoutDisks(await noServedDisks({ signal }));
   const served = serveDisks(spec, supervisor, (node) => dataFolderOf(spec, node), networkPrefix);
   return {
     ...served,

@@ -40,7 +40,7 @@ export function importFiles(volume: Volume, folder: string): void {
     importFile(volume, tree.root, name, join(folder, name));
     rmSync(join(folder, name), { recursive: true });
   }
-  tree.syncNames();
+  volume.commit();
 }
 
 function importFile(volume: Volume, parent: FolderInode, name: string, path: string): void {

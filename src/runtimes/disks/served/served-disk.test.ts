@@ -71,7 +71,7 @@ describe.runIf(canServeDisks())('a served disk', () => {
     expect(fs.statSync(at('log')).size).toBe(20_000);
   });
 
-  test('may undo a renaming, unless a file was synced afterwards', async () => {
+  test('may undo a renaming, unless a new file was synced afterwards', async () => {
     const found = new Set<string>();
     for (let i = 0; i < 20; i++) {
       write('new', `${i}`, { sync: true });
@@ -105,6 +105,23 @@ describe.runIf(canServeDisks())('a served disk', () => {
     await mounted.disk.fill(false);
     write('log', 'more', { flags: 'a' });
     expect(fs.statSync(at('log')).size).toBe(1004);
+  });
+
+  test.each([
+    [5000, 3],
+    [4096, 4096],
+    [100, 10_000],
+  ])('does not show a refused write at %i of %i bytes to readers', async (start, length) => {
+    write('sparse', '');
+    fs.truncateSync(at('sparse'), 20_000);
+    await mounted.disk.fill(true);
+    // First without the file in the cache, then with it.
+    for (let round = 0; round < 3; round++) {
+      const file = fs.openSync(at('sparse'), 'r+');
+      expect(() => fs.writeSync(file, 'x'.repeat(length), start)).toThrow('ENOSPC');
+      fs.closeSync(file);
+      expect(fs.readFileSync(at('sparse')).includes('x')).toBe(false);
+    }
   });
 
   test('has what is put into its folder at the next start, and leaves its files there', async () => {

@@ -11,6 +11,7 @@ import type { Served } from './fuse/operations.ts';
 import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
+import { SyncWatch } from './sync-watch.ts';
 import { Volume } from './volume.ts';
 
 export class ServedDisk {
@@ -20,6 +21,8 @@ export class ServedDisk {
   readonly #volume: Volume;
   readonly #random: Random;
   #mount: Mount | undefined;
+  /** That of the last mount. */
+  #syncWatch: SyncWatch | undefined;
   /** The disk's number of writes when the server finished its startup; undefined until then. */
   #writesAtReady: number | undefined;
   #isUsed = false;
@@ -40,7 +43,9 @@ export class ServedDisk {
       await this.#unmount();
     }
     importFiles(this.#volume, this.#below);
-    this.#mount = await mount(this.#folder, servedFrom(this.#volume));
+    this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
+    this.#mount = await mount(this.#folder, servedFrom(this.#volume, this.#syncWatch));
+    await this.#syncWatch.start();
   }
 
   /**
@@ -58,8 +63,7 @@ export class ServedDisk {
 
   /** Makes everything durable, as an operating system does by itself after a while. */
   settle(): void {
-    this.#volume.disk.tree.settle();
-    this.#volume.removeUnneeded();
+    this.#volume.settle();
   }
 
   /** The server has started: what it writes from now on is its data. */
@@ -68,11 +72,11 @@ export class ServedDisk {
   }
 
   async losePower(): Promise<PowerLoss> {
+    await this.#syncWatch?.stop();
     await this.#mount?.abandon();
     this.#mount = undefined;
-    const { loss } = this.#volume.disk.losePower(this.#random);
-    this.#volume.forgetAll();
-    return loss;
+    const loss = this.#volume.losePower(this.#random);
+    return this.#syncWatch?.hasFailed === true ? { ...loss, missesSyncfs: true } : loss;
   }
 
   async damage(): Promise<string | undefined> {
@@ -120,16 +124,19 @@ export class ServedDisk {
 
   async #unmount(): Promise<void> {
     if (this.#mount === undefined) return;
+    // Unmounting calls `syncfs`, which is not the server's.
+    await this.#syncWatch?.stop();
     await this.#mount.unmount();
     this.#mount = undefined;
     this.#volume.forgetAll();
   }
 }
 
-function servedFrom(volume: Volume): Served {
+function servedFrom(volume: Volume, syncWatch: SyncWatch): Served {
   const waiting = new Map<bigint, (error: Error) => void>();
   return {
     volume,
+    syncWatch,
     openFolders: new Map(),
     nowMs: () => hostDate().getTime(),
     afterSync(request, sync) {

@@ -4,16 +4,22 @@
  * A removed file is kept while a process has it open, which the kernel reports, and while a power
  * failure may bring back its name.
  */
+import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { Random } from '../../../core/random.ts';
 import { FileTree } from '../model/file-tree.ts';
 import { SimulatedDisk } from '../model/disk.ts';
 import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
 import type { NameChange } from '../model/name-journal.ts';
+import { FileSpace } from './file-space.ts';
 import { FileStore, StoredBytes } from './file-store.ts';
 import { OperationError } from './fuse/protocol.ts';
+import { Transaction } from './transaction.ts';
 
 export class Volume {
   readonly store: FileStore;
   readonly disk: SimulatedDisk;
+  readonly transaction = new Transaction();
+  readonly #spaces = new Map<FileInode, FileSpace>();
   /** What the kernel knows, with the number of its look-ups. */
   readonly #known = new Map<number, { readonly inode: Inode; lookUps: number }>();
   /** Files without a name that are still kept. */
@@ -42,6 +48,48 @@ export class Volume {
     const inode = this.inode(number);
     if (inode.kind !== 'file') throw new OperationError('EISDIR');
     return inode;
+  }
+
+  /** Must be called before the file changes. What it holds until then counts as written. */
+  spaceOf(inode: FileInode): FileSpace {
+    const space = this.#spaces.get(inode) ?? new FileSpace(inode.size);
+    this.#spaces.set(inode, space);
+    return space;
+  }
+
+  /** `isDataOnly` is `fdatasync`. */
+  syncFile(inode: FileInode, isDataOnly: boolean): void {
+    this.disk.sync(inode.content());
+    this.#spaces.get(inode)?.sync();
+    if (this.transaction.sync(inode, isDataOnly)) this.commit();
+  }
+
+  /** Makes all names durable. */
+  commit(): void {
+    this.transaction.commit();
+    this.disk.tree.syncNames();
+    this.removeUnneeded();
+  }
+
+  /** Makes all names and all content durable. */
+  settle(): void {
+    this.disk.tree.settle();
+    for (const space of this.#spaces.values()) space.sync();
+    this.transaction.forgetDelayed();
+    this.commit();
+  }
+
+  /** The disk must not be mounted. */
+  losePower(random: Random): PowerLoss {
+    const { loss } = this.disk.losePower(random);
+    for (const [inode, space] of this.#spaces) {
+      if (inode.links === 0) this.#spaces.delete(inode);
+      else space.losePower(inode.size);
+    }
+    this.transaction.forgetDelayed();
+    this.transaction.commit();
+    this.forgetAll();
+    return loss;
   }
 
   /** The kernel knows the inode from now on. */
@@ -82,11 +130,14 @@ export class Volume {
     for (const { folder, inode } of changes) {
       folder.attributes.modifiedMs = nowMs;
       folder.attributes.changedMs = nowMs;
-      if (inode !== undefined) inode.attributes.changedMs = nowMs;
+      if (inode === undefined) continue;
+      inode.attributes.changedMs = nowMs;
+      this.transaction.change(inode, 'attributes');
     }
     for (const inode of replaced) {
       if (inode === undefined) continue;
       inode.attributes.changedMs = nowMs;
+      this.transaction.change(inode, 'attributes');
       if (inode.links === 0) this.#nameless.add(inode);
     }
     this.removeUnneeded();
@@ -97,7 +148,9 @@ export class Volume {
       if (inode.links === 0 && (this.#known.has(inode.number) || this.disk.tree.isNeeded(inode)))
         continue;
       this.#nameless.delete(inode);
-      if (inode.links === 0 && inode.kind === 'file') this.store.remove(inode.number);
+      if (inode.links > 0 || inode.kind !== 'file') continue;
+      this.store.remove(inode.number);
+      this.#spaces.delete(inode);
     }
   }
 }

@@ -1,10 +1,10 @@
 /** How the attributes of files are laid out in requests and replies. */
 import type { Attributes, Inode } from '../../model/inodes.ts';
+import { blockBytes } from '../file-space.ts';
 import { uint64, writeUint64 } from './protocol.ts';
 
 /** Only this mount changes the files, so the kernel may cache everything. */
 const validSeconds = 1_000_000;
-const blockBytes = 4096;
 const attributesBytes = 88;
 
 /** `struct fuse_attr` */

@@ -1,11 +1,19 @@
 /** Answers the kernel's requests on a connection of `/dev/fuse`, in the order of their arrival. */
 import { read, writevSync } from 'node:fs';
 import { DiskError } from '../../model/disk.ts';
-import { allOperations, type Served, withoutReply, writeBytesMax } from './operations.ts';
+import { CachedPages } from './cached-pages.ts';
+import {
+  allOperations,
+  type Operation,
+  type Served,
+  withoutReply,
+  writeBytesMax,
+} from './operations.ts';
 import {
   decodeRequest,
   encodeReplyHeader,
   type ErrorName,
+  isMappedWrite,
   OperationError,
   type Request,
 } from './protocol.ts';
@@ -19,10 +27,11 @@ const mountPollMs = 1;
 /** Resolves when the file system has been unmounted. */
 export async function answerRequests(device: number, served: Served): Promise<void> {
   const buffer = Buffer.allocUnsafeSlow(bufferBytes);
+  const cached = new CachedPages(device, served.volume);
   for (;;) {
     const length = await nextRequest(device, buffer);
-    if (length === 'unmounted') return;
-    if (length > 0) answer(device, served, decodeRequest(buffer));
+    if (length === 'unmounted') return cached.idle();
+    if (length > 0) answer(device, served, cached, decodeRequest(buffer));
   }
 }
 
@@ -39,7 +48,7 @@ function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounte
   });
 }
 
-function answer(device: number, served: Served, request: Request): void {
+function answer(device: number, served: Served, cached: CachedPages, request: Request): void {
   const { operation } = request;
   const reply = (body?: Uint8Array | void, error?: ErrorName): void => {
     if (operation === undefined || !withoutReply.has(operation))
@@ -48,13 +57,32 @@ function answer(device: number, served: Served, request: Request): void {
   const run = operation && allOperations[operation];
   if (run === undefined) return reply(undefined, 'ENOSYS');
   try {
-    const result = run(served, request);
+    cached.note(request);
+    const result = watched(served, request, () => run(served, request));
     if (result instanceof Promise)
       result.then(reply, (error: unknown) => reply(undefined, errorNameOf(error)));
     else reply(result);
   } catch (error) {
-    reply(undefined, errorNameOf(error));
+    const name = errorNameOf(error);
+    // The kernel locks the pages that it writes back, and they hold what the program wants.
+    if (operation !== 'write' || name === 'ESTALE' || isMappedWrite(request))
+      reply(undefined, name);
+    else void cached.drop(request).then(() => reply(undefined, name));
   }
+}
+
+/** Confirms a change only when a `syncfs` that follows it would be noticed. */
+function watched(
+  { volume: { disk }, syncWatch }: Served,
+  request: Request,
+  run: () => ReturnType<Operation>,
+): ReturnType<Operation> {
+  const { writes } = disk;
+  const result = run();
+  if (disk.writes === writes) return result;
+  const watching = syncWatch.afterChange();
+  // The kernel may not let the marker become dirty before it has written other pages.
+  return watching === undefined || isMappedWrite(request) ? result : watching.then(() => result);
 }
 
 function send(device: number, id: bigint, body: Uint8Array, error?: ErrorName): void {

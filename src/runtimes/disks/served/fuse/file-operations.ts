@@ -1,14 +1,18 @@
 /** Operations on the content and attributes of files, and on the file system as a whole. */
 import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
+import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
 import { attributesReply, decodeChanges } from './attributes.ts';
 import type { Operations, Served } from './operations.ts';
-import { OperationError, uint64, writeUint64 } from './protocol.ts';
+import { isMappedWrite, OperationError, uint64, writeUint64 } from './protocol.ts';
 
 /** What `fallocate` is asked for, besides reserving space. */
 const keepSize = 1;
 const punchHole = 2;
 const zeroRange = 16;
+
+/** The flag of `fsync` for `fdatasync`. */
+const dataOnly = 1;
 
 const typeBits = constants.S_IFMT;
 
@@ -20,9 +24,10 @@ export const fileOperations = {
     const inode = volume.inode(number);
     const { attributes, size } = decodeChanges(body, nowMs());
     if (size !== undefined && inode.kind === 'file') {
-      volume.disk.resize(inode.content(), size);
+      resizeFile(volume, inode, size);
       touch(served, inode);
     }
+    volume.transaction.change(inode, 'attributes');
     const { mode = inode.attributes.mode } = attributes;
     Object.assign(inode.attributes, attributes, {
       mode: (inode.attributes.mode & typeBits) | (mode & ~typeBits),
@@ -33,47 +38,46 @@ export const fileOperations = {
   read: ({ volume }, { inode, body }) =>
     volume.file(inode).content().slice(uint64(body, 8), body.readUInt32LE(16)),
 
-  write(served, { inode: number, body }) {
+  write(served, request) {
+    const { inode: number, body } = request;
     const { volume } = served;
     const inode = volume.file(number);
     const size = body.readUInt32LE(16);
-    volume.disk.write(inode.content(), uint64(body, 8), body.subarray(40, 40 + size));
-    touch(served, inode);
     const reply = Buffer.alloc(8);
     reply.writeUInt32LE(size, 0);
+    if (served.syncWatch.takeWrite(inode)) return reply;
+    const isMapped = isMappedWrite(request);
+    writeFile(volume, inode, {
+      start: uint64(body, 8),
+      bytes: body.subarray(40, 40 + size),
+      isMapped,
+    });
+    touch(served, inode);
     return reply;
   },
 
   fallocate(served, { inode: number, body }) {
     const { volume } = served;
     const inode = volume.file(number);
-    const content = inode.content();
     const [start, end] = [uint64(body, 8), uint64(body, 8) + uint64(body, 16)];
     const mode = body.readUInt32LE(24);
     if ((mode & ~(keepSize | punchHole | zeroRange)) !== 0) throw new OperationError('EOPNOTSUPP');
-    if ((mode & punchHole) === 0) volume.disk.allocate();
-    if ((mode & (punchHole | zeroRange)) !== 0 && start < content.size)
-      volume.disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));
-    if ((mode & keepSize) === 0 && end > content.size) volume.disk.resize(content, end);
+    const kind =
+      (mode & punchHole) !== 0 ? 'punch-hole' : (mode & zeroRange) !== 0 ? 'zero' : 'reserve';
+    allocateFile(volume, inode, { start, end, kind, keepsSize: (mode & keepSize) !== 0 });
     touch(served, inode);
   },
 
-  /**
-   * Also makes all earlier changes of names durable: ext4 and XFS write them to the same journal,
-   * in order.
-   */
-  fsync: ({ volume, afterSync }, { id, inode }) =>
-    afterSync(id, () => {
-      volume.disk.sync(volume.file(inode).content());
-      volume.disk.tree.syncNames();
-      volume.removeUnneeded();
-    }),
+  fsync({ volume, afterSync }, { id, inode, body }) {
+    const isDataOnly = (body.readUInt32LE(8) & dataOnly) !== 0;
+    return afterSync(id, () => volume.syncFile(volume.file(inode), isDataOnly));
+  },
 
+  /** ext4 commits its whole journal for any folder. */
   fsyncdir: ({ volume, afterSync }, { id, inode }) =>
     afterSync(id, () => {
       volume.disk.syncNames(volume.folder(inode));
-      volume.disk.tree.syncNames();
-      volume.removeUnneeded();
+      volume.commit();
     }),
 
   statfs({ volume }) {

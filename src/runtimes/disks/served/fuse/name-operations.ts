@@ -9,10 +9,15 @@ const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;
 const setGroupId = 0o2000;
 const exchange = 2;
 const noReplace = 1;
+/** ext4 keeps the target of a symbolic link in the inode if it is no longer than this. */
+const inlineBytesMax = 59;
 
 export const nameOperations = {
-  lookup({ volume }, { inode, body }) {
-    const child = volume.disk.tree.child(volume.folder(inode), stringsAt(body, 0)[0]!);
+  lookup({ volume, syncWatch }, { inode, body }) {
+    const { tree } = volume.disk;
+    const [folder, name] = [volume.folder(inode), stringsAt(body, 0)[0]!];
+    const marker = folder === tree.root ? syncWatch.named(name) : undefined;
+    const child = marker ?? tree.child(folder, name);
     if (child !== undefined) volume.lookedUp(child);
     return entryReply(child);
   },
@@ -24,7 +29,9 @@ export const nameOperations = {
     return add(served, request, stringsAt(request.body, 16)[0]!, made);
   },
 
+  /** Unlike an empty file, a folder needs a block. */
   mkdir(served, request) {
+    served.volume.disk.allocate();
     const parent = served.volume.folder(request.inode);
     const mode = request.body.readUInt32LE(0) | (parent.attributes.mode & setGroupId);
     const made = served.volume.disk.tree.newFolder(served.nowMs(), mode);
@@ -33,6 +40,7 @@ export const nameOperations = {
 
   symlink(served, request) {
     const [name, target] = stringsAt(request.body, 0);
+    if (Buffer.byteLength(target!) > inlineBytesMax) served.volume.disk.allocate();
     const made = served.volume.disk.tree.newFile(served.nowMs(), S_IFLNK | 0o777);
     made.content().append(Buffer.from(target!));
     made.content().sync();
@@ -76,6 +84,7 @@ function add(
   made.attributes.uid = uid;
   made.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
   volume.change(nowMs(), { folder, name, inode: made });
+  volume.transaction.change(made, 'layout');
   volume.lookedUp(made);
   return entryReply(made);
 }

@@ -1,4 +1,5 @@
 /** What the operations of the file system have in common, and the table of all of them. */
+import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
 import { fileOperations } from './file-operations.ts';
 import { folderOperations } from './folder-operations.ts';
@@ -8,6 +9,7 @@ import { type OperationName, type Request, uint64 } from './protocol.ts';
 /** What operations work on. */
 export interface Served {
   readonly volume: Volume;
+  readonly syncWatch: SyncWatch;
   /** The names in each open folder, by its handle. */
   readonly openFolders: Map<number, readonly string[]>;
   readonly nowMs: () => number;

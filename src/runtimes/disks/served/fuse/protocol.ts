@@ -64,6 +64,10 @@ export function decodeRequest(bytes: Buffer): Request {
   };
 }
 
+/** Whether the kernel writes pages that a program has changed in memory: `FUSE_WRITE_CACHE`. */
+export const isMappedWrite = ({ operation, body }: Request): boolean =>
+  operation === 'write' && (body.readUInt32LE(20) & 1) !== 0;
+
 /** `error` is a name such as `ENOENT`. */
 export function encodeReplyHeader(id: bigint, bodyBytes: number, error?: ErrorName): Buffer {
   const header = Buffer.alloc(replyHeaderBytes);
@@ -71,6 +75,16 @@ export function encodeReplyHeader(id: bigint, bodyBytes: number, error?: ErrorNa
   header.writeInt32LE(error === undefined ? 0 : -constants.errno[error], 4);
   header.writeBigUInt64LE(id, 8);
   return header;
+}
+
+/** `FUSE_NOTIFY_INVAL_INODE`: makes the kernel drop these bytes of a file from its cache. */
+export function encodeInvalidation(inode: number, start: number, length: number): Buffer {
+  const message = Buffer.alloc(replyHeaderBytes + 24);
+  message.writeUInt32LE(message.length, 0);
+  message.writeInt32LE(2, 4);
+  for (const [i, value] of [inode, start, length].entries())
+    writeUint64(message, value, replyHeaderBytes + 8 * i);
+  return message;
 }
 
 export type ErrorName = keyof typeof constants.errno;

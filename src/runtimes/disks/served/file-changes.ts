@@ -1,0 +1,60 @@
+/** Changes to the content of a served disk's files, with the space and the journaling they need. */
+import type { FileInode } from '../model/inodes.ts';
+import type { Volume } from './volume.ts';
+
+/**
+ * `isMapped` are pages that a program has changed in memory. They are taken on a full disk too:
+ * ext4 would have refused the change itself, and FUSE could only lose it afterwards.
+ */
+export function writeFile(
+  volume: Volume,
+  inode: FileInode,
+  { start, bytes, isMapped }: { start: number; bytes: Uint8Array; isMapped: boolean },
+): void {
+  const [space, end] = [volume.spaceOf(inode), start + bytes.length];
+  const isInPlace = end <= inode.size && space.isWritten(start, end);
+  const needsSpace = !isMapped && !space.fits(start, end, inode.size);
+  const isRefused = needsSpace && volume.disk.isFull;
+  try {
+    volume.disk.write(inode.content(), start, bytes, needsSpace);
+  } finally {
+    // A write that fails with an I/O error may have stored its beginning.
+    if (!isRefused && !isInPlace) {
+      space.write(start, Math.min(end, inode.size));
+      volume.transaction.delayAllocation(inode);
+    }
+  }
+}
+
+/** A longer file ends in a hole, which needs no space. */
+export function resizeFile(volume: Volume, inode: FileInode, size: number): void {
+  const [space, before] = [volume.spaceOf(inode), inode.size];
+  volume.disk.resize(inode.content(), size);
+  if (size <= before) space.truncate(size);
+  volume.transaction.change(inode, 'layout');
+}
+
+export interface Allocation {
+  readonly start: number;
+  readonly end: number;
+  readonly kind: 'reserve' | 'zero' | 'punch-hole';
+  readonly keepsSize: boolean;
+}
+
+/** `fallocate` */
+export function allocateFile(
+  volume: Volume,
+  inode: FileInode,
+  { start, end, kind, keepsSize }: Allocation,
+): void {
+  const { disk } = volume;
+  const [space, content] = [volume.spaceOf(inode), inode.content()];
+  if (kind !== 'punch-hole' && !space.isAllocated(start, end)) disk.allocate();
+  if (kind !== 'reserve' && start < content.size)
+    disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));
+  if (!keepsSize && end > content.size) disk.resize(content, end);
+  if (kind === 'punch-hole') space.punchHole(start, end);
+  else space.reserve(start, end);
+  if (kind === 'zero') space.zero(start, end);
+  volume.transaction.change(inode, 'layout');
+}

@@ -1,0 +1,129 @@
+/**
+ * Notices `sync` and `syncfs` on one mount. The kernel does not pass them on to an ordinary FUSE
+ * file system, but it does write all dirty pages. So a hidden file, the marker, has a dirty page
+ * whenever the disk has unsynced changes, and a write of that page stands for the call.
+ */
+import { join } from 'node:path';
+import { type FileInode, newFile } from '../model/inodes.ts';
+import { holdPage, type PageHolder } from './page-holder.ts';
+
+/**
+ * The kernel also writes a page that has been dirty for 30 s. That would make recent changes
+ * durable too, and hide a missing sync, so the marker is replaced before.
+ */
+const markerMsMax = 10_000;
+
+/** Markers count down from here, far above the numbers of other inodes. */
+const numberFirst = 2 ** 32 - 1;
+const namePrefix = '.dsp-sync-';
+
+interface Marker {
+  readonly inode: FileInode;
+  readonly holder: PageHolder;
+  /** Also true while the page is being made dirty, or is on its way to the disk. */
+  isDirty: boolean;
+  /** Pending until the page is dirty. */
+  touching: Promise<void> | undefined;
+}
+
+export class SyncWatch {
+  readonly #folder: string;
+  readonly #onSync: () => void;
+  /** By name, oldest first. There are two while one replaces the other. */
+  readonly #markers = new Map<string, Marker>();
+  /** The markers whose writes count. That of an ending holder does not. */
+  readonly #watched = new Set<Marker>();
+  #made = 0;
+  #replacing: Promise<void> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+  #hasFailed = false;
+
+  constructor(folder: string, onSync: () => void) {
+    this.#folder = folder;
+    this.#onSync = onSync;
+  }
+
+  /** Whether calls may have gone unnoticed. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /** The disk has to be mounted. */
+  async start(): Promise<void> {
+    await this.replaceMarker();
+    this.#timer = setInterval(() => void this.replaceMarker(), markerMsMax).unref();
+  }
+
+  /** Handles the calls that have returned, and releases the mount. */
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.#replacing;
+    await this.#retire([...this.#watched]);
+  }
+
+  replaceMarker(): Promise<void> {
+    this.#replacing = this.#replacing.then(async () => {
+      if (this.#hasFailed) return;
+      const old = [...this.#watched];
+      await this.#touch(this.#newMarker());
+      await this.#retire(old);
+    });
+    return this.#replacing;
+  }
+
+  /** The marker with this name in the disk's top folder, where no listing shows it. */
+  named(name: string): FileInode | undefined {
+    return this.#markers.get(name)?.inode;
+  }
+
+  /** Handles a write to this inode if it is a marker, and returns whether it is. */
+  takeWrite(inode: FileInode): boolean {
+    if (inode.number <= numberFirst - this.#made) return false;
+    const marker = [...this.#watched].find((each) => each.inode === inode);
+    if (marker === undefined) return true;
+    marker.isDirty = false;
+    this.#onSync();
+    return true;
+  }
+
+  /** Must be called after a change to the disk, and awaited before the change is confirmed. */
+  afterChange(): Promise<void> | undefined {
+    const marker = [...this.#watched].at(-1);
+    if (marker === undefined) return undefined;
+    return marker.isDirty ? marker.touching : this.#touch(marker);
+  }
+
+  #newMarker(): Marker {
+    const times = { accessedMs: 0, modifiedMs: 0, changedMs: 0, bornMs: 0 };
+    const inode = newFile(numberFirst - this.#made, { ...times, mode: 0o100_600, uid: 0, gid: 0 });
+    inode.links = 1;
+    inode.content().resize(1);
+    const name = `${namePrefix}${(this.#made += 1)}`;
+    const holder = holdPage(join(this.#folder, name));
+    const marker: Marker = { inode, holder, isDirty: false, touching: undefined };
+    this.#markers.set(name, marker);
+    this.#watched.add(marker);
+    return marker;
+  }
+
+  #touch(marker: Marker): Promise<void> {
+    marker.isDirty = true;
+    const touching = marker.holder.touch().then((isTouched) => {
+      if (!isTouched) this.#hasFailed = true;
+      if (marker.touching === touching) marker.touching = undefined;
+    });
+    marker.touching = touching;
+    return touching;
+  }
+
+  async #retire(markers: readonly Marker[]): Promise<void> {
+    for (const marker of markers) {
+      // Older kernels return from `syncfs` before the page has arrived. A touch waits for it.
+      await this.#touch(marker);
+      this.#watched.delete(marker);
+      await marker.holder.end();
+    }
+    for (const [name, marker] of this.#markers)
+      if (markers.includes(marker)) this.#markers.delete(name);
+  }
+}

@@ -1,0 +1,42 @@
+/** Small servers whose way to store data is right or wrong on ext4 get that verdict. */
+import { rmSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
+import { canServeDisks } from '../support/served-disk.ts';
+
+describe.runIf(canServeDisks() && hasProgram('perl', 'perl'))(
+  'a server on a disk with faults',
+  () => {
+    let out: string;
+    beforeEach(() => void (out = freshFolder()));
+    afterEach(() => rmSync(out, { recursive: true, force: true }));
+
+    async function run(nemesis: string, habit: string, seconds: number): Promise<VerdictFile> {
+      const config = '--config test/fixtures/configs/disk-habits.config.ts';
+      const rhythm = `--rate 20 --calm-seconds 0.5 --fault-seconds 0.5 --time-limit ${seconds}`;
+      const flags = `--nemesis ${nemesis} --option habit=${habit} --seed 1`;
+      const { stdout } = await dsp(`test ${config} --out ${out} --json ${rhythm} ${flags}`);
+      return JSON.parse(stdout) as VerdictFile;
+    }
+
+    test.each([
+      ['power-loss', 'rename-and-overwrite', 15],
+      ['disk-full', 'sparse', 5],
+    ])('loses additions under %s with the habit %s', async (nemesis, habit, seconds) => {
+      const verdict = await run(nemesis, habit, seconds);
+      expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+      expect(verdict.findings[0]?.type).toBe('lost-element');
+    });
+
+    test.each([
+      ['power-loss', 'rename-and-sync-folder'],
+      ['power-loss', 'syncfs'],
+      ['disk-full', 'reserved'],
+    ])('loses nothing under %s with the habit %s', async (nemesis, habit) => {
+      const verdict = await run(nemesis, habit, 5);
+      expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
+    });
+  },
+);
