@@ -1,5 +1,6 @@
 /** `syncfs` on a mounted disk. `sync` takes the same path in the kernel, but for the whole host. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,6 +21,12 @@ async function sizeAfterPowerLoss({ disk, inside }: DiskForTests): Promise<numbe
   await disk.losePower();
   await disk.open();
   return fs.statSync(join(inside, 'log'), { throwIfNoEntry: false })?.size ?? 0;
+}
+
+async function markerReplaced({ pid }: DiskForTests): Promise<void> {
+  const holders = () => fs.readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ');
+  const [first] = holders();
+  await vi.waitUntil(() => !holders().includes(first!), { timeout: 100_000 });
 }
 
 /** Any program of this host may call `sync`, so a loss is looked for more than once. */
@@ -64,17 +71,22 @@ describe.runIf(canServeDisks() && hasProgram('perl', 'perl'))('a served disk', (
 
   test('notices syncfs after its marker was replaced, and not the replacement', async () => {
     await using mounted = await mountedDisk('replaced');
-    const holders = () =>
-      fs.readFileSync(`/proc/${mounted.pid}/task/${mounted.pid}/children`, 'utf8').trim();
     const appendAndWait = async () => {
       append(mounted);
-      const first = holders();
-      await vi.waitUntil(() => !holders().split(' ').includes(first), { timeout: 200_000 });
+      await markerReplaced(mounted);
     };
     await appendAndWait();
     syncfs(mounted);
     expect(await sizeAfterPowerLoss(mounted)).toBe(100_000);
     expect(await mayLose(mounted, appendAndWait)).toBe(true);
+  });
+
+  test('replaces its marker while a program keeps the top folder busy', async () => {
+    await using mounted = await mountedDisk('busy');
+    const script = `for (;;) { fs.mkdirSync('folder'); fs.rmdirSync('folder'); }`;
+    const busy = spawn(process.execPath, ['-e', script], { cwd: mounted.inside, stdio: 'ignore' });
+    await markerReplaced(mounted).finally(() => busy.kill());
+    expect(await once(busy, 'exit')).toEqual([null, 'SIGTERM']);
   });
 
   test('works without Perl, and says with each loss that it misses syncfs', async () => {

@@ -33,6 +33,11 @@ export class SyncWatch {
   readonly #markers = new Map<string, Marker>();
   /** The markers whose writes count. That of an ending holder does not. */
   readonly #watched = new Set<Marker>();
+  /**
+   * The marker that changes wait for. Its holder has opened it already: a change of a name locks
+   * the folder until it is confirmed, and would wait forever for a holder that looks into it.
+   */
+  #current: Marker | undefined;
   #made = 0;
   #replacing: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
@@ -50,22 +55,27 @@ export class SyncWatch {
 
   /** The disk has to be mounted. */
   async start(): Promise<void> {
-    await this.replaceMarker();
-    this.#timer = setInterval(() => void this.replaceMarker(), markerMsMax).unref();
+    await this.#replaceMarker();
+    this.#timer = setInterval(() => void this.#replaceMarker(), markerMsMax).unref();
   }
 
   /** Handles the calls that have returned, and releases the mount. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await this.#replacing;
+    this.#current = undefined;
     await this.#retire([...this.#watched]);
   }
 
-  replaceMarker(): Promise<void> {
+  #replaceMarker(): Promise<void> {
     this.#replacing = this.#replacing.then(async () => {
       if (this.#hasFailed) return;
       const old = [...this.#watched];
-      await this.#touch(this.#newMarker());
+      const marker = this.#newMarker();
+      await this.#touch(marker);
+      this.#current = marker;
+      // A sync may have cleaned it meanwhile, and a later change only have touched the old one.
+      await this.afterChange();
       await this.#retire(old);
     });
     return this.#replacing;
@@ -88,7 +98,7 @@ export class SyncWatch {
 
   /** Must be called after a change to the disk, and awaited before the change is confirmed. */
   afterChange(): Promise<void> | undefined {
-    const marker = [...this.#watched].at(-1);
+    const marker = this.#current;
     if (marker === undefined) return undefined;
     return marker.isDirty ? marker.touching : this.#touch(marker);
   }
