@@ -34,9 +34,9 @@ const isEtcdWatch = (path: string): boolean => /(?:^|\/)client-\d+\/watch\.json$
 export function candidatesIn(folder: string): string[] {
   const existing = (names: string[]) => names.filter((name) => existsSync(join(folder, name)));
   const known = [...historyNames, ...binaryNames];
-  const ofClients = readdirSync(folder)
-    .filter((name) => /^client-\d+$/.test(name))
-    .flatMap((name) => [`${name}/operations.json`, `${name}/watch.json`]);
+  const ofClients = readdirSync(folder).flatMap((name) =>
+    /^client-\d+$/.test(name) ? [`${name}/operations.json`, `${name}/watch.json`] : [],
+  );
   const own = existing([...known, ...ofClients]);
   if (own.length > 0) return own;
   // A folder of dsp's runs has a `latest` too, which is judged with its plan and traces.
