@@ -99,6 +99,8 @@ export const missingCapabilities = (
   target: NodeKind | System,
   needs: readonly Capability[],
 ): readonly Capability[] => {
+  const own = typeof target === 'string' ? undefined : target.capabilities;
+  if (own !== undefined) return needs.filter((need) => !own.has(need));
   const kind = typeof target === 'string' ? target : kindOf(target);
   const more = kind === 'program' ? programCapabilities : serverCapabilities;
   const lacksDisks = isVirtual && typeof target !== 'string' && hasRealDisks(target);

@@ -9,6 +9,7 @@ import type { HostPair, Link, NodeId } from '../ids.ts';
 import type { LostReply } from '../lost-replies.ts';
 import type { Topology } from '../topology.ts';
 import type { Assertions } from './assertions.ts';
+import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -22,32 +23,7 @@ import type {
 } from './system.ts';
 import type { WithDatabases } from './with-databases.ts';
 
-/** A fault that a nemesis may need. A plan is rejected when its runtime does not support it. */
-export type Capability =
-  | 'nodes.kill'
-  | 'nodes.pause'
-  | 'nodes.terminate'
-  | 'nodes.upgrade'
-  | 'links.blackhole'
-  | 'links.disconnect'
-  | 'links.delay'
-  | 'links.limit'
-  | 'links.slice'
-  | 'links.reset'
-  | 'links.break'
-  | 'links.lose-replies'
-  | 'links.late'
-  | 'links.half-open'
-  | 'links.count'
-  | 'code.failpoints'
-  | 'clocks.offset'
-  | 'clocks.drift'
-  | 'clocks.strobe'
-  | 'disks.lose-power'
-  | 'disks.damage'
-  | 'disks.fail'
-  | 'disks.fill'
-  | 'disks.slow';
+export type { Capability };
 
 export interface ClusterSpec {
   readonly system: System;

@@ -7,6 +7,7 @@ import type { CalmBounds } from '../calm.ts';
 import type { NodeId } from '../ids.ts';
 import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
+import type { Capability } from './capability.ts';
 import type { Role, RuntimeName } from './role.ts';
 
 export interface Address {
@@ -183,6 +184,8 @@ export interface System<Opened extends Session = Session> {
   readonly plannedRoles?: readonly PlannedRole[];
   /** Lines for the user about parts of its definition that have no effect in this runtime. */
   readonly notes?: (runtime: RuntimeName) => readonly string[];
+  /** Replaces the runtime's, for nodes that the runtime does not start and link as usual. */
+  readonly capabilities?: ReadonlySet<Capability>;
   readonly sessions: SessionProperties;
   /**
    * The longest time without any successful operation while a majority of the nodes is up and
