@@ -32,6 +32,7 @@ import { logFrom } from './log/log.ts';
 import { longFork } from './long-fork/long-fork.ts';
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import { members } from './members.ts';
+import { messagesFrom } from './messages.ts';
 import { sessionGuaranteesFrom } from './session-guarantees/session-guarantees.ts';
 import { scansFrom } from './scans/scans.ts';
 import { sequentialFrom } from './sequential/sequential.ts';
@@ -120,6 +121,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   'service-invariants': fixed(serviceInvariants),
   actions: { description: actionsFrom({}).description, make: actionsFrom },
   members: fixed(members),
+  messages: { description: messagesFrom({}).description, make: messagesFrom },
   stats: fixed(stats),
   availability: fixed(availability),
   'unhandled-errors': fixed(unhandledErrors),

@@ -14,6 +14,7 @@ import { kill } from './kill.ts';
 import { lateMessage } from './late-message.ts';
 import { lostReply } from './lost-reply.ts';
 import { membership } from './membership.ts';
+import { duplicateMessage, lostMessage } from './message-faults.ts';
 import { narrowLink } from './narrow-link.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
@@ -47,6 +48,8 @@ export const nemeses = {
   vanish,
   'late-message': lateMessage,
   failpoint,
+  'lost-message': lostMessage,
+  'duplicate-message': duplicateMessage,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

@@ -97,6 +97,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'src/runtimes',
     'nodes',
   ],
+  'src/maelstrom': ['src/core', 'src/generator', 'workloads'],
   'src/judge': [
     'src/core',
     'src/config',
@@ -119,6 +120,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'src/report',
     'src/gate',
     'src/definitions',
+    'src/maelstrom',
     'nodes',
     'workloads',
     'nemeses',

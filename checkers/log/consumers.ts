@@ -1,4 +1,5 @@
 /** What a history shows of each consumer's position in the logs. */
+import { fields } from '../../src/core/fields.ts';
 import type { ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
@@ -28,13 +29,14 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
     return cursors.get(process);
   };
   function cursorAfter(
-    { process, f, outcome }: Operation,
+    { process, f, input, outcome }: Operation,
     isAnswerLost: boolean,
   ): Cursor | undefined {
     const cursor = cursorOf(process);
     // Jepsen asks for the partitions only before its final polls, which seek to the beginning.
-    if (f === 'assign' && outcome === 'ok')
-      return { isAlone: true, isFromStart: previous.get(process) === 'debug-topic-partitions' };
+    const isFromStart =
+      previous.get(process) === 'debug-topic-partitions' || fields(input)['from'] === 'beginning';
+    if (f === 'assign' && outcome === 'ok') return { isAlone: true, isFromStart };
     if (f === 'assign' || f === 'subscribe' || f === 'crash')
       return { isAlone: false, isFromStart: false };
     if (!isAnswerLost) return cursor;

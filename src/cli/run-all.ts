@@ -10,12 +10,13 @@ import type { Policy } from '../campaign/policy.ts';
 import { describeCluster } from '../core/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
+import { quoted } from '../core/shell-quoting.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../gate/terminal.ts';
 import { readJudgedRun } from '../gate/write-gate-files.ts';
 import { runRow, tallyLine } from './closing.ts';
-import type { Definitions } from '../run/definitions.ts';
+import { type Definitions, isOfMaelstrom } from '../run/definitions.ts';
 import { shrinkCommand } from '../run/replay.ts';
 import { refuseFileForResults } from '../store/run-folder.ts';
 import type { RunResult } from '../run/run.ts';
@@ -116,7 +117,9 @@ function tell(
       ? { tested: `dsp's own ${plan.system}: this folder has no dsp.config.ts` }
       : {}),
     ...(checkDeterminism ? { 'made twice': 'the same history and traces, byte for byte' } : {}),
-    ...(verdict === 'invalid' ? { shrink: shrinkCommand(result.folder) } : {}),
+    ...(verdict === 'invalid'
+      ? { shrink: `${shrinkCommand(result.folder)}${binFlagOf(plan)}` }
+      : {}),
   };
   const text =
     runs === 1
@@ -125,6 +128,9 @@ function tell(
   if (verdict === 'error') say(text);
   else if (!json) print(text);
 }
+
+const binFlagOf = (plan: Plan): string =>
+  isOfMaelstrom(plan) ? ` --bin ${quoted(plan.options['bin'] ?? '')}` : '';
 
 const usualSystem = configSchema.parse({}).system;
 

@@ -7,6 +7,10 @@ const ofRuns = new Set(['toxiproxy', 'image']);
 /** See `trusted-plan.ts`. */
 export const trustFlags = {
   ...Object.fromEntries(Object.entries(settingFlags).filter(([name]) => ofRuns.has(name))),
+  bin: Flags.string({
+    helpValue: './node',
+    summary: "the node's program, for a run of dsp maelstrom",
+  }),
   config: Flags.string({
     helpValue: 'dsp.config.ts',
     summary:

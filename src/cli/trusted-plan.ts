@@ -16,7 +16,10 @@ import { typedSettings } from './setting-flags.ts';
 
 /** Throws a usage error that names the missing flag. */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
-  const plan = withConfig(recorded, flags['config'] as string | undefined);
+  const plan = withConfig(
+    withProgram(recorded, flags['bin'] as string | undefined),
+    flags['config'] as string | undefined,
+  );
   const { toxiproxy, image } = flags;
   const namesProgram =
     plan.runtime === 'process' && !toxiproxyChoices.some((choice) => choice === plan.toxiproxy);
@@ -38,6 +41,13 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
     toxiproxy: namesProgram || toxiproxy !== undefined ? own.toxiproxy : plan.toxiproxy,
     images: { ...plan.images, ...own.image },
   };
+}
+
+function withProgram(plan: Plan, bin: string | undefined): Plan {
+  if (plan.system !== 'maelstrom' || (bin === undefined && plan.options['bin'] === undefined))
+    return plan;
+  if (bin === undefined) throw refusal('starts the program', 'bin', plan.options['bin']!);
+  return { ...plan, options: { ...plan.options, bin } };
 }
 
 /** A configuration file is only loaded for a system or a workload that it defines. */

@@ -6,6 +6,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   test: async () => (await import('./test.ts')).Test,
   campaign: async () => (await import('./campaign.ts')).Campaign,
   worker: async () => (await import('./worker.ts')).Worker,
+  maelstrom: async () => (await import('./maelstrom.ts')).Maelstrom,
   selftest: async () => (await import('./selftest.ts')).Selftest,
   check: async () => (await import('./check.ts')).Check,
   replay: async () => (await import('./replay.ts')).Replay,

@@ -6,6 +6,7 @@ export const summaries = {
   test: 'run a system under faults and check what its clients saw',
   campaign: 'make many runs: systems × workloads × nemeses × seeds',
   worker: 'make runs for the campaigns in a queue, on any number of machines',
+  maelstrom: 'run a node that was written for Maelstrom or Gossip Glomers, in any language',
   selftest: 'check that dsp finds every planted bug, and no bug in correct systems',
   check: 'check runs again, or histories recorded by other tools',
   replay: 'repeat a recorded run',

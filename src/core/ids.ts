@@ -25,8 +25,8 @@ export interface Link extends HostPair {
 export const nodeId = (ordinal: number): NodeId => `n${ordinal}` as NodeId;
 
 /** n1 … nN. */
-export const nodeIds = (count: number): NodeId[] =>
-  Array.from({ length: count }, (_, i) => nodeId(i + 1));
+export const nodeIds = (count: number, first = 1): NodeId[] =>
+  Array.from({ length: count }, (_, i) => nodeId(first + i));
 
 /** `n1→n2`, the link's name in histories, in reports and in Toxiproxy. */
 export const linkName = (link: HostPair): string => `${link.from}→${link.to}`;

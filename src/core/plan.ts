@@ -39,6 +39,8 @@ export interface Plan {
   readonly nodes: number;
   /** Absent for a system without roles, whose nodes are n1 … nN. See `topology.ts`. */
   readonly roles?: readonly PlannedRole[];
+  /** Present if the nodes are n0, n1 …, as in Maelstrom. */
+  readonly firstNode?: 0;
   /** Client threads. */
   readonly concurrency: number;
   /** Operations a second, all clients together; 0 means no limit. */

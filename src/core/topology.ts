@@ -46,6 +46,7 @@ export interface RoleNodes extends Omit<PlannedRole, 'count'> {
 export interface Sized {
   readonly nodes: number;
   readonly roles?: readonly PlannedRole[] | undefined;
+  readonly firstNode?: 0;
 }
 
 /** Of roles and nodes: what Compose allows for a service, as long as a host name may be. */
@@ -54,11 +55,11 @@ export const roleNameForm = /^[a-zA-Z0-9][\w.-]{0,59}$/;
 /** The name of the role of a system that declares none. */
 export const soleRole = 'node';
 
-export function topologyOf({ nodes: size, roles: planned }: Sized): Topology {
+export function topologyOf({ nodes: size, roles: planned, firstNode }: Sized): Topology {
   const roles: readonly RoleNodes[] = planned?.map(({ count, ...role }) => ({
     ...role,
     nodes: namesOf(role.name, count, size) as readonly NodeId[],
-  })) ?? [{ ...alike, nodes: nodeIds(size) }];
+  })) ?? [{ ...alike, nodes: nodeIds(size, firstNode) }];
   const placed = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
   const receivers = placed.filter(({ role }) => role.listens);
   const between = placed.flatMap((from) =>

@@ -50,13 +50,14 @@ export function closingText(
       : { 're-check': verdict.recheck };
   return [
     ...opening,
-    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAboutRestarts) }, paint),
+    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines({ ...first, ...more, repeat: verdict.replay, report }, paint),
   ];
 }
 
-const isAboutRestarts = ({ type }: Pick<Finding, 'type'>): boolean => type === 'broken-requests';
+const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
+  type === 'broken-requests' || type === 'message-figures';
 
 /** The sentences nearest to the cause, and the last one, which names the faults. */
 const briefly = (sentences: readonly string[]): string[] =>
@@ -166,8 +167,12 @@ function whatWasJudged(verdict: VerdictFile, paint: Paint): string[] {
   ];
 }
 
+/** The figures of messages are what the user of `dsp maelstrom` is waiting for. */
 const noteLines = ({ findings }: VerdictFile, paint: Paint): string[] =>
-  findings.slice(0, notesMax).map(({ summary }) => field('note', summary, paint));
+  findings
+    .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
+    .slice(0, notesMax)
+    .map(({ summary }) => field('note', summary, paint));
 
 const checksMax = 4;
 const notesMax = 3;

@@ -8,6 +8,8 @@ import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { System } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { systemsIn, workloadsIn } from '../definitions/definitions.ts';
+import { maelstrom } from '../maelstrom/system.ts';
+import { maelstromWorkloads } from '../maelstrom/workloads/registry.ts';
 
 export interface Definitions {
   readonly systems: Readonly<Record<string, System>>;
@@ -17,7 +19,10 @@ export interface Definitions {
 }
 
 /** The definitions without a configuration file. */
-export const builtIn: Definitions = { systems, workloads };
+export const builtIn: Definitions = {
+  systems: { ...systems, maelstrom },
+  workloads: { ...workloads, ...maelstromWorkloads },
+};
 
 /** Names that `--image` accepts besides those of systems. */
 export const imagesBeside = ['base', 'toxiproxy'];
@@ -33,14 +38,22 @@ export const definitionsWith = (
   file === undefined
     ? builtIn
     : {
-        systems: { ...systems, ...systemsIn(file, systemNamesTaken, surroundings) },
-        workloads: { ...workloads, ...workloadsIn(file, Object.keys(workloads), surroundings) },
+        systems: { ...builtIn.systems, ...systemsIn(file, systemNamesTaken, surroundings) },
+        workloads: {
+          ...builtIn.workloads,
+          ...workloadsIn(file, Object.keys(workloads), surroundings),
+        },
         file: file.path,
       };
 
 /** Whether the plan works without a configuration file. */
 export const isBuiltIn = ({ system, workload }: Plan): boolean =>
-  Object.hasOwn(systems, system) && Object.hasOwn(workloads, workload);
+  (Object.hasOwn(systems, system) && Object.hasOwn(workloads, workload)) ||
+  isOfMaelstrom({ system, workload });
+
+/** By both names, because a configuration file may have a system of its own called `maelstrom`. */
+export const isOfMaelstrom = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
+  system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
 
 /** Reads the configuration only if the plan needs it, from the path in the plan's `--config`. */
 export const definitionsFor = async (plan: Plan, folder: string): Promise<Definitions> =>

@@ -71,7 +71,15 @@ export async function liveRun(
   const calm = calmBoundsOf(plan, system, runtime.isVirtual);
   const needs = needsOf(cast, calm);
   const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
-  const spec = { ...common, runFolder, keepDisks, coverage, needs, ...timeouts };
+  const spec = {
+    ...common,
+    workload: plan.workload,
+    runFolder,
+    keepDisks,
+    coverage,
+    needs,
+    ...timeouts,
+  };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());

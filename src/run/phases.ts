@@ -20,6 +20,7 @@ import { usesEnv } from '../core/roles.ts';
 import { rulesOf } from '../core/rules.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Generator } from '../core/seams/generator.ts';
+import { messagesCounted } from '../core/seams/stdio.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { endingFaults } from '../generator/ending-faults.ts';
 import type { LineCounts } from '../store/node-logs.ts';
@@ -106,6 +107,7 @@ export async function runPhases(stage: Stage): Promise<void> {
     interpreter.note(notSettled, neverSettled);
   }
   stage.host?.flush();
+  if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
   assertions?.[Symbol.dispose]();
   // If the runtime was lost, the history stays incomplete.
   if (!cluster.lost.aborted) interpreter.markPhase('done', { interrupted: signal.aborted });

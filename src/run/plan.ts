@@ -39,12 +39,13 @@ export interface Cast {
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const roles = castOf(settings, definitions).system.plannedRoles;
+  const named = castOf(settings, definitions).system;
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
     ...settings,
-    ...present({ roles }),
+    ...present({ roles: named.plannedRoles }),
+    ...(named.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
     rules: currentRules,
   };
   const { system, workload } = checkPlan(plan, definitions);

@@ -1,7 +1,8 @@
 /**
- * Records the messages of a simulated run around its findings. All messages would take far more
- * space than the history, and the relevant moments are only known after the run is judged. So they
- * are kept in memory until then; a run with too many is repeated, which gives the same messages.
+ * Records the messages around a run's findings, where dsp sees them. All messages would take far
+ * more space than the history, and the relevant moments are only known after the run is judged. So
+ * they are kept in memory until then. A simulated run with too many is repeated, which gives the
+ * same messages; any other keeps its first and its last ones.
  */
 import type { ProcessId, RecordedHistory } from '../core/history/entry.ts';
 import type { HostId } from '../core/ids.ts';
@@ -30,11 +31,12 @@ export interface KeptDeliveries {
   readonly all: () => readonly Delivery[] | undefined;
 }
 
-export function keepDeliveries(): KeptDeliveries {
+export function keepDeliveries(isRepeatable: boolean): KeptDeliveries {
   let kept: Delivery[] | undefined = [];
   return {
     keep(delivery) {
-      if (kept?.push(delivery) === deliveriesMax) kept = undefined;
+      if (kept?.push(delivery) !== deliveriesMax) return;
+      kept = isRepeatable ? undefined : kept.toSpliced(deliveriesMax / 2, deliveriesMax / 4);
     },
     all: () => kept,
   };
@@ -48,15 +50,26 @@ export async function recordMessages(
   findings: readonly Finding[],
   kept: readonly Delivery[] | undefined,
 ): Promise<void> {
-  if (findings.every(({ kind }) => kind === 'note')) return;
-  const moments = momentsOf(findings, readHistory(folder));
+  if (
+    findings.every(({ kind }) => kind === 'note') ||
+    (plan.runtime !== 'sim' && kept?.length === 0)
+  )
+    return;
+  const history = readHistory(folder);
+  const originMs = history.header.originNs / nsPerMs;
+  const moments = momentsOf(findings, history);
   if (moments.length === 0) return;
   const periods = periodsAround(moments);
   const messages: Message[] = [];
   const [{ roles }, topology] = [definitions.systems[plan.system]!, topologyOf(plan)];
   const isDatabase = (host: string): boolean =>
     roles[roleOf(topology, host as HostId)?.name ?? '']?.stepped !== undefined;
-  const record = (delivery: Delivery): void => {
+  const record = ({ sentMs, arrivedMs, ...rest }: Delivery): void => {
+    const delivery = {
+      ...rest,
+      sentMs: sentMs - originMs,
+      arrivedMs: arrivedMs === undefined ? undefined : arrivedMs - originMs,
+    };
     if (isOfInterest(delivery, periods) && messages.length < messagesMax)
       messages.push(messageOf(delivery, isDatabase(delivery.from) || isDatabase(delivery.to)));
   };

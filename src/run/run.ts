@@ -70,7 +70,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   using _ = interceptUncaughtErrors();
   log.say(`seed ${plan.seed}`);
   await removeLeftovers((line) => log.say(line));
-  const deliveries = keepDeliveries();
+  const deliveries = keepDeliveries(plan.runtime === 'sim');
   await using judge = openJudge(budgetOf(plan));
   const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
   const failure = await live(plan, folder, options, log, hooks).then(() => undefined, firstFailure);
@@ -93,9 +93,9 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   if (failure !== undefined)
     log.say(`failed: ${failure instanceof Error ? (failure.stack ?? '') : messageOf(failure)}`);
   log.say(`verdict ${verdict.verdict}: ${verdict.summary}`);
-  if (plan.runtime === 'sim' && !verdict.interrupted && failure === undefined) {
+  if (!verdict.interrupted && failure === undefined) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
-    verdict = await withCalls(verdict, folder, plan, options);
+    if (plan.runtime === 'sim') verdict = await withCalls(verdict, folder, plan, options);
   }
   writeVerdict(folder, verdict);
   return { folder, verdict };

@@ -8,6 +8,7 @@ import { notSimulated, simRuntime } from './sim/runtime.ts';
 import type { Delivery } from './sim/network/network.ts';
 import { simOptions, conditionsOf } from './sim/options.ts';
 import { notAProcess, processRuntime } from './process/runtime.ts';
+import { withStdioNodes } from './stdio/processes.ts';
 
 export interface RuntimeEntry extends RuntimeTraits {
   readonly description: string;
@@ -15,7 +16,7 @@ export interface RuntimeEntry extends RuntimeTraits {
   readonly options: Readonly<Record<string, string>>;
   /** Why it cannot run the plan's system; undefined if it can. */
   refuses(system: System, plan: Plan): string | undefined;
-  /** `onDelivery` is called for each message of a simulated network. */
+  /** `onDelivery` is called for each message of a network that dsp simulates. */
   make(plan: Plan, onDelivery?: (delivery: Delivery) => void): Runtime;
 }
 
@@ -24,14 +25,17 @@ export const runtimes = {
     description: 'every node is a process of this host, every link a Toxiproxy proxy on loopback',
     ...runtimeTraits.process,
     options: {},
-    refuses: notAProcess,
-    make: processRuntime,
+    refuses: (system, plan) => (system.stdio ? undefined : notAProcess(system, plan)),
+    make: (plan, onDelivery) => withStdioNodes(processRuntime(plan), onDelivery),
   },
   docker: {
     description: 'every node is a container, every link a proxy of a Toxiproxy container',
     ...runtimeTraits.docker,
     options: {},
-    refuses: notAContainer,
+    refuses: (system, plan) =>
+      system.stdio
+        ? `${system.name} runs as processes or in the simulator`
+        : notAContainer(system, plan),
     make: dockerRuntime,
   },
   sim: {
@@ -41,7 +45,7 @@ export const runtimes = {
     options: simOptions,
     refuses(system, { options, seed }) {
       conditionsOf(options, seed);
-      return notSimulated(system);
+      return system.stdio ? undefined : notSimulated(system);
     },
     make: (_, onDelivery) => simRuntime({ onDelivery }),
   },

@@ -1,9 +1,8 @@
 /**
- * `messages.jsonl`: the messages in a simulated run's network around a finding, in the order of
- * their sending.
+ * `messages.jsonl`: the messages around a finding, in the order of their sending.
  *
- * Only the simulator sees all messages, so other runtimes have no such file, and no verdict depends
- * on it. Lines that are not messages, such as an incomplete last one, are skipped.
+ * dsp sees them only in the simulator and between Maelstrom's nodes, and no verdict depends on
+ * them. Lines that are not messages, such as an incomplete last one, are skipped.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

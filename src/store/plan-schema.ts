@@ -53,6 +53,7 @@ const plan = object({
   nemeses: texts,
   runtime: text,
   nodes: z.int('a whole number from 1 to 100').min(1, 'at least 1').max(100, 'at most 100'),
+  firstNode: z.literal(0, '0').exactOptional(),
   roles: z
     .array(role, 'a list of roles')
     .min(1, 'a list of roles')

@@ -84,6 +84,11 @@ export const campaignFlags = {
     helpValue: 'latest',
     summary: 'continue a campaign: its folder, part of its name, or latest',
   }),
+  bin: Flags.string({
+    helpValue: './node',
+    dependsOn: ['resume'],
+    summary: "with --resume, for a campaign of dsp maelstrom: the node's program",
+  }),
   merge: Flags.string({
     multiple: true,
     helpValue: 'FOLDER',

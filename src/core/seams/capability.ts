@@ -17,6 +17,8 @@ export type Capability =
   | 'links.late'
   | 'links.half-open'
   | 'links.count'
+  | 'messages.lose'
+  | 'messages.duplicate'
   | 'code.failpoints'
   | 'clocks.offset'
   | 'clocks.drift'

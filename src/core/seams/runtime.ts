@@ -12,6 +12,7 @@ import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Clocks, Disks } from './host-faults.ts';
+import type { MessageCounts, MessageFaults } from './stdio.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
   ClientIdentity,
@@ -28,6 +29,8 @@ export type { Capability };
 export interface ClusterSpec {
   readonly system: System;
   readonly topology: Topology;
+  /** The name of the run's workload. */
+  readonly workload?: string;
   readonly seed: string;
   /** The rules of the run's plan (`src/core/rules.ts`); 1 if absent. */
   readonly rules?: number | undefined;
@@ -109,6 +112,7 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
    * cannot happen or cannot be observed.
    */
   undeclaredPorts?(): Promise<readonly UndeclaredPort[]>;
+  messageCounts?(): MessageCounts;
   /** The addresses of the clients' links to the nodes; absent in a simulation. */
   readonly clientAddresses?: NodeAddresses;
   /** Opens a client's session with a node, through the link from the clients to that node. */
@@ -266,6 +270,8 @@ export interface Links {
   /** Both are present if the run needs a capability that follows single connections. */
   readonly replies?: Replies;
   readonly connections?: Connections;
+  /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */
+  readonly messages?: MessageFaults;
 }
 
 export interface ReplyFault extends Pick<LostReply, 'mode'> {

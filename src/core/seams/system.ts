@@ -9,6 +9,7 @@ import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
 import type { Capability } from './capability.ts';
 import type { Role, RuntimeName } from './role.ts';
+import type { StdioContext, StdioSettings } from './stdio.ts';
 
 export interface Address {
   readonly host: string;
@@ -186,6 +187,10 @@ export interface System<Opened extends Session = Session> {
   readonly notes?: (runtime: RuntimeName) => readonly string[];
   /** Replaces the runtime's, for nodes that the runtime does not start and link as usual. */
   readonly capabilities?: ReadonlySet<Capability>;
+  /** Its nodes have no ports, and speak on standard input and output. */
+  readonly stdio?: (context: StdioContext) => StdioSettings;
+  /** The number in the name of its first node, if it has no roles [1]. */
+  firstNode?(options: Readonly<Record<string, string>>): 0 | 1;
   readonly sessions: SessionProperties;
   /**
    * The longest time without any successful operation while a majority of the nodes is up and

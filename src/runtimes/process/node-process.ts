@@ -1,10 +1,11 @@
 /**
  * One node as a process on this host, in its own process group, with its output written to files.
- * Its stdin is a pipe without any data. When the pipe closes, the controller has ended, and one of
+ * Its stdin is a pipe, usually without data. When the pipe closes, the controller has ended, and one of
  * dsp's own nodes then exits by itself.
  */
 import { closeSync, createWriteStream, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import { execa } from 'execa';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -37,11 +38,15 @@ export interface NodeCommand {
   readonly dataFolder: string;
   /** The folder for its output. */
   readonly folder: string;
+  /** The caller reads its standard output, in place of a file. */
+  readonly hasStdoutPipe?: true;
 }
 
 /** A node whose process leads its own process group. */
 export interface NodeProcess extends RunningNode {
   readonly pid: number;
+  readonly stdin: Writable;
+  readonly stdout: Readable | null;
 }
 
 /** Starts the command, through `launcher`. The caller has to wait until the node is ready. */
@@ -60,7 +65,9 @@ export function startNode(
     env: command.environment,
     cwd: command.workingFolder ?? process.cwd(),
     stdin: 'pipe',
-    stdout: createWriteStream('', { fd: output, autoClose: false }),
+    stdout: command.hasStdoutPipe
+      ? 'pipe'
+      : createWriteStream('', { fd: output, autoClose: false }),
     stderr: createWriteStream('', { fd: errors, autoClose: false }),
     killDescendants: true,
     reject: false,
@@ -81,6 +88,8 @@ export function startNode(
   });
   return {
     pid,
+    stdin: subprocess.stdin,
+    stdout: subprocess.stdout,
     address,
     ended,
     state: async () => nodeStates[isPaused ? groupState(pid) : unpausedState(pid)],

@@ -56,7 +56,8 @@ export function notSimulated(system: System): string | undefined {
 export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
   readonly program: SimulatedProgram;
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
-  readonly links?: Pick<Links, 'probe' | 'closedPorts'>;
+  readonly links?: Partial<Links>;
+  readonly members?: Partial<Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy'>>;
   readonly databases?: Databases;
   /** Called once, before any node starts. */
   join(simulation: Simulation, resources: AsyncDisposableStack): void;
@@ -79,6 +80,14 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   // Loaded when they are needed: most simulations have no such programs, and the bundler is large.
   const simulated = (): Promise<ClientsHost> =>
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
+  const programsOf = async (spec: ClusterSpec): Promise<SimulatedNodes> => {
+    if (usesEnv(spec.system))
+      return ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
+    const host = await simulated();
+    return spec.system.stdio === undefined
+      ? (await import('./servers.ts')).servers(spec, host)
+      : (await import('./stdio-nodes.ts')).stdioNodes(spec, time, options.onDelivery);
+  };
   return {
     name: 'sim',
     capabilities: runtimeTraits.sim.capabilities,
@@ -88,9 +97,7 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     simulated,
     injected: () => network?.injected,
     async start(spec, signal) {
-      const programs = usesEnv(spec.system)
-        ? ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!)
-        : await (await import('./servers.ts')).servers(spec, await simulated());
+      const programs = await programsOf(spec);
       const host = await clients;
       const join: SimulatedNodes['join'] = (simulation, resources) => {
         network = simulation.network;
@@ -156,6 +163,7 @@ function openBackend(
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
       lost: programs.lost,
+      ...programs.members,
       ...(databases?.byNode.size && withDatabases(databases, simulation.network)),
     },
     beforeStop: turnOfEventLoop,

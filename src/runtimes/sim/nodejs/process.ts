@@ -19,6 +19,8 @@ export interface ProcessSpec {
   readonly cwd: string;
   /** Writes one line to the node's log. */
   readonly log: (line: string) => void;
+  /** Takes the lines of standard output in place of the log. Standard input then stays open. */
+  readonly output?: ((line: string) => void) | undefined;
   /** Ends the node. */
   readonly exit: (status: number) => void;
   /** Sends a signal to the node itself. */
@@ -31,7 +33,7 @@ const pid = 100;
 
 export function processOf(host: NodeJsHost, spec: ProcessSpec) {
   const { argv, execArgv = [], cwd, log, exit, raise, module } = spec;
-  const [stdout, stderr] = [lineWriter(log, 1), lineWriter(log, 2)];
+  const [stdout, stderr] = [lineWriter(spec.output ?? log, 1), lineWriter(log, 2)];
   const env = environmentOf(spec.env);
   const refused = refusedNames.map((name) => [name, refusal(host, `process.${name}`)] as const);
   const own = Object.assign(
@@ -47,8 +49,11 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
       env,
       stdout,
       stderr,
-      // As if it were /dev/null.
-      stdin: Object.assign(new Readable({ read: () => void own.stdin.push(null) }), { fd: 0 }),
+      // As if it were /dev/null, unless the caller writes to it.
+      stdin: Object.assign(
+        new Readable({ read: () => void (spec.output ?? own.stdin.push(null)) }),
+        { fd: 0 },
+      ),
       cwd: () => cwd,
       nextTick: (callback: (...given: unknown[]) => void, ...given: unknown[]) =>
         process.nextTick(callback, ...given),

@@ -5,12 +5,13 @@
  * connections carry bytes instead of frames.
  */
 import { isBuiltin } from 'node:module';
+import type { Readable } from 'node:stream';
 import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { NodeId } from '../../../core/ids.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import type { Bundle } from './bundle.ts';
 import { withCpuTime } from './cpu-time.ts';
-import { withHandles } from './handles.ts';
+import { type Handles, withHandles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { processOf, type ProcessSpec } from './process.ts';
@@ -26,11 +27,15 @@ export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'en
 /** The status of a program that ends while a top-level `await` is pending. */
 const unsettled = 13;
 
+/** Is given what writes to the program's standard input, and returns what takes its output. */
+type Pipes = (process: NodeProcess, input: (text: string) => void) => (line: string) => void;
+
 /** `hostOf` completes Env with what only simulated hosts have. */
 export const nodeJsProgram =
   (
     commandOf: (node: NodeId) => NodeCommand,
     hostOf: (env: Env, process: NodeProcess) => NodeJsHost,
+    pipes?: Pipes,
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
     const { bundle, dataFolder, temporaryFolder, ...command } = commandOf(env.node);
@@ -40,12 +45,14 @@ export const nodeJsProgram =
     tree.provideFolder(temporaryFolder, host.wallNow(), true);
     const { uncaught, ...program } = processOf(host, {
       ...command,
+      output: pipes?.(process, (text) => void program.process.stdin.push(text)),
       // Promises of a program that has ended still settle.
       log: (line) => void (process.state === 'dead' || env.log(line)),
       exit: (status) => env.exit(status),
       raise: (signal) => process.signal(signal),
       module: (name) => (isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined),
     });
+    if (pipes !== undefined) holdWhileRead(program.process.stdin, host.handles);
     const nodeJs = nodeJsOn(host, program, command.argv[1]!);
     let isEvaluated = host.isOrderly;
     const ending = Object.create(program.process, {
@@ -61,3 +68,12 @@ export const nodeJsProgram =
     await running;
     isEvaluated = true;
   };
+
+/** An open pipe keeps a program alive from when it begins to read. */
+function holdWhileRead(stdin: Readable, handles: Handles): void {
+  stdin.on(
+    'newListener',
+    (event) => void (['data', 'readable'].includes(event) && handles.open(stdin)),
+  );
+  stdin.on('close', () => handles.close(stdin));
+}

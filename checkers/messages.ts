@@ -1,0 +1,127 @@
+/**
+ * messages: the figures of a run whose messages dsp passed itself, and the share of its operations
+ * that must succeed. Broadcasts are *stable* once no later read lacks them.
+ */
+import { phaseProcess } from '../src/core/history/entry.ts';
+import { eachEntry, marksIn } from '../src/core/history/entry-columns.ts';
+import { type Operation, pair } from '../src/core/history/operation.ts';
+import { grouped } from '../src/core/numbers.ts';
+import { messagesCounted } from '../src/core/seams/stdio.ts';
+import { type Finding, invalid, valid } from '../src/core/verdict.ts';
+import { mostOften } from './availability/counts.ts';
+import { numberIn } from './availability/marks.ts';
+import { type Ending, endingOf } from './claims/ending.ts';
+import { note } from './claims/findings.ts';
+import { aNumber, type GivenOptions, readOptions, yesOrNo } from './claims/options.ts';
+import { share } from './claims/shown.ts';
+import { BudgetEnded, type Meter, meterOf } from './meter.ts';
+import { elementsOf, readsOf } from './set/elements.ts';
+import { fatesOf } from './set/fates.ts';
+import type { NamedChecker } from './spec.ts';
+
+/** `okShareMin`: from 0 to 1. `stable`: the operations are a set's, and its latencies are shown. */
+export function messagesFrom(given: GivenOptions): NamedChecker {
+  const { okShareMin = 0, stable = false } = readOptions('messages', given, {
+    okShareMin: aNumber,
+    stable: yesOrNo,
+  });
+  return {
+    name: 'messages',
+    description: 'counts the messages of each operation; enough of the operations succeeded',
+    spec: { checker: 'messages', options: given },
+    check({ history }, budget) {
+      const marks = marksIn(history).filter(({ process }) => process === phaseProcess);
+      const [load, counted] = ['load', messagesCounted].map((name) =>
+        marks.find(({ f }) => f === name),
+      );
+      const operations = pair(eachEntry(history)).operations;
+      const servers = counted && numberIn(counted, 'servers');
+      const latency = stable
+        ? stableLatency(operations, endingOf(history), meterOf(budget))
+        : undefined;
+      const figures = {
+        ...(servers !== undefined && {
+          messagesBetweenServers: servers,
+          messagesPerOperation: Number((servers / Math.max(1, operations.length)).toFixed(2)),
+          messagesDropped: numberIn(counted!, 'dropped') ?? 0,
+        }),
+        ...latency,
+      };
+      const summary = sentenceOf(figures);
+      const completed = operations.filter(
+        ({ invokeIndex, completeIndex }) =>
+          invokeIndex > (load?.index ?? Infinity) && completeIndex !== undefined,
+      );
+      const shortfall = shortfallOf(completed, okShareMin);
+      return {
+        checker: 'messages',
+        verdict: shortfall === undefined ? valid : invalid('liveness'),
+        summary: shortfall?.summary ?? (summary || 'no messages were counted'),
+        findings: [
+          ...(shortfall ? [shortfall] : []),
+          ...(summary === '' ? [] : [note(messageFigures, summary, [])]),
+        ],
+        figures,
+      };
+    },
+  };
+}
+
+const messageFigures = 'message-figures';
+
+function stableLatency(operations: readonly Operation[], ending: Ending, meter: Meter) {
+  try {
+    const fates = fatesOf(
+      elementsOf(operations),
+      readsOf(operations, ending),
+      { reads: [], toleratedMs: 0 },
+      meter,
+    );
+    const ms = fates
+      .flatMap(({ kind, staleMs }) => (kind === 'stable' ? [staleMs] : []))
+      .toSorted((a, b) => a - b);
+    return ms.length === 0
+      ? undefined
+      : { stableMsMedian: ms[ms.length >> 1]!, stableMsMax: ms.at(-1)! };
+  } catch (thrown) {
+    if (thrown instanceof BudgetEnded) return undefined;
+    throw thrown;
+  }
+}
+
+function sentenceOf(figures: Readonly<Partial<Record<string, number>>>): string {
+  const {
+    messagesPerOperation,
+    messagesBetweenServers = 0,
+    messagesDropped = 0,
+    stableMsMedian,
+    stableMsMax = 0,
+  } = figures;
+  return [
+    ...(messagesPerOperation === undefined
+      ? []
+      : [
+          `${messagesPerOperation} messages per operation (${grouped(messagesBetweenServers)} between servers, ${grouped(messagesDropped)} dropped)`,
+        ]),
+    ...(stableMsMedian === undefined
+      ? []
+      : [
+          `stable latency ${grouped(stableMsMedian)} ms at the median, ${grouped(stableMsMax)} ms at most`,
+        ]),
+  ].join('; ');
+}
+
+function shortfallOf(operations: readonly Operation[], okShareMin: number): Finding | undefined {
+  const others = operations.filter(({ outcome }) => outcome !== 'ok');
+  const ok = operations.length - others.length;
+  if (ok >= okShareMin * operations.length) return undefined;
+  const wanted = okShareMin === 1 ? 'all' : `${Number((100 * okShareMin).toFixed(4))} %`;
+  const errors = Object.fromEntries(
+    Array.from(
+      Map.groupBy(others, ({ error, outcome }) => error ?? outcome),
+      ([error, same]) => [error, same.length],
+    ),
+  );
+  const summary = `only ${share(ok, operations.length, 'operation')} succeeded, and ${wanted} must${mostOften(errors)}`;
+  return { ...note('unavailable', summary, others), kind: 'liveness' };
+}

@@ -1,0 +1,39 @@
+/** The neighbours that the workload `broadcast` suggests to each node. */
+
+/** Whether the nodes at two different places are neighbours; the first place is the lower. */
+type Adjacent = (lower: number, higher: number, count: number) => boolean;
+
+const tree =
+  (children: number): Adjacent =>
+  (lower, higher) =>
+    Math.floor((higher - 1) / children) === lower;
+
+const shapes = {
+  grid(lower, higher, count) {
+    const side = Math.ceil(Math.sqrt(count));
+    return higher - lower === side || (higher - lower === 1 && higher % side !== 0);
+  },
+  line: (lower, higher) => higher - lower === 1,
+  total: () => true,
+  tree: tree(2),
+  tree2: tree(2),
+  tree3: tree(3),
+  tree4: tree(4),
+} satisfies Record<string, Adjacent>;
+
+export type TopologyName = keyof typeof shapes;
+
+export const topologyNames = Object.keys(shapes) as readonly TopologyName[];
+
+export function neighboursOf(
+  name: TopologyName,
+  nodes: readonly string[],
+): Record<string, string[]> {
+  const areAdjacent: Adjacent = shapes[name];
+  const around = (own: number): string[] =>
+    nodes.filter(
+      (_, other) =>
+        other !== own && areAdjacent(Math.min(own, other), Math.max(own, other), nodes.length),
+    );
+  return Object.fromEntries(nodes.map((node, at) => [node, around(at)]));
+}

@@ -1,0 +1,180 @@
+/**
+ * What nodes that speak on standard input and output need in every runtime: their network, `init`
+ * at each start, and their clients. The runtime only starts the program and passes lines.
+ */
+import { DspError, environmentError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/ids.ts';
+import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
+import type { Body, StdioSettings } from '../../core/seams/stdio.ts';
+import { nsPerMs } from '../../core/time.ts';
+import type { HealthChecks } from '../health.ts';
+import { messageClient } from './client.ts';
+import { type Message, messageOf, protocolPage } from './message.ts';
+import { MessageNetwork, type NetworkOptions } from './network.ts';
+
+/** One process of a node. */
+export interface Attached {
+  readonly onLine: (line: string) => void;
+  readonly onEnd: () => void;
+  /** Ends the run. */
+  readonly onMistake: (error: DspError) => void;
+}
+
+export interface StdioCluster extends Disposable {
+  /** Called at each start. `write` takes a line without its end, and is false if it has no room. */
+  attach(node: NodeId, write: (line: string) => boolean): Attached;
+  readonly status: HealthChecks['status'];
+  readonly members: Required<
+    Pick<Cluster, 'links' | 'connect' | 'lost' | 'explain' | 'messageCounts' | 'toxiproxy'>
+  >;
+}
+
+interface Start {
+  /** The request of the start that has no response yet. */
+  awaited: Body | undefined;
+  hasEnded: boolean;
+  readonly ready: Promise<void>;
+}
+
+export const stdioSettingsOf = ({
+  system,
+  options,
+  workload,
+  topology,
+}: ClusterSpec): StdioSettings => system.stdio!({ options, workload, nodes: topology.nodes });
+
+export function stdioCluster(
+  spec: ClusterSpec,
+  settings: StdioSettings,
+  options: NetworkOptions,
+): StdioCluster {
+  const network = new MessageNetwork(spec, settings, options);
+  const lost = new AbortController();
+  const fail = (error: unknown): void => lost.abort(error);
+  const starts = new Map<NodeId, Start>();
+  const inboxes = new Map(spec.topology.nodes.map((node) => [node, inboxOf(network, node)]));
+  return {
+    attach(node, write) {
+      const ended = new AbortController();
+      const inbox = inboxes.get(node)!;
+      const client = messageClient(network, node, fail);
+      const { promise: ready, resolve } = Promise.withResolvers<void>();
+      const start: Start = { awaited: undefined, hasEnded: false, ready };
+      starts.set(node, start);
+      inbox.open(write, client.name);
+      const greet = async (): Promise<void> => {
+        const init = { type: 'init', node_id: node, node_ids: spec.topology.nodes };
+        for (const request of [init, settings.greeting].filter((each) => each !== undefined)) {
+          start.awaited = request;
+          const response = await client.request(request, {}, ended.signal);
+          if (response.type === 'error') return fail(refusal(node, request, response));
+        }
+        start.awaited = undefined;
+        inbox.release();
+        resolve();
+      };
+      greet().catch(() => {});
+      return {
+        onMistake: fail,
+        onLine(line) {
+          try {
+            if (!start.hasEnded) network.sendLine(node, line);
+          } catch (error) {
+            fail(error);
+          }
+        },
+        onEnd() {
+          if (starts.get(node) === start) inbox.close();
+          start.hasEnded = true;
+          ended.abort();
+        },
+      };
+    },
+    async status(running, _, node) {
+      const start = starts.get(node)!;
+      if (start.awaited !== undefined) await within(start.ready, options);
+      if (start.awaited !== undefined || (await running.state()) !== 'running')
+        throw new Error('it is not ready');
+      return { node, role: 'member', leader: undefined, generation: 0 };
+    },
+    members: {
+      links: network.links,
+      toxiproxy: 'none: dsp passes the messages itself',
+      lost: lost.signal,
+      messageCounts: () => network.counts,
+      connect: async ({ node }) => messageClient(network, node, fail),
+      explain: async (error) => (lost.signal.reason as unknown) ?? explained(error, starts, spec),
+    },
+    [Symbol.dispose]: () => network[Symbol.dispose](),
+  };
+}
+
+/** Short, so that a node that has ended is noticed soon. */
+const statusWaitMs = 100;
+
+async function within(ready: Promise<void>, { clock }: NetworkOptions): Promise<void> {
+  const late = Promise.withResolvers<void>();
+  const cancel = clock.after(statusWaitMs * nsPerMs, late.resolve);
+  await Promise.race([ready, late.promise]).finally(cancel);
+}
+
+/**
+ * A node gets no request before it knows its name and its neighbours. Responses pass, because it
+ * may ask a service or a peer while it starts.
+ */
+function inboxOf(network: MessageNetwork, node: NodeId) {
+  let held: Message[] | undefined = [];
+  let [write, greeter]: [((line: string) => boolean) | undefined, string] = [undefined, ''];
+  let nextId = 0;
+  // Maelstrom numbers its messages, and some nodes insist on the field.
+  const pass = ({ line, hasId }: Message): boolean =>
+    write?.(hasId ? line.trim() : `{"id":${nextId++},${line.trim().slice(1)}`) ?? false;
+  network.listen(node, (message) => {
+    const isDue = message.src === greeter || (write !== undefined && 'in_reply_to' in message.body);
+    if (held === undefined || isDue) return pass(message);
+    return held.length < heldMax && held.push(message) > 0;
+  });
+  const release = (): void => {
+    for (const message of held ?? []) pass(message);
+    held = undefined;
+  };
+  return {
+    open: (to: (line: string) => boolean, client: string): void =>
+      void ([write, greeter, held] = [to, client, held ?? []]),
+    release,
+    close: (): void => void ([write, held] = [undefined, undefined]),
+  };
+}
+
+const heldMax = 100_000;
+
+const refusal = (node: NodeId, request: Body, response: Body): DspError =>
+  environmentError(
+    `${node} answered ${request.type} with ${JSON.stringify(response)}: expected ${request.type}_ok`,
+    protocolPage,
+  );
+
+/** Replaces advice about ports, which these nodes do not have. */
+function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: ClusterSpec): unknown {
+  if (!(error instanceof DspError) || error.code !== 'environment') return error;
+  const unready = [...starts].filter(([, { awaited }]) => awaited !== undefined);
+  const [node, start] = unready.find(([name]) => error.message.startsWith(`node ${name} `)) ?? [];
+  const flush = 'end each message with a line break, and flush stdout';
+  if (node === undefined || start === undefined)
+    return error.message.includes('no client could')
+      ? environmentError(error.message, `every request needs a response to its src; ${flush}`)
+      : error;
+  const logs = `see ${spec.runFolder}/nodes/${node}/stderr.log`;
+  if (start.hasEnded && error.message.includes('died'))
+    return environmentError(
+      error.message,
+      `a node must read stdin for as long as it is open; ${logs}`,
+    );
+  const { type } = start.awaited!;
+  const { line } = messageOf('c1', node, { ...start.awaited!, msg_id: 1 });
+  const quoted = type === 'init' ? ` ${line}` : ` the message ${type}`;
+  return environmentError(
+    `${node} did not answer${quoted} within ${spec.readyTimeoutMs / 1000} s: expected ${type}_ok with its msg_id as in_reply_to`,
+    `${flush}; ${logs}`,
+  );
+}

@@ -1,0 +1,70 @@
+/** The faults of a network of messages, as the runtime seam's `Links`, and what they do to one. */
+import { clientsHost, type HostId, type HostPair, type Link, linkName } from '../../core/ids.ts';
+import type { Random } from '../../core/random.ts';
+import type { LinkFault, LinkFaultKind, Links } from '../../core/seams/runtime.ts';
+import type { MessageFault } from '../../core/seams/stdio.ts';
+
+export interface NetworkFaults {
+  readonly links: Links;
+  /** The added delay of each copy of a message that will arrive: none, one or two. */
+  delaysMsOf(from: HostId, to: HostId): readonly number[];
+}
+
+/** A second copy comes up to this much later, when its sender may have moved on. */
+const duplicateMsMax = 1000;
+
+export function networkFaults(all: readonly Link[], random: Random): NetworkFaults {
+  const installed = new Map<string, Map<LinkFaultKind, LinkFault>>();
+  const shares: Record<MessageFault, number> = { lose: 0, duplicate: 0 };
+  const counts: Record<MessageFault, number> = { lose: 0, duplicate: 0 };
+  /** Undefined if the link is cut. */
+  const delayMsOf = (pair: HostPair): number | undefined => {
+    const faults = installed.size === 0 ? undefined : installed.get(linkName(pair));
+    if (faults?.has('blackhole') === true || faults?.has('disconnect') === true) return undefined;
+    const delay = faults?.get('delay');
+    return delay?.kind === 'delay'
+      ? delay.latencyMs + delay.jitterMs * (2 * random.fraction() - 1)
+      : 0;
+  };
+  const hits = (fault: MessageFault): boolean =>
+    shares[fault] > 0 && random.chance(shares[fault]) && ++counts[fault] > 0;
+  const heal = (name: string, kinds?: readonly LinkFaultKind[]): void => {
+    for (const kind of kinds ?? []) installed.get(name)?.delete(kind);
+    if (kinds === undefined || installed.get(name)?.size === 0) installed.delete(name);
+  };
+  return {
+    delaysMsOf(from, to) {
+      const delayMs = delayMsOf({ from, to });
+      if (delayMs === undefined) return [];
+      if (from === clientsHost || to === clientsHost || from === to) return [delayMs];
+      if (hits('lose')) return [];
+      return hits('duplicate')
+        ? [delayMs, delayMs + duplicateMsMax * random.fraction() ** 2]
+        : [delayMs];
+    },
+    links: {
+      all,
+      install: async (pair, fault) =>
+        void installed.set(
+          linkName(pair),
+          new Map(installed.get(linkName(pair))).set(fault.kind, fault),
+        ),
+      heal: async (pair, kinds) => heal(linkName(pair), kinds),
+      healAll: async (kinds) => installed.forEach((_, name) => heal(name, kinds)),
+      // A node would not understand a probe, so it asks the function that decides each message.
+      async probe(link) {
+        const [there, back] = [delayMsOf(link), delayMsOf({ from: link.to, to: link.from })];
+        const backward = back === undefined ? 'silent' : 'open';
+        if (there === undefined || back === undefined) return { link, forward: 'silent', backward };
+        return { link, forward: 'open', backward, roundTripMs: there + back };
+      },
+      closedPorts: async () => [],
+      // Nodes have no way around this network, so one that keeps silent has withstood the fault.
+      wasUsed: async () => true,
+      messages: {
+        set: (fault, share) => void (shares[fault] = share),
+        count: (fault) => counts[fault],
+      },
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** Reads the lines that a node writes, and says what is wrong with one that is not a message. */
+import { type DspError, environmentError } from '../../core/errors.ts';
+import type { Body } from '../../core/seams/stdio.ts';
+import { shortened } from '../../core/visible-text.ts';
+
+export interface Message {
+  readonly src: string;
+  readonly dest: string;
+  readonly body: Body;
+  /** As written. It is passed on unchanged, so that numbers keep all their digits. */
+  readonly line: string;
+  readonly hasId: boolean;
+}
+
+/** A mistake in the node's program, which is never a verdict. */
+export const protocolError = (
+  node: string,
+  line: string,
+  expected: string,
+  hint = protocolPage,
+): DspError =>
+  environmentError(
+    `${node} wrote ${shortened(line.trim(), quotedMax)} on stdout: expected ${expected}`,
+    hint,
+  );
+
+export const protocolPage = 'docs/maelstrom.md describes the messages';
+const quotedMax = 300;
+
+/** Throws a protocol error. */
+export function parseMessage(node: string, line: string): Message {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(line);
+  } catch {
+    const hint = /^\s*\{/.test(line)
+      ? 'write each message whole, on a line of its own; threads must take turns'
+      : 'stdout is the network: write logs to stderr';
+    throw protocolError(node, line, 'a message as one JSON object', hint);
+  }
+  const { src, dest, body, id } = isObject(parsed) ? parsed : noFields;
+  if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body))
+    throw protocolError(node, line, 'an object with the strings src and dest, and the object body');
+  return { src, dest, body: body as Body, line, hasId: id !== undefined };
+}
+
+const noFields: Readonly<Record<string, unknown>> = {};
+
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export const messageOf = (src: string, dest: string, body: Body): Message => ({
+  src,
+  dest,
+  body,
+  line: JSON.stringify({ src, dest, body }),
+  hasId: false,
+});
+
+/** The body, in which `convert` replaces each whole number that JavaScript would round. */
+export function exactBody({ body, line }: Message, convert: (digits: string) => unknown): Body {
+  if (!/\d{16}/.test(line)) return body;
+  const revive = (_: string, value: unknown, { source = '' }: { source?: string } = {}): unknown =>
+    Number.isInteger(value) && !Number.isSafeInteger(value) ? convert(source) : value;
+  return (JSON.parse(line, revive) as { body: Body }).body;
+}

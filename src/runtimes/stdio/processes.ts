@@ -1,0 +1,125 @@
+/** Nodes that speak on standard input and output, as processes of this host. */
+import { mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/ids.ts';
+import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
+import { hostClock } from '../../core/time.ts';
+import { visibleLine } from '../../core/visible-text.ts';
+import { type Backend, startCluster } from '../cluster.ts';
+import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
+import { markDisks } from '../leftovers/disks.ts';
+import { nodeFolder } from '../nodes.ts';
+import { dataFolderOf } from '../process/commands.ts';
+import { type NodeProcess, startNode } from '../process/node-process.ts';
+import type { Delivery } from '../sim/network/network.ts';
+import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
+import { stdioCluster, type StdioCluster, stdioSettingsOf } from './cluster.ts';
+import { deliveryOf } from './deliveries.ts';
+import { echoLog } from './echo-log.ts';
+import { dataVariable, executableOf } from './program.ts';
+
+type OnDelivery = ((delivery: Delivery) => void) | undefined;
+
+/** The runtime, with this backend for the systems that need it. */
+export const withStdioNodes = (runtime: Runtime, onDelivery: OnDelivery): Runtime => ({
+  ...runtime,
+  start: (spec, signal) =>
+    spec.system.stdio === undefined
+      ? runtime.start(spec, signal)
+      : startCluster(spec, async (resources) => openBackend(spec, onDelivery, resources), signal),
+});
+
+export const echo = (line: string): void => void process.stderr.write(`${visibleLine(line)}\n`);
+
+function openBackend(
+  spec: ClusterSpec,
+  onDelivery: OnDelivery,
+  resources: AsyncDisposableStack,
+): Backend<Cluster> {
+  const { runFolder, topology } = spec;
+  const settings = stdioSettingsOf(spec);
+  const command = executableOf(settings.command);
+  for (const node of topology.nodes) mkdirSync(nodeFolder(runFolder, node), { recursive: true });
+  if (!spec.keepDisks) markDisks(runFolder);
+  const supervisor = resources.use(superviseRun(runFolder));
+  for (const node of settings.echoed.has('stderr') ? topology.nodes : [])
+    resources.use(
+      echoLog(join(nodeFolder(runFolder, node), 'stderr.log'), (line) => echo(`${node}: ${line}`)),
+    );
+  const cluster = resources.use(
+    stdioCluster(spec, settings, {
+      clock: hostClock,
+      jitterMs: 0,
+      onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
+      echo,
+    }),
+  );
+  return {
+    launch: async (node) => launch(spec, node, command, cluster, supervisor),
+    health: { clock: hostClock, status: cluster.status },
+    async emptyDisk(node) {
+      const hasData = hasFileNewerThan(dataFolderOf(spec, node), new Date(0));
+      emptyFolder(dataFolderOf(spec, node));
+      return hasData;
+    },
+    clocks: undefined,
+    disks: undefined,
+    cluster: { clock: hostClock, ...cluster.members },
+  };
+}
+
+/** What a node has not read yet, for example while it is paused; more is dropped. */
+const unreadBytesMax = 2 ** 26;
+const lineCharactersMax = 2 ** 26;
+
+function launch(
+  spec: ClusterSpec,
+  node: NodeId,
+  [file, ...words]: readonly string[],
+  cluster: StdioCluster,
+  supervisor: Supervisor,
+): NodeProcess {
+  const dataFolder = resolve(dataFolderOf(spec, node));
+  const started = startNode(
+    {
+      node,
+      file: file!,
+      arguments: words,
+      environment: { [dataVariable]: dataFolder },
+      address: { host: node, port: 0, others: {} },
+      dataFolder,
+      folder: nodeFolder(spec.runFolder, node),
+      hasStdoutPipe: true,
+    },
+    supervisor,
+  );
+  const { stdin, stdout } = started;
+  let unwritten = '';
+  const flush = (): void => {
+    stdin.write(unwritten);
+    unwritten = '';
+  };
+  const { onLine, onEnd, onMistake } = cluster.attach(node, (line) => {
+    if (!stdin.writable || stdin.writableLength > unreadBytesMax) return false;
+    // One system call for all that one read from another node has caused.
+    if (unwritten === '') queueMicrotask(flush);
+    unwritten += `${line}\n`;
+    return true;
+  });
+  let rest = '';
+  stdout!.setEncoding('utf8').on('data', (text: string) => {
+    const lines = text.split('\n');
+    lines[0] = rest + lines[0]!;
+    rest = lines.pop()!;
+    for (const line of lines) onLine(line);
+    if (rest.length <= lineCharactersMax) return;
+    rest = '';
+    onMistake(
+      environmentError(
+        `${node} wrote a line of more than 64 MiB on stdout: expected a line break after each message`,
+      ),
+    );
+  });
+  return { ...started, ended: started.ended.finally(onEnd) };
+}

@@ -1,0 +1,54 @@
+/** Finds the program of a node, and says why it cannot be started. */
+import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
+import { basename, delimiter, join, resolve } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { quoted } from '../../core/shell-quoting.ts';
+
+/** Names a folder of the node's own, which is kept when the node is killed. */
+export const dataVariable = 'DSP_NODE_DATA';
+
+/** The command with the path of its program: in the working folder, or else on PATH. */
+export function executableOf([program = '', ...words]: readonly string[]): readonly string[] {
+  const folders = program.includes('/') ? [] : (process.env['PATH'] ?? '').split(delimiter);
+  const paths = [resolve(program), ...folders.map((folder) => join(folder, program))];
+  const path = paths.find(isFile);
+  if (path === undefined)
+    throw environmentError(
+      `--bin ${program} ${statSync(program, { throwIfNoEntry: false }) ? 'is a folder' : 'does not exist'}: expected the file of the node's program`,
+      'build it first; a relative path begins in the working folder',
+    );
+  try {
+    accessSync(path, constants.X_OK);
+    return [path, ...words];
+  } catch {
+    throw environmentError(
+      `--bin ${program} is not executable: expected a program, or a script that begins with #!`,
+      `chmod +x ${quoted(program)}`,
+    );
+  }
+}
+
+/** The command as a call of `node`; undefined if its program is not for Node.js. */
+export function asNodeCall([program = '', ...words]: readonly string[]):
+  | readonly string[]
+  | undefined {
+  if (!isFile(program))
+    return ['node', 'tsx', 'npm', 'npx'].includes(basename(program))
+      ? [program, ...words]
+      : undefined;
+  if (/\.[cm]?[jt]s$/.test(program) || /^#!.*\bnode\b/.test(firstLineOf(program)))
+    return ['node', resolve(program), ...words];
+  return basename(program) === 'node' && words.length > 0 ? [program, ...words] : undefined;
+}
+
+const isFile = (path: string): boolean =>
+  statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+
+function firstLineOf(path: string): string {
+  const [file, buffer] = [openSync(path, 'r'), Buffer.alloc(200)];
+  try {
+    return buffer.toString('utf8', 0, readSync(file, buffer)).split('\n', 1)[0]!;
+  } finally {
+    closeSync(file);
+  }
+}

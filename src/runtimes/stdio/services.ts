@@ -1,0 +1,142 @@
+/**
+ * The services that nodes can build on: three key-value stores and a source of timestamps. Each is
+ * as weak as its name allows, so that a node which relies on more fails.
+ */
+import type { Random } from '../../core/random.ts';
+import type { Body } from '../../core/seams/stdio.ts';
+import { type Clock, nsPerMs } from '../../core/time.ts';
+import { isObject } from './message.ts';
+
+/** Returns the body of the response, without `in_reply_to`. */
+export type Service = (client: string, request: Body) => Body;
+
+export const servicesOf = (
+  random: Random,
+  clock: Pick<Clock, 'now'>,
+): ReadonlyMap<string, Service> =>
+  new Map([
+    ['lin-kv', linearizableStore()],
+    ['seq-kv', sequentialStore(random.fork('seq-kv'))],
+    ['lww-kv', lastWriteWinsStore(random.fork('lww-kv'), clock)],
+    ['lin-tso', timestampOracle()],
+  ]);
+
+/** A value, or undefined for a key that does not exist. */
+type Cell = { readonly value: unknown } | undefined;
+
+/** The response, and the cell afterwards: the same object unless it was written. */
+function applied(request: Body, cell: Cell): [Body, Cell] {
+  const { type, value, from, to } = request;
+  if (type === 'write') return [{ type: 'write_ok' }, { value }];
+  if (cell === undefined)
+    return type === 'cas' && request['create_if_not_exists'] === true
+      ? [{ type: 'cas_ok' }, { value: to }]
+      : [error(20, 'key does not exist'), cell];
+  if (type === 'read') return [{ type: 'read_ok', value: cell.value }, cell];
+  if (textOf(cell.value) === textOf(from)) return [{ type: 'cas_ok' }, { value: to }];
+  return [error(22, `current value ${textOf(cell.value)} is not ${textOf(from)}`), cell];
+}
+
+const error = (code: number, text: string): Body => ({ type: 'error', code, text });
+
+/** A value that a request leaves out is null, because serializers omit those. */
+function store(handle: (client: string, key: string, request: Body) => Body): Service {
+  return (client, request) => {
+    if (!['read', 'write', 'cas'].includes(request.type))
+      return error(10, `this service has read, write and cas, not ${textOf(request.type)}`);
+    if (!('key' in request)) return error(12, `${request.type} needs a key`);
+    return handle(client, textOf(request['key']), { value: null, to: null, ...request });
+  };
+}
+
+/** Equal for values that differ only in the order of their fields. */
+const textOf = (value: unknown): string =>
+  JSON.stringify(value ?? null, (_, each: unknown) =>
+    isObject(each) && Object.getPrototypeOf(each) !== null
+      ? Object.fromEntries(Object.entries(each).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : each,
+  );
+
+function linearizableStore(): Service {
+  const cells = new Map<string, Cell>();
+  return store((_, key, request) => {
+    const [response, cell] = applied(request, cells.get(key));
+    cells.set(key, cell);
+    return response;
+  });
+}
+
+/** How many changes a client of `seq-kv` may be behind. */
+const lagMax = 32;
+
+/**
+ * A request runs on any state from its client's last one on. Only one that would change that state
+ * runs on the newest instead, so writing an old value again does not make a client current.
+ */
+function sequentialStore(random: Random): Service {
+  const versions = new Map<string, { readonly since: number; readonly cell: Cell }[]>();
+  const seen = new Map<string, number>();
+  let newest = 0;
+  return store((client, key, request) => {
+    const own = versions.get(key) ?? [];
+    const state = random.integer(Math.max(seen.get(client) ?? 0, newest - lagMax), newest);
+    const past = own.findLast(({ since }) => since <= state)?.cell;
+    const [earlyResponse, early] = applied(request, past);
+    if (early === past || (past !== undefined && textOf(early!.value) === textOf(past.value))) {
+      seen.set(client, state);
+      return earlyResponse;
+    }
+    const [response, cell] = applied(request, own.at(-1)?.cell);
+    if (cell !== own.at(-1)?.cell)
+      versions.set(key, [...own.slice(-lagMax), { since: ++newest, cell }]);
+    seen.set(client, newest);
+    return response;
+  });
+}
+
+const [replicaCount, gossipMs, clockErrorMs] = [5, 2, 5];
+/** After this many exchanges the replicas have as good as certainly converged. */
+const exchangesMax = 200;
+
+interface Replicated {
+  readonly replicas: { readonly writtenMs: number; readonly cell: Cell }[];
+  gossipedMs: number;
+}
+
+/** Each request goes to any replica. Their gossip is made up for when a key is used. */
+function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service {
+  const keys = new Map<string, Replicated>();
+  const anyReplica = (): number => random.integer(0, replicaCount - 1);
+  const empty = { writtenMs: -Infinity, cell: undefined };
+  return store((_, key, request) => {
+    const nowMs = clock.now() / nsPerMs;
+    const own = keys.get(key) ?? {
+      replicas: Array.from({ length: replicaCount }, () => empty),
+      gossipedMs: nowMs,
+    };
+    keys.set(key, own);
+    const { replicas } = own;
+    const exchanges = Math.floor((nowMs - own.gossipedMs) / gossipMs);
+    own.gossipedMs += exchanges * gossipMs;
+    for (let count = 0; count < Math.min(exchanges, exchangesMax); count++) {
+      const [from, to] = [anyReplica(), anyReplica()];
+      if (replicas[from]!.writtenMs > replicas[to]!.writtenMs) replicas[to] = replicas[from]!;
+    }
+    const at = anyReplica();
+    const [response, cell] = applied(request, replicas[at]!.cell);
+    const writtenMs = Math.max(
+      nowMs + clockErrorMs * random.fraction(),
+      replicas[at]!.writtenMs + 1e-3,
+    );
+    if (cell !== replicas[at]!.cell) replicas[at] = { writtenMs, cell };
+    return response;
+  });
+}
+
+function timestampOracle(): Service {
+  let next = 0;
+  return (_, { type }) =>
+    type === 'ts'
+      ? { type: 'ts_ok', ts: next++ }
+      : error(10, `this service has ts, not ${textOf(type)}`);
+}
