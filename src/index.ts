@@ -11,6 +11,8 @@ export { illegal } from '../checkers/linearizability/model.ts';
 export type { Effect } from '../checkers/linearizability/model.ts';
 export type { OwnModel as Model } from '../checkers/linearizability/own-model.ts';
 export { makeChecker } from '../checkers/registry.ts';
+export { clientProgram } from './clients/client-program.ts';
+export type { ClientCommand, ProgramSession } from './clients/client-program.ts';
 export { configJsonSchema, defineConfig } from './definitions/define-config.ts';
 export type { Config } from './definitions/define-config.ts';
 export type { RoleDefinition, RolesDefinition } from './definitions/define-role.ts';

@@ -6,9 +6,10 @@ import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 
-test('every example says what it shows, but for the gallery and the code of the tutorial', () => {
+test('every example says what it shows, but for those that end-to-end tests run', () => {
   const examples = readExamples(folder);
   expect(readdirSync(folder).filter((name) => !examples.has(name))).toEqual([
+    'client-programs',
     'services',
     'tutorial',
   ]);

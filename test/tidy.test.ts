@@ -98,6 +98,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'nodes',
   ],
   'src/maelstrom': ['src/core', 'src/generator', 'workloads'],
+  'src/clients': ['src/core', 'src/runtimes', 'workloads'],
   'src/judge': [
     'src/core',
     'src/config',
@@ -112,6 +113,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/doctor': ['src/core', 'src/runtimes', 'src/stepping'],
   'src/run': [
     'src/core',
+    'src/clients',
     'src/config',
     'src/store',
     'src/generator',

@@ -78,6 +78,8 @@ export interface Interpreter extends AsyncDisposable {
 export const openInterpreter = (options: InterpreterOptions): Interpreter =>
   new EventDrivenInterpreter(options);
 
+const readyPollNs = 5 * nsPerMs;
+
 /** The state of one running generator. */
 interface Run {
   generator: Generator;
@@ -215,7 +217,7 @@ class EventDrivenInterpreter implements Interpreter {
     const { thread, process, operation, performer, beganNs } = call;
     try {
       const restNs = performer.ended(outcome, this.#recorder.nowNs() - beganNs);
-      if (restNs === 0) this.#threads.release(thread);
+      if (restNs === 0 && performer.isReady?.() !== false) this.#threads.release(thread);
       else this.#rest(thread, restNs);
       this.#record(process, operation, outcome.type, outcome);
       if (outcome.type === 'info') this.#threads.retire(thread);
@@ -246,6 +248,8 @@ class EventDrivenInterpreter implements Interpreter {
     this.#resting += 1;
     this.#options.clock.after(restNs, () => {
       this.#resting -= 1;
+      if (!this.#disposed && this.#performers.get(thread)!.isReady?.() === false)
+        return this.#rest(thread, readyPollNs);
       this.#threads.release(thread);
       this.#ask();
     });

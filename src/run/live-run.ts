@@ -36,6 +36,7 @@ export interface LiveRun {
   readonly say: (line: string) => void;
   /** See `Stage`. */
   readonly loadWatch?: Stage['loadWatch'];
+  readonly program?: Stage['program'];
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
   /** Aborts to heal and end the run. */
   readonly signal: AbortSignal;
@@ -61,11 +62,11 @@ export async function liveRun(
   runtime: Runtime,
   { originNs, runFolder, keepDisks, coverage, record, say, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
-  const { onStart, signal, stopNow } = rest;
+  const { onStart, program, signal, stopNow } = rest;
   const { seed, bugs, options, images, readyTimeoutMs, statusTimeoutMs } = plan;
   const { system, ofUser } = isBuiltIn(plan)
     ? { system: cast.system }
-    : userSystem(cast.system, say);
+    : userSystem({ ...cast.system, ...(program && { connect: program.connect }) }, say);
   const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const calm = calmBoundsOf(plan, system, runtime.isVirtual);
@@ -89,7 +90,7 @@ export async function liveRun(
   loadWatch?.prepare();
   say(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
   if (cluster.network !== undefined) say(cluster.network);
-  const untilLost = AbortSignal.any([signal, cluster.lost]);
+  const untilLost = AbortSignal.any([signal, cluster.lost, ...(program ? [program.failed] : [])]);
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
@@ -105,6 +106,7 @@ export async function liveRun(
     ...(ofUser === undefined ? {} : { ofUser }),
     ...(host === undefined ? {} : { host }),
     loadWatch,
+    program,
     originNs,
     record,
     signal: untilLost,
@@ -112,6 +114,7 @@ export async function liveRun(
     onStart: (interpreter) => onStart(interpreter, cluster),
   });
   cluster.lost.throwIfAborted();
+  program?.failed.throwIfAborted();
 }
 
 const needsOf = ({ nemeses }: Cast, calm: CalmBounds): Capability[] => [

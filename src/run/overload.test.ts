@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Entry } from '../core/history/entry.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { type CheckResult, invalid, type InvalidKind } from '../core/verdict.ts';
+import { slowClientProgram } from './client-gate.ts';
 import { withOverload } from './overload.ts';
 
 const mark = (f: string, seconds: number, value: unknown = null): Entry => ({
@@ -41,6 +42,13 @@ describe('a system that did not get on in time', () => {
     expect(check.summary).toMatch(
       /^the host was overloaded.* late by 5\.0 s in 12 s, one by 0\.8 s; use fewer clients.*: 3 of 6/,
     );
+  });
+
+  test('may not be at fault where clients waited for their program meanwhile', () => {
+    const checks = [violation('not-recovered')];
+    const [check] = withOverload(checks, marks, [late(22, 5000)], slowClientProgram);
+    expect(check!.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
+    expect(check!.summary).toMatch(/^clients waited 5\.0 s in 7 s for processes/);
   });
 
   test.each([

@@ -17,11 +17,19 @@ interface Span {
 const lateMsMin = 1000;
 const lateShareMin = 0.1;
 
-/** `marks` are those of phases, and `late` those of the host's lateness. */
+/** Describes what held the run up: for `late` seconds in `span`, and once for `longest`. */
+export type Delay = (seconds: { late: string; span: string; longest: string }) => string;
+
+const overloadedHost: Delay = ({ late, span, longest }) =>
+  `the host was overloaded, so this may not be the fault of the system: timers were late by ${late} s ` +
+  `in ${span} s, one by ${longest} s; use fewer clients (--concurrency), a lower --rate or more cores`;
+
+/** `marks` are those of phases, and `late` those whose value is a `Lateness`. */
 export function withOverload(
   checks: readonly CheckResult[],
   marks: readonly Entry[],
   late: readonly Entry[],
+  describe: Delay = overloadedHost,
 ): readonly CheckResult[] {
   if (late.length === 0) return checks;
   const lateness = late.map(({ value }) => value as Lateness);
@@ -36,7 +44,7 @@ export function withOverload(
     return {
       ...check,
       verdict: unknown('undecided'),
-      summary: `${first}: ${summary}`,
+      summary: `${describe(first)}: ${summary}`,
       findings: findings.map(asNote),
     };
   });
@@ -63,12 +71,12 @@ function spanOf({ type, details }: Finding, marks: readonly Entry[]): Span | und
   return { fromNs: timeOf(phases[0]) ?? 0, toNs: timeOf(phases[1]) ?? Number.POSITIVE_INFINITY };
 }
 
-/** Describes the overload, if it was large enough to matter. For a tight bound, any is. */
+/** The size of the overload, if it was large enough to matter. For a tight bound, any is. */
 function overloadDuring(
   span: Span | undefined,
   lateness: readonly Lateness[],
   isTight: boolean,
-): string | undefined {
+): Parameters<Delay>[0] | undefined {
   if (span === undefined) return undefined;
   const during = lateness.filter(({ fromNs, toNs }) => fromNs < span.toNs && toNs > span.fromNs);
   const lateMs = during.reduce((sum, each) => sum + each.lateMs * shareWithin(each, span), 0);
@@ -77,11 +85,11 @@ function overloadDuring(
   const isSlight = lateMs < lateMsMin || lateMs * nsPerMs < lateShareMin * spanNs;
   if (isTight ? during.length === 0 : isSlight) return undefined;
   const lateMsMax = Math.max(...during.map((each) => each.lateMsMax));
-  return (
-    `the host was overloaded, so this may not be the fault of the system: timers were late by ${(lateMs / 1000).toFixed(1)} s ` +
-    `in ${(spanNs / nsPerSecond).toFixed(0)} s, one by ${(lateMsMax / 1000).toFixed(1)} s; ` +
-    'use fewer clients (--concurrency), a lower --rate or more cores'
-  );
+  return {
+    late: (lateMs / 1000).toFixed(1),
+    span: (spanNs / nsPerSecond).toFixed(0),
+    longest: (lateMsMax / 1000).toFixed(1),
+  };
 }
 
 const shareWithin = ({ fromNs, toNs }: Span, span: Span): number =>

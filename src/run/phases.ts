@@ -27,6 +27,7 @@ import type { LineCounts } from '../store/node-logs.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
 import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
+import type { RunningProgram } from './client-program.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { readLastTime } from './last-reads.ts';
 import { isServed, noClientWorks } from './first-operation.ts';
@@ -68,6 +69,8 @@ export interface Stage {
   readonly logLines?: LineCounts;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
+  /** Serves the sessions, where `connect` is a program. */
+  readonly program?: RunningProgram | undefined;
   /** Receives the interpreter as soon as it exists, to read its progress. */
   readonly onStart: (interpreter: Interpreter) => void;
 }
@@ -97,6 +100,7 @@ export async function runPhases(stage: Stage): Promise<void> {
   );
   stage.ofUser?.errors.noteBy(interpreter);
   stage.host?.noteBy(interpreter);
+  stage.program?.gate.noteBy(interpreter, cluster.clock, stage.originNs);
   using assertions = recordAssertions(cluster.assertions, interpreter, stage.loadWatch);
   if (neverSettled === undefined) {
     await beforeLoad(run);
@@ -108,9 +112,11 @@ export async function runPhases(stage: Stage): Promise<void> {
   }
   stage.host?.flush();
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
+  stage.program?.gate.flush();
   assertions?.[Symbol.dispose]();
-  // If the runtime was lost, the history stays incomplete.
-  if (!cluster.lost.aborted) interpreter.markPhase('done', { interrupted: signal.aborted });
+  // If the runtime or the client program was lost, the history stays incomplete.
+  if (!cluster.lost.aborted && stage.program?.failed.aborted !== true)
+    interpreter.markPhase('done', { interrupted: signal.aborted });
 }
 
 /** Throws the clients' errors if none of them succeeds: that is a mistake in the set-up. */
@@ -247,7 +253,7 @@ async function noteHeld({ plan, cast, cluster, interpreter, signal }: Running): 
 }
 
 function interpreterOptions(
-  { plan, cast, cluster, originNs, record }: Stage,
+  { plan, cast, cluster, program, originNs, record }: Stage,
   clients: Clients,
   seen: Observations,
   actions: ActionsRun | undefined,
@@ -260,7 +266,11 @@ function interpreterOptions(
     clock: cluster.clock,
     originNs,
     operationTimeoutMs: plan.operationTimeoutMs,
-    openClient: (process: number, thread: number) => clients.open(process, thread),
+    openClient(process: number, thread: number) {
+      program?.gate.opens(thread);
+      return clients.open(process, thread);
+    },
+    mayOpen: (thread: number) => program?.gate.mayOpen(thread) ?? true,
     classify,
     applyNemesis: async (
       family: string,

@@ -21,6 +21,7 @@ import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts'
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
+import { startClientProgram } from './client-program.ts';
 import { differences } from './determinism.ts';
 import { judgeRun } from './judge.ts';
 import { budgetOf } from './judgements.ts';
@@ -123,7 +124,7 @@ async function live(
   } catch (error) {
     if (!(error instanceof NeedsUsualNetwork) || plan.network !== undefined) throw error;
     log.say(`begins again in the usual network, because ${error.why}: ${error.message}`);
-    for (const name of [runFiles.history, runFiles.nodes])
+    for (const name of [runFiles.history, runFiles.nodes, runFiles.clients])
       rmSync(join(folder, name), { recursive: true, force: true });
     await liveOnce({ ...plan, network: 'host' }, folder, options, log, hooks);
   }
@@ -143,6 +144,8 @@ async function liveOnce(
   await using writer = openHistoryWriter(join(folder, runFiles.history), header);
   await using loadWatch = runtime.isVirtual ? undefined : watchLoad(plan, folder, options);
   await using watch = watchRun(runtime, header.originNs, options.onProgress);
+  const say = (line: string) => log.say(line);
+  await using program = await startClientProgram(plan, runtime, { ...options, folder, say });
   const cast = castOf(plan, await definitionsIn(runtime, plan, options.definitions));
   await liveRun(plan, cast, runtime, {
     originNs: header.originNs,
@@ -153,7 +156,8 @@ async function liveOnce(
       writer.append(entry);
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
-    say: (line) => log.say(line),
+    say,
+    program,
     loadWatch,
     onStart: (interpreter, cluster) => watch.follow(interpreter, cluster),
     signal: options.signal,

@@ -16,6 +16,7 @@ import { type Outline, outlineOf } from '../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
 import { isInterrupted, withCompleteness } from './completeness.ts';
 import { headlineOf } from './headline.ts';
+import { clientsWaited, slowClientProgram } from './client-gate.ts';
 import { hostLate } from './host-lateness.ts';
 import { withOverload } from './overload.ts';
 import { replayCommand } from './replay.ts';
@@ -40,8 +41,10 @@ export function verdictFrom(
   const phases = marks.filter(({ f }) => phaseNames.has(f));
   const late = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
+  const waits = marks.filter(({ f }) => f === clientsWaited);
+  const onThisHost = withOverload(withInsideStory(judgements), phases, late);
   const checks = withCompleteness(
-    withOverload(withInsideStory(judgements), phases, late),
+    withOverload(onThisHost, phases, waits, slowClientProgram),
     phases,
     error,
   );

@@ -31,6 +31,8 @@ export const runFiles = {
   shrunk: 'shrunk.json',
   log: 'dsp.log',
   nodes: 'nodes',
+  /** Only where `connect` is a program. */
+  clients: 'clients',
   toxiproxyLog: 'toxiproxy.log',
   messages: 'messages.jsonl',
   injected: 'injected.json',

@@ -17,6 +17,7 @@ export type Need =
   | 'docker'
   | 'etcd'
   | 'ext4'
+  | 'go'
   | 'histories'
   | 'mongodb'
   | 'mysql'
@@ -25,6 +26,7 @@ export type Need =
   | 'perl'
   | 'porcupine'
   | 'postgresql'
+  | 'python'
   | 'redis'
   | 'toxiproxy';
 

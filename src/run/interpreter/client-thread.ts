@@ -22,6 +22,11 @@ export interface ClientSource {
    */
   openClient(process: number, thread: number, signal: AbortSignal): Promise<Client>;
   /**
+   * False while a client could not be opened for a reason of the harness. The thread then gets no
+   * operation, so that the wait does not count against a timeout.
+   */
+  mayOpen?(thread: number): boolean;
+  /**
    * Distinguishes errors that mean "definitely did not happen" from all others. Not called for a
    * DspError that reports a fault of the harness: that ends the run.
    */
@@ -82,6 +87,10 @@ export class ClientThread implements Performer {
     const isInVain = type !== 'ok' && (this.#client === undefined || failedAtOnce);
     this.#inVain = isInVain ? this.#inVain + 1 : 0;
     return this.#backOffMs() * nsPerMs;
+  }
+
+  isReady(): boolean {
+    return this.#client !== undefined || this.#source.mayOpen?.(this.#thread) !== false;
   }
 
   async close(): Promise<void> {

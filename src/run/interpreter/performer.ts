@@ -35,5 +35,7 @@ export interface Performer {
    * Called with every recorded outcome and its duration. Returns how long the thread must pause.
    */
   ended(outcome: Outcome, tookNs: number): number;
+  /** Called after the pause, and again and again while it is false: the thread stays paused. */
+  isReady?(): boolean;
   close(): Promise<void>;
 }
