@@ -45,8 +45,8 @@ func main() {
 			send("SMEMBERS")
 			_, err = fmt.Fscanf(replies, "*%d\n", &count)
 			elements := make([]int, count)
-			for i := 0; i < count && err == nil; i++ {
-				_, err = fmt.Fscanf(replies, "$%d\n%d\n", new(int), &elements[i])
+			for i := 0; i < count && err == nil; i++ { // %c fails if a number is cut short.
+				_, err = fmt.Fscanf(replies, "$%d\n%d%c\n", new(int), &elements[i], new(rune))
 			}
 			result["value"] = elements
 		default:

@@ -4,8 +4,11 @@ const redis = defineSystem({
   description: 'one Redis server, with a client in Python or Go',
   command: ({ listenHost, dataFolder, options }) => [
     'redis-server',
-    ...['--bind', listenHost, '--dir', dataFolder, '--protected-mode', 'no'],
-    ...['--appendonly', options['appendonly'] ?? 'yes', '--appendfsync', 'always'],
+    ...`--bind ${listenHost} --protected-mode no --appendfsync always`.split(' '),
+    '--appendonly',
+    options['appendonly'] ?? 'yes',
+    '--dir',
+    dataFolder,
   ],
   ports: { client: 6379 },
   probe: 'redis',

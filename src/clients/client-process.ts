@@ -54,10 +54,10 @@ export class ClientProcess {
       this.#mistake(`cannot be started: ${error.message}`, 'if it is a script, check its #! line');
       resolve();
     });
+    // Its exit says more than a failed write.
+    child.stdin?.on('error', () => {});
     if (child.pid === undefined) return;
     spec.supervisor.started(child.pid, 'client');
-    // Its exit says more than a failed write.
-    child.stdin!.on('error', () => {});
     child.stdout!.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk));
     this.#watchEnd(child.pid, resolve);
   }

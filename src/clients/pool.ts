@@ -21,11 +21,15 @@ export interface PoolSpec extends Pick<ProcessSpec, 'command' | 'workingFolder' 
   readonly sessions: number;
   readonly operationTimeoutMs: number;
   readonly readyTimeoutMs: number;
+  /** A process that has not answered `close` after this time is replaced. */
+  readonly overdueMs?: number;
   readonly say: (line: string) => void;
 }
 
 /** A driver whose timeout is that of the operation returns within this time after it. */
-const overdueMs = 250;
+const overdueMsMin = 250;
+/** A new JVM's first call takes several times as long as its start, and must not get it killed. */
+const startsBeforeKill = 4;
 const exitGraceMs = 500;
 const noArguments = '"args":[]';
 
@@ -75,9 +79,8 @@ export class ClientPool implements AsyncDisposable {
     signal.throwIfAborted();
   }
 
-  /** Hands over a process, at once if one is idle. Returns a function that withdraws the request. */
+  /** Hands over a process, at once if one is idle. The result withdraws the request. */
   take(taker: (process: ClientProcess) => void): () => void {
-    // The process that ran last has the warmest JIT.
     const process = this.#idle.pop();
     if (process === undefined) this.#takers.add(taker);
     else taker(process);
@@ -87,13 +90,14 @@ export class ClientPool implements AsyncDisposable {
   /** Ends the session of a process, which may be in the middle of a call. */
   giveBack(process: ClientProcess): void {
     if (this.#isOver) return;
+    // Replacing a process costs a start, so it pays to wait as long as a start takes.
+    const startMs = this.#startMs ?? 0;
+    const { overdueMs = Math.max(overdueMsMin, startMs), operationTimeoutMs } = this.#spec;
     let cancel = this.#after(overdueMs, () => {
       this.#overdue.add(process);
       this.#spares = Math.min(this.#spares + 1, this.#spec.sessions);
       this.#fill();
-      // A kill costs a start, so it pays to wait as long as a start takes.
-      const graceMs = Math.max(this.#spec.operationTimeoutMs, this.#startMs ?? 0);
-      cancel = this.#after(graceMs, () => {
+      cancel = this.#after(Math.max(operationTimeoutMs, startsBeforeKill * startMs), () => {
         this.#spec.say(`killed a client process that did not answer ${process.unanswered}`);
         void process.end(0);
       });
@@ -101,7 +105,7 @@ export class ClientPool implements AsyncDisposable {
     process.send('close', noArguments, () => {
       cancel();
       this.#overdue.delete(process);
-      this.#offer(process);
+      this.#offer(process, 'push');
     });
   }
 
@@ -156,15 +160,16 @@ export class ClientPool implements AsyncDisposable {
         cancel();
         this.#startMs = performance.now() - beganMs;
         this.#starting.delete(process);
-        this.#offer(process);
+        this.#offer(process, 'unshift');
         this.#fill();
       }),
     );
   }
 
-  #offer(process: ClientProcess): void {
+  /** The process that ran last is taken first, and a new one last, because its JIT is cold. */
+  #offer(process: ClientProcess, put: 'push' | 'unshift'): void {
     const [taker] = this.#takers;
-    if (taker === undefined) return void this.#idle.push(process);
+    if (taker === undefined) return void this.#idle[put](process);
     this.#takers.delete(taker);
     taker(process);
   }

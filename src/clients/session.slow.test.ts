@@ -66,12 +66,12 @@ test('an error ends the session, unless its result says that it is open', async 
   expect(await reply(session, { ...aborted, isOpen: true, answeredBy: 'n2' })).toEqual(aborted);
   expect(session).toMatchObject({ isOpen: true, answeredBy: 'n2' });
   const lost = { type: 'info', error: 'reset' };
-  expect(await reply(session, lost)).toEqual(lost);
+  expect(await reply(session, { ...lost, isOpen: true })).toEqual(lost);
   expect(session.isOpen).toBe(false);
 });
 
 test('reuses a process after a close and after a failed connect', async () => {
-  const { pool, open } = await started();
+  const { pool, open } = await started({ overdueMs: 200_000 });
   const isBack = () => vi.waitUntil(() => pool.idleCount >= 2, waiting);
   const first = await open();
   const { pid } = await who(first);
@@ -124,6 +124,12 @@ test.each([
   ['quits', /exited with code 0 before it answered .*"close"/],
 ])('a program that %s does not start', async (mode, message) => {
   await expect(poolOf(mode).pool.start(never)).rejects.toThrow(message);
+});
+
+test('a script whose interpreter is missing does not start', async () => {
+  const { pool, folder } = poolOf('', { command: ['./client'] });
+  writeFileSync(join(folder, 'client'), '#!/no/such/python\n', { mode: 0o755 });
+  await expect(pool.start(never)).rejects.toThrow('the client `./client` cannot be started');
 });
 
 test('a program that never answers does not start', async () => {

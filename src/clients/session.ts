@@ -9,11 +9,15 @@ import { offeredCalls, type OfferedCalls } from './offered-calls.ts';
 import type { ClientPool } from './pool.ts';
 import { controlCalls, type Result } from './protocol.ts';
 
-/** The `connect` of a system. It gets no signal, so it keeps the operation's timeout itself. */
+/**
+ * The `connect` of a system. It gets no signal, so it gives up by itself after `patienceMs`.
+ * `timeoutMs` is that of operations.
+ */
 export function connectThrough(
   pool: ClientPool,
   offers: readonly string[],
   timeoutMs: number,
+  patienceMs = timeoutMs,
 ): (address: NodeAddress, context: ConnectContext) => Promise<Session> {
   const offered = offeredCalls(offers);
   return async (address, { client, node, nodes, options }) => {
@@ -28,7 +32,9 @@ export function connectThrough(
       withdraw();
       session?.close();
       reject(new SessionError('not-connected', 'no client process was free in time'));
-    }, timeoutMs);
+    }, patienceMs);
+    // An interrupted run does not wait for it.
+    timer.unref();
     try {
       await promise;
       return session!;
@@ -81,7 +87,7 @@ class OpenSession {
         if (this.#process === undefined) return;
         this.#rejects.shift();
         // A connection that failed once may be dead, and a plain client would never replace it.
-        this.isOpen &&= isOpen ?? type === 'ok';
+        this.isOpen &&= type !== 'info' && (isOpen ?? type === 'ok');
         if (answeredBy) this.answeredBy = answeredBy;
         if (type === 'ok') resolve(value);
         else reject(new OperationError(type, error || 'no reason given'));

@@ -94,6 +94,7 @@ export async function liveRun(
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
+  if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   say(`every link answers, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
   await runPhases({
     plan,

@@ -19,6 +19,7 @@ import { outputInMemory } from '../runtimes/sim/output.ts';
 import { simRuntime, type SimRuntimeOptions } from '../runtimes/sim/runtime.ts';
 import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
+import { simulationRefusal } from './client-program.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
 import { castOf } from './plan.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
@@ -49,22 +50,25 @@ export async function simulate(
   { signal = new AbortController().signal, useClock, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
+  const refusal = await simulationRefusal(plan, definitions);
   const output = outputInMemory();
   const runtime = simRuntime({ ...options, output });
   const header = historyHeader(runtime);
   useClock?.(() => runtime.clock.now() - header.originNs);
   const entries: Entry[] = [];
   const cast = castOf(plan, await definitionsIn(runtime, plan, definitions));
-  const failure = await liveRun(plan, cast, runtime, {
-    originNs: header.originNs,
-    runFolder: '',
-    keepDisks: false,
-    record: (entry) => void entries.push(asStored(entry)),
-    say: () => {},
-    onStart: () => {},
-    signal,
-    stopNow: signal,
-  }).then(() => undefined, firstFailure);
+  const live = () =>
+    liveRun(plan, cast, runtime, {
+      originNs: header.originNs,
+      runFolder: '',
+      keepDisks: false,
+      record: (entry) => void entries.push(asStored(entry)),
+      say: () => {},
+      onStart: () => {},
+      signal,
+      stopNow: signal,
+    });
+  const failure = refusal ?? (await live().then(() => undefined, firstFailure));
   return {
     history: { header, entries, torn: false },
     trace: traceOf(output.events),
