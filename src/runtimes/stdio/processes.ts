@@ -97,13 +97,13 @@ function launch(
   const { stdin, stdout } = started;
   let unwritten = '';
   const flush = (): void => {
-    stdin.write(unwritten);
+    if (stdin.writable) stdin.write(unwritten);
     unwritten = '';
   };
   const { onLine, onEnd, onMistake } = cluster.attach(node, (line) => {
     if (!stdin.writable || stdin.writableLength > unreadBytesMax) return false;
-    // One system call for all that one read from another node has caused.
-    if (unwritten === '') queueMicrotask(flush);
+    // Writes are most of dsp's cost, and each wakes the node: one for each turn of the event loop.
+    if (unwritten === '') setImmediate(flush);
     unwritten += `${line}\n`;
     return true;
   });
