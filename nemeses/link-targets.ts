@@ -66,6 +66,7 @@ const vocabulary: Vocabulary<LinkTargetName> = {
     if (role === undefined) return target !== 'peers' || nodes.length > 1;
     if (target === 'clients') return role.servesClients;
     if (target === 'all') return nodes.length > 1;
+    if (target === 'peers' && role.external) return false;
     return target === 'one' || isReplicated(role);
   },
 };

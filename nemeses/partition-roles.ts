@@ -7,6 +7,7 @@ import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
+import { roleOf } from '../src/core/topology.ts';
 import { type Candidate, firstThatHits, rankAims, ranked, type Ranked } from './aim.ts';
 import { choice } from './options.ts';
 import {
@@ -95,17 +96,20 @@ export async function resolveSplit(
     );
     return (await linksInUse(cluster, links, kind)).length > 0;
   };
+  const mayCut = (a: NodeId, b: NodeId): boolean =>
+    !(roleOf(cluster.topology, a)?.external && roleOf(cluster.topology, b)?.external);
   const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
     const from = (side: readonly NodeId[]): Sides => [
       side.toSorted(),
-      strikableNodes(cluster).filter((node) => !side.includes(node)),
+      strikableNodes(cluster).filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
     ];
     if (shape === 'one') return from(order.slice(0, 1));
     if (shape === 'role-alone') return from(order);
     if (shape !== 'node-from-role') return undefined;
     const choices = (drawn.others ?? [])
       .filter((other) => other !== role)
-      .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids]);
+      .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids])
+      .filter(([[node], [other]]) => mayCut(node!, other!));
     for (const sides of choices) if (await cutsTraffic(sides)) return sides;
     return choices[0] ?? from(order.slice(0, 1));
   };

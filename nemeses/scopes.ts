@@ -26,6 +26,8 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
   const named = roles.find((each) => each.name === name);
   const role = named ?? roles.find(({ nodes }) => nodes.includes(node));
   if (role === undefined) return undefined;
+  if (role.why !== undefined)
+    throw usageError(`option ${option}: ${role.why}`, `valid: ${scopeNames(layout).join(', ')}`);
   if (role.job || !role.faults)
     throw usageError(
       `option ${option}: ${role.job ? `${name} is a job, which ends before the load` : `the role ${role.name} has faults: ${role.linkFaults ? "'links'" : false}`}`,

@@ -15,7 +15,13 @@ export { clientProgram } from './clients/client-program.ts';
 export type { ClientCommand, ProgramSession } from './clients/client-program.ts';
 export { configJsonSchema, defineConfig } from './definitions/define-config.ts';
 export type { Config } from './definitions/define-config.ts';
-export type { RoleDefinition, RolesDefinition } from './definitions/define-role.ts';
+export { defineNemesis } from './definitions/define-nemesis.ts';
+export type {
+  FaultContext,
+  FaultStepContext,
+  NemesisDefinition,
+} from './definitions/define-nemesis.ts';
+export type { RoleDefinition, RolesDefinition, TargetNode } from './definitions/define-role.ts';
 export { defineSystem } from './definitions/define-system.ts';
 export type {
   Asked,

@@ -81,13 +81,17 @@ function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly D
       ...(sides && { sides }),
       fromNs: invoke.timeNs,
       toNs: undoneNs.get(process) ?? Number.POSITIVE_INFINITY,
-      touched: evidence === undefined ? undefined : namedIn(evidence, nodes),
+      touched: isOpaque(evidence) ? undefined : namedIn(evidence, nodes),
       ...(typeof leader === 'string' && nodes.includes(leader) ? { leader } : {}),
       ...(completion !== undefined && missed.has(completion.index) ? { missed: true } : {}),
     });
   }
   return faults;
 }
+
+/** A user's nemesis may affect more than its targets. */
+const isOpaque = (evidence: unknown): boolean =>
+  evidence === undefined || fields(evidence)['custom'] === true;
 
 function nameOf(start: Entry, completion: Entry | undefined): string {
   const aim = aimOf({ ...fields(completion?.value), ...fields(start.value) });

@@ -6,7 +6,7 @@ import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
 import type { System } from '../core/seams/system.ts';
 import { calmBoundsOf } from '../run/calm-cluster.ts';
-import type { Definitions } from '../run/definitions.ts';
+import { builtIn, type Definitions } from '../run/definitions.ts';
 import { familiesOf } from '../run/families.ts';
 import { makePlan, nemesisOf, withUsualOptions } from '../run/plan.ts';
 import type { Plan } from '../core/plan.ts';
@@ -52,8 +52,12 @@ export function cellsOf(
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
     const kind = known ? kindOf(known) : 'server';
+    // A user's commands are not written for dsp's own systems.
+    const isOwn = Object.hasOwn(builtIn.systems, system);
+    const custom = isOwn ? [] : Object.values(definitions.nemeses ?? {});
     return workloads.flatMap((workload) => {
-      const families = familiesOf(settings.runtime, kind, known, definitions.workloads[workload]);
+      const its = definitions.workloads[workload];
+      const families = familiesOf(settings.runtime, kind, known, its, custom);
       const planOf = (nemeses: readonly string[], usual = usualOptions): Plan => {
         const own = { ...settings, system, workload, nemeses };
         return makePlan(
@@ -62,7 +66,7 @@ export function cellsOf(
         );
       };
       const plans = entries.nemeses
-        .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined))
+        .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined, definitions))
         .map((mix) => planOf(mix));
       const isAll = entries.nemeses.some((mix) => mix.includes(allNemeses));
       const lacksCalm = plans.every(({ nemeses }) => nemeses.length > 0);
@@ -115,10 +119,11 @@ function mixesOf(
   mix: readonly string[],
   possible: readonly string[],
   hasEveryFamily: boolean,
+  definitions: Definitions,
 ): readonly (readonly string[])[] {
   if (!mix.includes(allNemeses)) {
     const families = mix.filter((family) => family !== 'none');
-    for (const family of families) nemesisOf(family, ['none', allNemeses]);
+    for (const family of families) nemesisOf(family, ['none', allNemeses], definitions);
     return [families];
   }
   if (mix.length > 1)

@@ -95,7 +95,8 @@ export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
 export function withNemeses(plan: Plan, nemeses: readonly string[]): Plan {
   const isRead = ([name]: readonly [string, string]): boolean => {
     const [family = '', rest] = name.split('.');
-    return rest === undefined || !Object.hasOwn(allNemeses, family) || nemeses.includes(family);
+    const isFamily = Object.hasOwn(allNemeses, family) || plan.nemeses.includes(family);
+    return rest === undefined || !isFamily || nemeses.includes(family);
   };
   const options = Object.fromEntries(Object.entries(plan.options).filter(isRead));
   return { ...plan, nemeses, options };

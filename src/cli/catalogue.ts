@@ -1,10 +1,9 @@
 /** The content of `dsp list`, collected from the registries, so that it is always complete. */
 import { checkers } from '../../checkers/registry.ts';
-import { nemeses } from '../../nemeses/registry.ts';
 import { patterns } from '../../nodes/patterns/registry.ts';
 import type { Pattern } from '../core/seams/pattern.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import type { Definitions } from '../run/definitions.ts';
+import { allNemesesOf, type Definitions } from '../run/definitions.ts';
 import { loadOptionsOf } from '../run/load-options.ts';
 import type { Section } from './sections.ts';
 
@@ -27,11 +26,8 @@ export interface Listed {
   readonly foundAs?: readonly string[];
 }
 
-export const catalogue = ({
-  systems,
-  workloads,
-}: Definitions): Readonly<Record<Section, readonly Listed[]>> => ({
-  systems: named(systems),
+export const catalogue = (defined: Definitions): Readonly<Record<Section, readonly Listed[]>> => ({
+  systems: named(defined.systems),
   patterns: Object.entries<Pattern>(patterns).map(([name, pattern]) => ({
     name,
     description: pattern.description,
@@ -41,10 +37,10 @@ export const catalogue = ({
     bugs: Object.keys(pattern.bugs),
     invariants: pattern.invariants.map((invariant) => invariant.name),
   })),
-  workloads: named(withLoadOptions(workloads)),
-  nemeses: [{ name: 'none', description: 'no faults' }, ...named(nemeses)],
+  workloads: named(withLoadOptions(defined.workloads)),
+  nemeses: [{ name: 'none', description: 'no faults' }, ...named(allNemesesOf(defined))],
   checkers: named(checkers),
-  bugs: Object.values(systems).flatMap((system) =>
+  bugs: Object.values(defined.systems).flatMap((system) =>
     system.bugs.map(({ id, mistake, shows }) => ({
       name: id,
       description: mistake,

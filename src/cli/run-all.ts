@@ -15,6 +15,7 @@ import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../gate/terminal.ts';
 import { readJudgedRun } from '../gate/write-gate-files.ts';
+import { announce } from './announce.ts';
 import { runRow, tallyLine } from './closing.ts';
 import { type Definitions, isOfMaelstrom } from '../run/definitions.ts';
 import { shrinkCommand } from '../run/replay.ts';
@@ -60,6 +61,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   let ordinal = 0;
   for (const plan of plans) {
     const title = titleOf(plan, ++ordinal, runs);
+    if (ordinal === 1) announce([plan], options.definitions);
     if (options.verbose) sayJson(plan);
     const { result, stoppedBy, interruptedBy } = await oneRun(plan, {
       ...options,

@@ -16,6 +16,7 @@ import { sizeOf } from '../shrink/scheduled-plan.ts';
 import { failedRun, shrinkRun, type FailedRun } from '../shrink/shrink-run.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { writeShrunk } from '../shrink/write-shrunk.ts';
+import { announce } from './announce.ts';
 import { print, printJson, say, terminalColumns } from './output.ts';
 import { paint } from './paint.ts';
 import { shrinkStatusLine, sizeText } from './progress/shrink-status.ts';
@@ -40,6 +41,7 @@ export async function shrinkRecorded(
   options: ShrinkingOptions,
 ): Promise<number> {
   const failed = await failedRun(recorded.folder, recorded.plan);
+  announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) => say(first ? onFirst : onSecond));
   const shrunk = await search(recorded, failed, options, interruption);
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))

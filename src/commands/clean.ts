@@ -1,6 +1,6 @@
 /**
  * `dsp clean`: removes what runs left behind whose controller is gone. A run that still goes is not
- * touched.
+ * touched. External faults are only listed: their commands come from a file, and are never run.
  */
 import { resolve } from 'node:path';
 import { Flags } from '@oclif/core';
@@ -17,6 +17,10 @@ export class Clean extends DspCommand {
   static override examples = ['dsp clean', 'dsp clean --dry-run'];
   static override flags = {
     'dry-run': Flags.boolean({ summary: 'print what would be removed, and remove nothing' }),
+    undone: Flags.boolean({
+      summary: 'forget the faults that runs left on running clusters: you have undone them',
+      exclusive: ['dry-run'],
+    }),
     out: outFlag,
   };
 
@@ -27,8 +31,20 @@ export class Clean extends DspCommand {
     const results = await resultsFolder(flags);
     refuseFile(results);
     const left = [...leftOnHost(resolve(results)), ...(await leftInDocker())];
-    if (left.length === 0) print('nothing was left behind');
+    const records = await import('../runtimes/leftovers/undo-record.ts');
+    if (!flags['dry-run']) records.removeEmptyRecords();
+    const unfinished = records.unfinishedRecords();
+    if (left.length + unfinished.length === 0) print('nothing was left behind');
     let status: number = exitStatus.valid;
+    if (flags.undone) {
+      for (const record of unfinished) {
+        records.forget(record);
+        print(`${record.folder}: forgot ${record.faults.map(({ name }) => name).join(', ')}`);
+      }
+    } else if (unfinished.length > 0) {
+      print(records.undoLines(unfinished));
+      status = exitStatus.environment;
+    }
     for (const { folder, what, remove } of left) {
       try {
         if (!flags['dry-run']) await remove();

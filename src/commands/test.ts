@@ -8,6 +8,7 @@ import { settingFlags, typedSettings } from '../cli/setting-flags.ts';
 import { systemNotes } from '../cli/system-notes.ts';
 import { resolveWithFile } from '../config/resolve.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
+import type { Plan } from '../core/plan.ts';
 import { summaries } from './summaries.ts';
 
 export class Test extends DspCommand {
@@ -64,7 +65,9 @@ export class Test extends DspCommand {
     const plans = plansOf(config, definitions, resolved.given);
     if (!flags.quiet) say(systemNotes([config], definitions));
     if (flags['dry-run']) {
-      printJson(plans.next().value);
+      const plan = plans.next().value as Plan;
+      (await import('../cli/announce.ts')).announce([plan], definitions);
+      printJson(plan);
       return exitStatus.valid;
     }
     const checkDeterminism = flags['check-determinism'];

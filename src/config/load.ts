@@ -26,6 +26,7 @@ export interface LoadedConfig {
   /** Its definitions, not checked yet. */
   readonly systems: unknown;
   readonly workloads: unknown;
+  readonly nemeses?: unknown;
 }
 
 /**
@@ -105,8 +106,8 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       `${name} has no configuration object as its default export`,
       'export default defineConfig({ nodes: 5 })',
     );
-  const { systems, workloads, ...settings } = values;
-  return { name, path: file, values: settings, systems, workloads };
+  const { systems, workloads, nemeses, ...settings } = values;
+  return { name, path: file, values: settings, systems, workloads, nemeses };
 }
 
 /**

@@ -20,6 +20,13 @@ export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
 export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
   system.roles[roleOf(topology, node)!.name]!;
 
+/** Whether some of its nodes already run. */
+export const hasExternalRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).some(({ external }) => external !== undefined);
+
+export const startsNoNode = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).every(({ external }) => external !== undefined);
+
 export const readyMadeRoles = ({ roles }: Pick<System, 'roles'>): readonly string[] =>
   Object.keys(roles).filter((name) => roles[name]!.readyMade);
 

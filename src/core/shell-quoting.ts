@@ -7,3 +7,5 @@ export const quoted = (text: string): string =>
 /** Whether the text is one line of words as `quoted` writes them, so that a shell runs no more. */
 export const isPlainCommand = (text: string): boolean =>
   /^[\w ./:=,@%+-]*$/.test(text.replaceAll(/'[^'\p{Cc}]*'|\\'/gu, ''));
+
+export const commandLine = (words: readonly string[]): string => words.map(quoted).join(' ');

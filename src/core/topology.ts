@@ -19,6 +19,8 @@ export interface PlannedRole {
    * `hasPeers` does not show that: by default, stateless instances can reach each other too.
    */
   readonly replicated?: true;
+  /** Its nodes already run. Their own connections do not pass through dsp, so have no links. */
+  readonly external?: true;
   /** Its definition has `next`. */
   readonly upgradable?: true;
   readonly servesClients: boolean;
@@ -40,6 +42,8 @@ export interface Topology {
 
 export interface RoleNodes extends Omit<PlannedRole, 'count'> {
   readonly nodes: readonly NodeId[];
+  /** In the view of one nemesis: why it cannot strike this role, which allows other faults. */
+  readonly why?: string;
 }
 
 /** The fields of a plan that decide its topology. Without roles, the nodes are n1 … nN. */
@@ -62,7 +66,8 @@ export function topologyOf({ nodes: size, roles: planned, firstNode }: Sized): T
   })) ?? [{ ...alike, nodes: nodeIds(size, firstNode) }];
   const placed = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
   const receivers = placed.filter(({ role }) => role.listens);
-  const between = placed.flatMap((from) =>
+  const senders = placed.filter(({ role }) => role.external !== true);
+  const between = senders.flatMap((from) =>
     receivers
       .filter((to) => to !== from && (to.role !== from.role || to.role.hasPeers))
       .map((to) => ({ from: from.id, to: to.id })),

@@ -23,6 +23,15 @@ export const isTexts = (value: unknown): value is Readonly<Record<string, string
   !Array.isArray(value) &&
   Object.values(value).every((text) => typeof text === 'string');
 
+/** Program and arguments. */
+export const isCommand = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && isText(value[0]) && value.every((word) => typeof word === 'string');
+
+export const timeoutSeconds = is(
+  'a number of seconds above 0, up to 3600',
+  (value) => typeof value === 'number' && value > 0 && value <= 3600,
+).optional();
+
 export const text = (expected: string) => is<string>(expected, isText).optional();
 export const func = (expected: string) => is(expected, isFunction);
 
@@ -30,7 +39,7 @@ export const func = (expected: string) => is(expected, isFunction);
 export function checkDefinition(
   schema: z.ZodObject,
   place: string,
-  kind: 'system' | 'role' | 'workload' | 'workload with actions',
+  kind: 'system' | 'role' | 'workload' | 'workload with actions' | 'nemesis',
   value: unknown,
 ): void {
   const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0];

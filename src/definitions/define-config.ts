@@ -4,16 +4,19 @@
  */
 import type { SettingsInput } from '../config/schema.ts';
 import type { ActionsDefinition } from './actions/define-actions.ts';
+import type { NemesisDefinition } from './define-nemesis.ts';
 import type { RolesDefinition } from './define-role.ts';
 import type { SystemDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 
-/** Every setting is optional. User-defined systems and workloads are listed by name. */
+/** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
 export interface Config extends SettingsInput {
   /** Their names are valid values of `system`. */
   readonly systems?: Readonly<Record<string, SystemDefinition | RolesDefinition>>;
   /** Their names are valid values of `workload`. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
+  /** Their names are valid values of `nemesis`. */
+  readonly nemeses?: Readonly<Record<string, NemesisDefinition>>;
 }
 
 /** Adds types to the configuration in a `dsp.config.ts`. It is checked when it is loaded. */

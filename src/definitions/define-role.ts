@@ -1,5 +1,6 @@
 /** A role of a system: one program with its nodes, such as a service or its database. */
 import type { ComposeSource } from '../compose/project.ts';
+import type { NodeCommandName } from '../core/seams/external.ts';
 import type {
   ContainerSettings,
   ImageBuild,
@@ -66,6 +67,19 @@ export interface RoleDefinition<
   /** Absent for a worker or a job, which no node connects to. */
   readonly ports?: Ports<Port>;
   /**
+   * Nodes that already run, by name: `{ n1: '10.0.0.1', n2: 'db2.test:2379' }`. dsp does not start
+   * them, and leaves them running. The default port is `ports.client`.
+   */
+  readonly addresses?: Readonly<Record<string, string>>;
+  /** For `addresses`: program and arguments that do this to a node. Each needs its opposite. */
+  readonly commands?: {
+    readonly [Name in NodeCommandName]?:
+      | readonly string[]
+      | ((node: TargetNode) => readonly string[]);
+  };
+  /** The time for each of `commands`, and then again for its effect [30]. */
+  readonly commandTimeoutSeconds?: number;
+  /**
    * The number of its nodes [1]; `'nodes'` follows `--nodes`. One node has the role's name, several
    * are `api-1`, `api-2`. A list gives each node a name.
    */
@@ -97,6 +111,12 @@ export interface RoleDefinition<
   url?(address: Address): string;
 }
 
+/** A node that a command or a user's nemesis strikes, with its own address and not a link's. */
+export interface TargetNode extends Address {
+  readonly id: string;
+  readonly role: string;
+}
+
 /** What differs in another version of a server; its environment is added to the server's own. */
 export type NextVersion<Option extends string = string> = Pick<
   ServerDefinition<Option>,
@@ -112,6 +132,11 @@ export interface RolesDefinition<
   readonly compose?: ComposeSource;
   /** Beside `compose`, these change single fields of its roles, or add roles. */
   readonly roles?: Readonly<Record<string, RoleDefinition<Option>>>;
+  /**
+   * With `addresses`, keys get a prefix for each run [true]. False says that `setUp` or a job
+   * removes the data of earlier runs.
+   */
+  readonly keyPrefix?: boolean;
   /** The roles that clients use [those with ports on which no other role depends]. */
   readonly clients?: string | readonly string[];
   /** Opens a client's session with one node [the session is the node's address]. */

@@ -1,4 +1,4 @@
-/** Checks the systems and workloads that a configuration file defines. */
+/** Checks the systems, workloads and nemeses that a configuration file defines. */
 import { dirname } from 'node:path';
 import type { LoadedConfig } from '../config/load.ts';
 import { usageError } from '../core/errors.ts';
@@ -8,6 +8,8 @@ import type { Workload } from '../core/seams/workload.ts';
 import { hasActions } from './actions/define-actions.ts';
 import { checkActions } from './actions/schema.ts';
 import { actionsWorkloadFrom } from './actions/workload.ts';
+import type { NemesisDefinition } from './define-nemesis.ts';
+import { checkedNemesis } from './nemesis-schema.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
 import { checkedWorkload } from './workload-schema.ts';
@@ -40,6 +42,28 @@ export const workloadsIn = (
     return workloadFrom(place, name, systemOf(definition), definition);
   });
 
+export interface DefinedNemesis {
+  /** Identifies the definition in messages: `dsp.config.ts: nemeses.isolate`. */
+  readonly place: string;
+  readonly name: string;
+  /** The name of the only system that it runs on. */
+  readonly system: string | undefined;
+  readonly definition: NemesisDefinition;
+}
+
+/** Throws a usage error that names the file and the field. */
+export const nemesesIn = (
+  file: LoadedConfig | undefined,
+  taken: readonly string[],
+): Readonly<Record<string, DefinedNemesis>> =>
+  defined(file, 'nemeses', taken, (place, name, value) => {
+    // A dot separates the family from the rest of an option's name.
+    if (name.includes('.')) throw usageError(`${place} must have a name without dots`);
+    const definition = checkedNemesis(place, value);
+    const system = definition.system && nameOfSystem(place, file, definition.system);
+    return { place, name, system, definition };
+  });
+
 function nameOfSystem(place: string, file: LoadedConfig | undefined, system: object): string {
   const named = Object.entries(file?.systems ?? {}).find(([, each]) => each === system);
   if (named !== undefined) return named[0];
@@ -51,11 +75,16 @@ const nameForm = /^[a-z0-9]([a-z0-9._-]{0,40}[a-z0-9])?$/;
 
 function defined<T>(
   file: LoadedConfig | undefined,
-  section: 'systems' | 'workloads',
+  section: 'systems' | 'workloads' | 'nemeses',
   taken: readonly string[],
   make: (place: string, name: string, value: unknown) => T,
 ): Readonly<Record<string, T>> {
   const { name: fileName = '', [section]: values = {} } = file ?? {};
+  if (section === 'nemeses' && Array.isArray(values))
+    throw usageError(
+      `${fileName}: nemeses defines custom faults, and must be an object of them by their names`,
+      "nemesis: ['kill'] selects the faults of a run",
+    );
   if (typeof values !== 'object' || values === null || Array.isArray(values))
     throw usageError(
       `${fileName}: ${section} must be an object of ${section} by their names`,

@@ -49,15 +49,17 @@ export function plannedRoles(
 }
 
 function plannedRole(name: string, role: RoleDefinition, servesClients: boolean): PlannedRole {
-  const { count = 1, ports, faults = true, job = false } = role;
+  const { addresses, ports, faults = true, job = false } = role;
+  const count = addresses ? Object.keys(addresses) : (role.count ?? 1);
   const [listens, hasPeers] = [ports !== undefined, ports?.peers?.length !== 0];
   const isReplicated = hasPeers && (ports?.peers !== undefined || role.status !== undefined);
   return {
     name,
     count,
     listens,
-    hasPeers,
+    hasPeers: hasPeers && addresses === undefined,
     ...(isReplicated && { replicated: true }),
+    ...(addresses && { external: true }),
     ...(role.next !== undefined && { upgradable: true }),
     servesClients,
     faults: faults === true,

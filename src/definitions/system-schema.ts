@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { callNames } from '../../workloads/registry.ts';
 import { usageError } from '../core/errors.ts';
+import { nodeCommandNames } from '../core/seams/external.ts';
 import { isStopSignal, stopSignals } from '../core/stop-signal.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
 import { calmSchema } from './calm.ts';
@@ -9,23 +10,22 @@ import {
   checkDefinition,
   func,
   is,
+  isCommand,
   isFunction,
   isText,
   isTexts,
   text,
+  timeoutSeconds,
 } from './check-definition.ts';
 import type { RoleDefinition, RolesDefinition } from './define-role.ts';
 import type { SystemDefinition } from './define-system.ts';
+import { checkExternalRole } from './external-role.ts';
 
 const isPort = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
 
 const isNodeCount = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100;
-
-/** Program and arguments. */
-export const isCommand = (value: unknown): value is readonly string[] =>
-  Array.isArray(value) && isText(value[0]) && value.every((word) => typeof word === 'string');
 
 const isChoice = (value: unknown): boolean => choice.safeParse(value).success;
 const values = z.array(z.string()).min(1);
@@ -171,6 +171,7 @@ const rolesSchema = z.strictObject(
       (value) => isText(value) || isSomeNames(value),
     ).optional(),
     connect: connect.optional(),
+    keyPrefix: flag,
   },
   notASystem,
 );
@@ -178,6 +179,16 @@ const rolesSchema = z.strictObject(
 const roleSchema = z.strictObject(
   {
     ...server,
+    addresses: is(
+      "an object of 1 to 100 addresses by the nodes' names: { n1: '10.0.0.1' }",
+      (value) => isTexts(value) && isNodeCount(Object.keys(value).length),
+    ).optional(),
+    commands: z
+      .strictObject(Object.fromEntries(nodeCommandNames.map((name) => [name, version.command])), {
+        error: 'an object of commands: { kill, start, pause, resume }',
+      })
+      .optional(),
+    commandTimeoutSeconds: timeoutSeconds,
     ports: ports.optional(),
     count: is(
       "a whole number from 1 to 100, 'nodes', or a list of names",
@@ -226,6 +237,8 @@ export const hasRoles = (value: unknown): value is RolesDefinition =>
  */
 export function checkedSystem(place: string, value: unknown): SystemDefinition | RolesDefinition {
   if (!hasRoles(value)) {
+    if (isObject(value) && 'addresses' in value)
+      throw usageError(`${place}.addresses belongs to a role`, 'roles: { db: { addresses, … } }');
     const offersCalls = !isObject(value) || 'offers' in value;
     checkDefinition(offersCalls ? schema : schemaForActions, place, 'system', value);
     checkServer(place, value as SystemDefinition);
@@ -241,6 +254,7 @@ export function checkedSystem(place: string, value: unknown): SystemDefinition |
 /** Throws like `checkedSystem`. */
 export function checkedRole(place: string, value: unknown): void {
   checkRoleFields(place, value);
+  checkExternalRole(place, value as RoleDefinition);
   checkServer(place, value as RoleDefinition);
 }
 
@@ -248,8 +262,9 @@ export function checkedRole(place: string, value: unknown): void {
 export const checkRoleFields = (place: string, value: unknown): void =>
   checkDefinition(roleSchema, place, 'role', value);
 
-function checkServer(place: string, { image, command, build, ports: given }: RoleDefinition): void {
-  if ((image ?? command ?? build) === undefined)
+function checkServer(place: string, role: RoleDefinition): void {
+  const { image, command, build, addresses, ports: given } = role;
+  if ((image ?? command ?? build ?? addresses) === undefined)
     throw usageError(
       `${place} must have an image, a command or both`,
       'a command runs on this host, an image in containers',

@@ -8,12 +8,13 @@ import type { ProbeScript, System } from '../core/seams/system.ts';
 import { soleRole } from '../core/topology.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
 import { calmFrom } from './calm.ts';
-import { isTexts } from './check-definition.ts';
+import { isCommand, isTexts } from './check-definition.ts';
 import type { NextVersion, RoleDefinition, RolesDefinition } from './define-role.ts';
 import type { Probe, SystemDefinition } from './define-system.ts';
+import { externalNodes } from './external-role.ts';
 import { plannedRoles, rolesOf } from './roles.ts';
 import { settledOf, statusOf } from './status.ts';
-import { isCommand, hasRoles } from './system-schema.ts';
+import { hasRoles } from './system-schema.ts';
 
 /** `place` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
 export function systemFrom(
@@ -77,17 +78,21 @@ function rolesFrom(
   definition: SystemDefinition | RolesDefinition,
   surroundings: Surroundings | undefined,
   folder: string,
-): Pick<System, 'roles' | 'plannedRoles' | 'notes'> {
+): Pick<System, 'roles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
   if (!hasRoles(definition))
     return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
   const { roles: defined, notes } = rolesOf(place, definition, folder);
-  const roles = Object.entries(defined).map(
-    ([name, role]) => [name, roleFrom(`${place}.roles.${name}`, role, surroundings)] as const,
-  );
+  const roles = Object.entries(defined).map(([name, given]): [string, Role] => {
+    const field = `${place}.roles.${name}`;
+    const role = roleFrom(field, given, surroundings);
+    if (given.addresses === undefined) return [name, role];
+    const external = externalNodes(field, name, given);
+    return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];
+  });
   return {
     roles: Object.fromEntries(roles),
     plannedRoles: plannedRoles(place, defined, definition.clients),
-    ...present({ notes }),
+    ...present({ notes, keyPrefix: definition.keyPrefix }),
   };
 }
 

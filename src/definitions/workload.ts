@@ -49,6 +49,7 @@ export function workloadFrom(
 
     trial: trialFrom({ ...definition, operation, ...checkedTrial(place, definition) }),
     trialsMayBlock: true,
+    ...(keyed ? {} : { namesItsKeys: true }),
     // The operations of dsp's checkers have a known meaning, which has no such refusals.
     ...(checks.some(isOwnChecker) ? { refusalsMayLast: true } : {}),
 
@@ -59,9 +60,13 @@ export function workloadFrom(
     },
 
     client:
-      (_, session) =>
+      (_, session, context) =>
       async ({ f, key, value }, signal) =>
-        definition.perform(session, { f, value, key: String(key ?? '') }, signal),
+        definition.perform(
+          session,
+          { f, value, key: `${context?.keyPrefix ?? ''}${key ?? ''}` },
+          signal,
+        ),
 
     ...checksOf(name, checks),
   };

@@ -10,22 +10,25 @@ import {
   missingCapabilities,
   type NodeKind,
 } from '../runtimes/capabilities.ts';
+import { unreachable } from './external/reach.ts';
 
 /**
  * The fault families that the runtime supports for nodes of this kind and, if a system is given,
  * that can affect it. Empty for an unknown runtime. Faults of the clocks and disks of real servers
- * are left out, because some hosts and some servers do not allow them.
+ * are left out, because some hosts and some servers do not allow them. `custom` are a user's
+ * nemeses, which need real nodes.
  */
 export function familiesOf(
   runtime: string,
   kind: NodeKind,
   system?: System,
   workload?: Workload,
+  custom: readonly Nemesis[] = [],
 ): string[] {
   const entry = Object.hasOwn(runtimeTraits, runtime)
     ? runtimeTraits[runtime as keyof typeof runtimeTraits]
     : undefined;
-  return Object.values<Nemesis>(nemeses)
+  return [...Object.values<Nemesis>(nemeses), ...(entry?.isVirtual ? [] : custom)]
     .filter(
       (nemesis) =>
         entry !== undefined &&
@@ -34,7 +37,8 @@ export function familiesOf(
         (kind === 'server' || nemesis.isForServers !== true) &&
         suitsWorkload(nemesis, workload) &&
         (nemesis.needsFailpoints !== true || system === undefined || system.failpoints === true) &&
-        (system === undefined || whyUseless(nemesis, system) === undefined),
+        (system === undefined ||
+          (unreachable(nemesis, system) ?? whyUseless(nemesis, system)) === undefined),
     )
     .map(({ family }) => family);
 }
@@ -58,5 +62,5 @@ export function whyUseless(
     : `${family} needs ${missing.join(', ')}, which ${name} does not offer`;
 }
 
-const mayElect = ({ replicated, faults, count }: PlannedRole): boolean =>
-  replicated === true && faults && count !== 1;
+const mayElect = ({ replicated, external, faults, count }: PlannedRole): boolean =>
+  replicated === true && external !== true && faults && count !== 1;

@@ -3,8 +3,10 @@
  * recorded.
  */
 import type { CalmBounds } from '../core/calm.ts';
+import { environmentError } from '../core/errors.ts';
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import { hasExternalRoles } from '../core/roles.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
 import type { Capability, Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
 import { topologyOf } from '../core/topology.ts';
@@ -16,7 +18,8 @@ import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
 import { calmBoundsOf } from './calm-cluster.ts';
 import { watchHost } from './host-lateness.ts';
-import { isBuiltIn } from './definitions.ts';
+import { hasBuiltInClients } from './definitions.ts';
+import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter.ts';
 import { linksOpen } from './open-links.ts';
 import { runPhases, type Stage } from './phases.ts';
@@ -64,7 +67,7 @@ export async function liveRun(
 ): Promise<void> {
   const { onStart, program, signal, stopNow } = rest;
   const { seed, bugs, options, images, readyTimeoutMs, statusTimeoutMs } = plan;
-  const { system, ofUser } = isBuiltIn(plan)
+  const { system, ofUser } = hasBuiltInClients(plan)
     ? { system: cast.system }
     : userSystem({ ...cast.system, ...(program && { connect: program.connect }) }, say);
   const topology = topologyOf(plan);
@@ -86,7 +89,7 @@ export async function liveRun(
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
   if (plan.roles !== undefined)
     await prepareRoles(spec, { runtime: runtime.name as RuntimeName, options, signal });
-  await using cluster = await runtime.start(spec, signal);
+  await using cluster = await startWithLedger(spec, { plan, cast, runtime, say, signal });
   loadWatch?.prepare();
   say(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
   if (cluster.network !== undefined) say(cluster.network);
@@ -144,6 +147,19 @@ async function setUp(
   const signal = AbortSignal.any([untilLost, died.signal]);
   await setUpSystem(cluster, spec, signal);
   const unsettled = await settle(cluster, system, boundSeconds, signal);
+  if (unsettled !== undefined && hasExternalRoles(system)) throw unhealthy(system.name, unsettled);
   await linksOpen(cluster, readyTimeoutMs, signal);
   return unsettled;
+}
+
+/** The state in which dsp finds a running cluster may have any cause, so it is not judged. */
+function unhealthy(system: string, { leaders, silent }: Unsettled): Error {
+  const states = [
+    ...Object.entries(leaders).map(([node, leader]) => `${node} names ${leader ?? 'no leader'}`),
+    ...silent.map((node) => `${node} gives no status`),
+  ];
+  return environmentError(
+    `${system} has not settled before any fault: ${states.join(', ')}`,
+    'a running cluster must be healthy at the start; status and settled say what that means',
+  );
 }

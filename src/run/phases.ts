@@ -147,6 +147,8 @@ async function loadAndAfter(run: Running): Promise<void> {
     cluster.onLoad?.(false);
     await phase(run, 'heal', healGenerator(cast.nemeses), stopNow);
   }
+  // Recovery is the system's task only once the user's commands have done theirs.
+  await cluster.ledger?.undoAll();
   if (!signal.aborted && plan.schedule?.calm !== false) {
     const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
     await recover(run);

@@ -5,7 +5,6 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../checkers/registry.ts';
-import { nemeses as allNemeses } from '../../nemeses/registry.ts';
 import { invariantNamesOf } from '../../nodes/patterns/registry.ts';
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
@@ -23,7 +22,9 @@ import { soleRole } from '../core/topology.ts';
 import { needsConfig } from '../definitions/own-check.ts';
 import { missingCapabilities } from '../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../runtimes/registry.ts';
-import { type Definitions, imagesBeside } from './definitions.ts';
+import { allNemesesOf, type Definitions, imagesBeside } from './definitions.ts';
+import { withinReach } from './external/reach.ts';
+import { refuseForExternal } from './external/refusals.ts';
 import { suitsWorkload, whyUseless } from './families.ts';
 import { faultTargets } from './generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
@@ -70,6 +71,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): Cast {
   refuseForeignImages(plan, definitions);
   refuseForeignBugs(plan, cast.system, definitions);
   refuseMissingCalls(cast, definitions);
+  refuseForExternal(plan, cast);
   refuseUselessNemeses(cast);
   refuseMissingCapabilities(plan, cast);
   refuseBadOptions(plan, cast, definitions);
@@ -82,12 +84,13 @@ type Named = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function castOf(plan: Named, definitions: Definitions): Cast {
+  const system = lookUp('--system', plan.system, definitions.systems);
   return {
-    system: lookUp('--system', plan.system, definitions.systems),
+    system,
     workload: lookUp('--workload', plan.workload, definitions.workloads),
     nemeses: [...new Set(plan.nemeses)]
       .filter((family) => family !== 'none')
-      .map((family) => nemesisOf(family, ['none'])),
+      .map((family) => withinReach(nemesisOf(family, ['none'], definitions), system)),
     runtime: lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes),
   };
 }
@@ -109,8 +112,11 @@ const optionNames = ({ system, workload, nemeses, runtime }: Cast): readonly str
     .concat(loadOptionNames(workload, system));
 
 /** `alsoValid`: words that are accepted in place of a family, for the error's hint. */
-export const nemesisOf = (family: string, alsoValid: readonly string[]): Nemesis =>
-  lookUp<Nemesis>('--nemesis', family, allNemeses, alsoValid);
+export const nemesisOf = (
+  family: string,
+  alsoValid: readonly string[],
+  definitions: Definitions,
+): Nemesis => lookUp('--nemesis', family, allNemesesOf(definitions), alsoValid);
 
 function lookUp<T>(
   flag: string,
@@ -256,10 +262,11 @@ function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): stri
  * which also serves runs with other nemeses and workloads. The system and each nemesis check the
  * values.
  */
-function refuseBadOptions(plan: Plan, cast: Cast, { workloads }: Definitions): void {
+function refuseBadOptions(plan: Plan, cast: Cast, definitions: Definitions): void {
   const { system, workload, nemeses } = cast;
   const { settings = [], options: standing = Object.keys(plan.options) } = plan.given ?? {};
-  const ofOthers = [...Object.values(workloads), ...Object.values<Nemesis>(allNemeses)]
+  const ofOthers = [definitions.workloads, allNemesesOf(definitions)]
+    .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
     .flatMap(({ options }) => Object.keys(options))
     .filter((name) => settings.includes('option') && standing.includes(name));
   const known = [...new Set([...optionNames(cast), ...ofOthers])];

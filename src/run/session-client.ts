@@ -7,6 +7,7 @@ import { type Client, isOperationError, ok } from '../core/seams/client.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import type { Session } from '../core/seams/system.ts';
 import { asUserCode, type ErrorSink } from '../core/user-code.ts';
+import { withKeyPrefix } from './external/key-prefix.ts';
 import { withLargeValues } from './large-values.ts';
 import { valueBytes } from './load-options.ts';
 import type { Cast } from './plan.ts';
@@ -34,7 +35,7 @@ export function sessionClients(parties: Parties): OpenClient {
   const { cluster, system, workload, seed, options, sink, note, failures } = parties;
   const fit = fitOf(workload, system)!;
   const bytes = Number(options[valueBytes] ?? 0);
-  const nodes = cluster.clientAddresses ?? {};
+  const { clientAddresses: nodes = {}, keyPrefix } = cluster;
   const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
   return async (node, name, owner) => {
     let session: Session;
@@ -47,7 +48,8 @@ export function sessionClients(parties: Parties): OpenClient {
     }
     const client = new SessionNode(session, node);
     let onClose: (() => void) | undefined;
-    const checked = checkedCalls(system.name, session, fit.calls);
+    const plain = checkedCalls(system.name, session, fit.calls);
+    const checked = keyPrefix === undefined ? plain : withKeyPrefix(plain, keyPrefix);
     const calls = fit.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
     const performs = workload.client(calls, session, {
       seed,
@@ -55,6 +57,7 @@ export function sessionClients(parties: Parties): OpenClient {
       node,
       nodes,
       note,
+      keyPrefix,
       describeRequests: (requests) => void Object.assign(client, { requests }),
       onClose: (close) => void (onClose = close),
     });

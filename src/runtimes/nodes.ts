@@ -84,7 +84,7 @@ export const nodeFolder = (runFolder: string, node: NodeId): string =>
   join(runFolder, 'nodes', node);
 
 /**
- * All nodes of the spec, not started yet. Disposal kills those that run.
+ * All nodes of the spec, not started yet. Disposal kills those that dsp has started.
  */
 export function launchedNodes(
   spec: ClusterSpec,
@@ -110,7 +110,6 @@ export function launchedNodes(
     readyAt.set(node, hostDate());
     onRestarted?.(node);
   });
-  const { status, lastKnownLeader } = health;
   const launchOnce = withWorkers(spec, launch, checks.clock);
 
   const killNow = async (node: NodeId): Promise<void> => {
@@ -126,7 +125,7 @@ export function launchedNodes(
 
   /** Launches the node. An earlier process of it that still runs is replaced. */
   const start = async (node: NodeId, launchIt: Launch = launchOnce): Promise<RunningNode> => {
-    await killNow(node);
+    if (isOwn(spec, node)) await killNow(node);
     if (closed) throw harnessError(`${node} was to be started after the end of its cluster`);
     const folder = nodeFolder(spec.runFolder, node);
     const before = outputSizes(folder);
@@ -160,10 +159,12 @@ export function launchedNodes(
       return fresh;
     });
     const isWaiting = async () =>
-      isStartingUp(started) && !expectedEnds.has(started) && (await status(node)) === undefined;
+      isStartingUp(started) &&
+      !expectedEnds.has(started) &&
+      (await health.status(node)) === undefined;
     const waiting = hasDependencies
       ? untilReadyOrLater(isWaiting, clock)
-      : ready(startupOf(node, started), status);
+      : ready(startupOf(node, started), health.status);
     await waiting.finally(() => restarting.delete(started));
   };
 
@@ -192,7 +193,7 @@ export function launchedNodes(
     async terminate(node, graceSeconds) {
       const victim = running.get(node);
       if (victim === undefined) return undefined;
-      if (startingUp.has(victim) && (await status(node)) === undefined) return undefined;
+      if (startingUp.has(victim) && (await health.status(node)) === undefined) return undefined;
       // Only the signal takes a turn: other faults may strike during the grace period.
       return inTurn(node, async () => {
         if (killed.has(victim) || (await victim.state()) !== 'running') return undefined;
@@ -206,8 +207,9 @@ export function launchedNodes(
       });
     },
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
-    status,
-    lastKnownLeader,
+    status: health.status,
+    lastKnownLeader: health.lastKnownLeader,
+    address: (node) => running.get(node)!.address,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
@@ -215,7 +217,7 @@ export function launchedNodes(
     whileDead,
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
     async areSettled() {
-      const answers = await Promise.all(ids.map(status));
+      const answers = await Promise.all(ids.map(health.status));
       return areSettled(
         spec,
         ids,
@@ -232,10 +234,12 @@ export function launchedNodes(
     },
     [Symbol.asyncDispose]() {
       closed = true;
-      return allSettled(spec.topology.nodes.map(kill));
+      return allSettled(spec.topology.nodes.filter((node) => isOwn(spec, node)).map(kill));
     },
   };
 }
+
+const isOwn = (spec: ClusterSpec, node: NodeId): boolean => !roleAt(spec, node).external;
 
 /** A listener also learns of the exits before it. */
 function exitLog(): Readonly<{ report: ExitListener; listen: Nodes['onUnexpectedExit'] }> {

@@ -37,6 +37,7 @@ const role = object({
   listens: flag,
   hasPeers: flag,
   replicated: z.literal(true, 'true').exactOptional(),
+  external: z.literal(true, 'true').exactOptional(),
   upgradable: z.literal(true, 'true').exactOptional(),
   servesClients: flag,
   faults: flag,

@@ -45,7 +45,10 @@ export async function runTest(options: RunTestOptions = {}): Promise<TestRun> {
   });
   if (config.repeat !== 1 || config.untilFail)
     throw usageError('runTest makes one run', 'call it again for another, or use dsp campaign');
-  const plan = makePlan(settingsOf(config, given), definitionsWith(file));
+  const definitions = definitionsWith(file);
+  const plan = makePlan(settingsOf(config, given), definitions);
+  const { previewsOf } = await import('../run/external/previews.ts');
+  for (const line of previewsOf([plan], definitions)) process.stderr.write(`${line}\n`);
   await using worker = workers.openWorker({ memoryMegabytes: config.checkMemoryMegabytes });
   const outcome = await worker.run(
     {

@@ -28,6 +28,7 @@ export type Need =
   | 'postgresql'
   | 'python'
   | 'redis'
+  | 'ssh'
   | 'toxiproxy';
 
 /** Whether tests with this need can run. `whyNot` is undefined if nothing is missing. */

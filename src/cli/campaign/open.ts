@@ -19,8 +19,16 @@ import type { Given, Plan } from '../../core/plan.ts';
 import { usesEnv } from '../../core/roles.ts';
 import { writtenGoals } from '../../coverage/written-goals.ts';
 import { settingsThatShow } from '../../run/bug-settings.ts';
-import { type Definitions, definitionsWith } from '../../run/definitions.ts';
+import {
+  type Definitions,
+  definitionsFor,
+  definitionsWith,
+  builtIn,
+} from '../../run/definitions.ts';
+import { hasPreview } from '../../run/external/previews.ts';
+import { checkPlan } from '../../run/plan.ts';
 import { versions } from '../../run/versions.ts';
+import { announce } from '../announce.ts';
 import { wholeNumber } from '../numbers.ts';
 import { say } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
@@ -87,11 +95,22 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     ...(goals.length > 0 && { goals }),
   };
   if (flags['quiet'] !== true) say(systemNotes(plans, definitions));
+  const origin = originFrom(flags, workersFrom(flags, campaign));
+  announceCells(campaign, definitions);
   return {
     campaign,
-    origin: originFrom(flags, workersFrom(flags, campaign)),
+    origin,
     folder: () => createCampaignFolder(config.out, campaign, new Date()),
   };
+}
+
+/** A seed may add other nemeses to those of its cell. */
+function announceCells({ cells }: Campaign, definitions: Definitions): void {
+  const plans = cells.map(({ plan, variation }) => ({
+    ...plan,
+    nemeses: [...plan.nemeses, ...(variation?.nemeses?.flat() ?? [])],
+  }));
+  announce(plans, definitions);
 }
 
 /** Where the code of the user's systems may be. */
@@ -115,6 +134,10 @@ async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<Opene
   const campaign = { ...recorded, cells };
   if (campaign.dsp !== versions().dsp)
     say(`dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`);
+  const shown = cells.map(({ plan }) => plan).filter(hasPreview);
+  const definitions = shown[0] ? await definitionsFor(shown[0], process.cwd()) : builtIn;
+  for (const plan of shown) checkPlan(plan, definitions);
+  announceCells(campaign, definitions);
   return {
     campaign,
     origin: originFrom(flags, workersFrom(flags, campaign)),
@@ -186,8 +209,18 @@ export const variableSettings = (
 const workersMax = 1000;
 
 /** The value of `--workers`, or else the runtime's default. */
-export const workersFrom = (flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number =>
-  workersAsked(flags) ?? workersFor(cells[0]!.plan);
+export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number {
+  const workers = workersAsked(flags) ?? workersFor(cells[0]!.plan);
+  const shared = cells.find(({ plan }) => plan.roles?.some(({ external }) => external));
+  const hasQueue = Boolean(flags['queue'] ?? process.env['DSP_QUEUE']);
+  const flag = hasQueue ? '--queue' : '--workers';
+  if (shared !== undefined && (hasQueue || workers > 1))
+    throw usageError(
+      `${flag}: ${shared.plan.system} has nodes that already run, where parallel runs would meet each other's faults`,
+      `leave ${flag} out`,
+    );
+  return workers;
+}
 
 export function workersAsked(flags: ParsedFlags): number | undefined {
   const asked = text(flags, 'workers');

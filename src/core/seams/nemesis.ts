@@ -10,6 +10,7 @@ import type { Random } from '../random.ts';
 import type { Topology } from '../topology.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
+import type { Address } from './system.ts';
 
 /** The outcome of injecting or healing a fault. The history records `ok`, `fail` or `info`. */
 export interface FaultReport<Evidence = unknown> {
@@ -70,11 +71,21 @@ export interface ClientFaults {
   requestsDuplicated(): number;
 }
 
+/** What only a nemesis of a configuration file has. */
+export interface CustomNemesis {
+  /** The only system that it runs on, and the only role that it strikes. */
+  readonly system?: string;
+  readonly role?: string;
+  /** What it does to the node, as lines for the user. */
+  preview(topology: Topology, node: NodeId, addressOf: (node: NodeId) => Address): string[];
+}
+
 export interface Nemesis {
   /** Names its thread in the history and its value of `--nemesis`: `partition`. */
   readonly family: string;
   readonly description: string;
   readonly needs: readonly Capability[];
+  readonly custom?: CustomNemesis;
   /** It only targets leaders, so it has no effect on a system without any. */
   readonly needsLeader?: true;
   /** It has no effect on a system that has only one version. */

@@ -3,6 +3,7 @@
  * independent of runtimes, which supply the addresses and folders.
  */
 import type { NodeId } from '../ids.ts';
+import type { ExternalNode } from './external.ts';
 import type {
   Address,
   NodeAddress,
@@ -20,6 +21,8 @@ export interface Role extends Program {
    * its `NodeConfig` from the `DSP_NODE` environment variable.
    */
   readonly module?: URL;
+  /** Its nodes by name, if they already run; it then has no image and no command. */
+  readonly external?: Readonly<Record<string, ExternalNode>>;
   /** Another version: what differs from this one. Its environment is added to this one's. */
   readonly next?: Program;
   /** Builds the image, in place of `image`. */

@@ -11,10 +11,12 @@ import type { Topology } from '../topology.ts';
 import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
+import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { MessageCounts, MessageFaults } from './stdio.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
+  Address,
   ClientIdentity,
   NodeAddress,
   NodeAddresses,
@@ -49,6 +51,8 @@ export interface ClusterSpec {
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
   readonly keepDisks: boolean;
+  /** Present if the system has external roles. */
+  readonly ledger?: FaultLedger;
 }
 
 export interface Runtime<Started extends Cluster = Cluster> {
@@ -117,6 +121,10 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly clientAddresses?: NodeAddresses;
   /** Opens a client's session with a node, through the link from the clients to that node. */
   connect(client: ClientIdentity): Promise<Session>;
+  /** Present in a run with external roles or a user's nemeses. */
+  readonly ledger?: FaultLedger;
+  /** Precedes every key of the workload, in a cluster that has the data of earlier runs. */
+  readonly keyPrefix?: string;
   /** Aborts when something that the cluster depends on is lost, such as the container daemon. */
   readonly lost: AbortSignal;
 }
@@ -168,6 +176,8 @@ export interface Nodes {
   state(node: NodeId): Promise<NodeState>;
   /** Asks the node directly, without a link; undefined if it does not answer in time. */
   status(node: NodeId): Promise<NodeStatus | undefined>;
+  /** Where the controller reaches the node, without a link. */
+  readonly address?: (node: NodeId) => Address;
   /** Whether every node answers and the system calls the cluster settled. */
   areSettled(): Promise<boolean>;
   /** The leader of the newest generation that any status has reported; undefined if none has. */

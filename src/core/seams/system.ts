@@ -191,6 +191,8 @@ export interface System<Opened extends Session = Session> {
   readonly stdio?: (context: StdioContext) => StdioSettings;
   /** The number in the name of its first node, if it has no roles [1]. */
   firstNode?(options: Readonly<Record<string, string>>): 0 | 1;
+  /** False: it has external roles, and their data is removed before each run. */
+  readonly keyPrefix?: boolean;
   readonly sessions: SessionProperties;
   /**
    * The longest time without any successful operation while a majority of the nodes is up and

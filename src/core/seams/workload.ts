@@ -38,6 +38,8 @@ export interface ClientContext {
   readonly node: NodeId;
   readonly nodes: NodeAddresses;
   readonly note: NoteMark;
+  /** See `Cluster`. The session's calls add it; a client that uses `own` must do so itself. */
+  readonly keyPrefix?: string | undefined;
   /** `describe` is called when an operation ends, or is abandoned. */
   describeRequests(describe: () => readonly string[]): void;
   onClose(close: () => void): void;
@@ -59,6 +61,8 @@ export interface Workload<Calls extends object = object> {
    * at any time, as connection pools do.
    */
   readonly poolsSessions?: true;
+  /** Its operations have no key that dsp could give a prefix. */
+  readonly namesItsKeys?: true;
   /** It has reads, and any of its writes may be left out. */
   readonly mayOmitWrites?: true;
   /** How to run it on a system that lacks these calls. */

@@ -31,6 +31,7 @@ export function actionsWorkloadFrom(
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,
+    namesItsKeys: true,
     ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
     finalReads: () => nothing,
     client: (_, session, context) => actionsClient(definition, session, context!, surroundings),

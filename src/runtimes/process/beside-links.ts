@@ -24,7 +24,9 @@ export function besideLinks(
         .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
         .map((link) => ({ link, address: places.link(link) })),
     });
-  const listening = topology.roles.filter(({ listens, job }) => listens && !job);
+  const listening = topology.roles.filter(
+    ({ listens, job, external }) => listens && !job && !external,
+  );
   return {
     directlyConnected: () => directlyConnected(hostedNodes(processes)),
     undeclaredPorts: async () => (await Promise.all(listening.map(ofRole))).flat(),

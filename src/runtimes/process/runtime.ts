@@ -6,7 +6,7 @@
 import { mkdirSync } from 'node:fs';
 import type { NodeId } from '../../core/ids.ts';
 import type { Plan } from '../../core/plan.ts';
-import { usesEnv, nameOfRole } from '../../core/roles.ts';
+import { hasExternalRoles, nameOfRole, roleAt, startsNoNode, usesEnv } from '../../core/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
@@ -15,6 +15,8 @@ import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
+import { externalLauncher } from '../external/node.ts';
+import { placesWithExternal } from '../external/places.ts';
 import { atTheirAddresses } from '../health.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
@@ -38,8 +40,9 @@ export function notAProcess(
   system: System,
   { nemeses }: Pick<Plan, 'nemeses'> = { nemeses: [] },
 ): string | undefined {
-  if (usesEnv(system)) return undefined;
-  for (const [role, { command, next }] of Object.entries(system.roles)) {
+  if (usesEnv(system) || startsNoNode(system)) return undefined;
+  for (const [role, { command, next, external }] of Object.entries(system.roles)) {
+    if (external !== undefined) continue;
     const name = nameOfRole(system, role);
     if (nemeses.includes('upgrade') && next && !next.command && !next.environment)
       return `the next version of ${name} has no command or environment, so it runs in containers only`;
@@ -64,7 +67,8 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
     date: hostDate,
     async start(spec, signal) {
       refuseFewFiles(spec.topology.links.length, plan.concurrency ?? 0);
-      return inBestNetwork(spec, plan.network ?? 'auto', (choice) =>
+      const network = hasExternalRoles(spec.system) ? 'host' : (plan.network ?? 'auto');
+      return inBestNetwork(spec, network, (choice) =>
         startCluster(
           spec,
           (resources) => openBackend(spec, plan, choice, resources, signal),
@@ -103,8 +107,10 @@ async function openBackend(
   const disks = resources.use(await disksOfServers(spec, supervisor, places.toxiproxyIn, signal));
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
+  const launchExternal = externalLauncher(spec);
   return {
     async launch(node) {
+      if (roleAt(spec, node).external) return launchExternal(node);
       const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
@@ -138,11 +144,14 @@ const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined 
     : undefined;
 
 function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolean {
+  if (roleAt(spec, node).external) throw new Error(`dsp cannot empty the disk of ${node}`);
   const folder = dataFolderOf(spec, node);
   const hasData = hasFileNewerThan(folder, dataSince(spec, readyAt));
   emptyFolder(folder);
   return hasData;
 }
 
-const placesOnHost = (spec: ClusterSpec): Promise<Places> =>
-  usesEnv(spec.system) ? portsOfOneHost(spec.topology) : loopbackPerNode(spec);
+function placesOnHost(spec: ClusterSpec): Promise<Places> {
+  if (hasExternalRoles(spec.system)) return placesWithExternal(spec);
+  return usesEnv(spec.system) ? portsOfOneHost(spec.topology) : loopbackPerNode(spec);
+}

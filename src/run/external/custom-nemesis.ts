@@ -1,0 +1,124 @@
+/** Converts a checked definition of a user's nemesis into a nemesis of the harness. */
+import { attemptAll } from '../../../nemeses/attempt.ts';
+import { cycle } from '../../../nemeses/cycle.ts';
+import { strikableNodes } from '../../../nemeses/roles.ts';
+import {
+  asksForLeader,
+  drawTargets,
+  resolveTarget,
+  type TargetedFault,
+  targetOption,
+} from '../../../nemeses/targets.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { present } from '../../core/present.ts';
+import type { Random } from '../../core/random.ts';
+import type { FaultReport, Nemesis } from '../../core/seams/nemesis.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { Address } from '../../core/seams/system.ts';
+import { commandLine } from '../../core/shell-quoting.ts';
+import { roleOf, type Topology } from '../../core/topology.ts';
+import type { DefinedNemesis } from '../../definitions/definitions.ts';
+import { commandOfStep, customFault, type Strike } from './custom-fault.ts';
+
+type Drawn = TargetedFault & { readonly seed: string };
+
+export function customNemesis(defined: DefinedNemesis): Nemesis {
+  const { place, name: family, system, definition } = defined;
+  const { description = `a nemesis of ${place.split(':')[0]}`, role, target } = definition;
+  return {
+    family,
+    description,
+    needs: [],
+    options: targetOption(family),
+    custom: {
+      ...present({ system, role }),
+      preview(topology, node, addressOf) {
+        const strike = strikeAt(node, [node], 'preview', topology, addressOf);
+        return (['start', 'stop'] as const).map((which) => {
+          const command = commandOfStep(defined, which, strike);
+          return `${which}: ${command ? commandLine(command) : `the function ${place}.${which}`}`;
+        });
+      },
+    },
+    asksForLeader: (options) => asksForLeader(family, options),
+    generator(context) {
+      const { random, stability, leaderFirst } = context;
+      const options = { ...(target && { [`${family}.target`]: target }), ...context.options };
+      const drawTarget = drawTargets(family, options, context, { leaderFirst });
+      const draw = (drawn: Random, isFirst: boolean): Drawn => ({
+        ...drawTarget(drawn, isFirst),
+        seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
+      });
+      return cycle({ random, stability, draw });
+    },
+    apply: ({ value }, cluster) => apply(defined, value as Drawn, cluster),
+    heal: (cluster) => heal(family, cluster),
+  };
+}
+
+function strikeAt(
+  node: NodeId,
+  targets: readonly NodeId[],
+  seed: string,
+  topology: Topology,
+  addressOf: (node: NodeId) => Address,
+): Strike {
+  const describe = (id: NodeId) => {
+    const { host, port } = addressOf(id);
+    return { id, role: roleOf(topology, id)!.name, host, port };
+  };
+  const others = roleOf(topology, node)!.nodes.filter((each) => !targets.includes(each));
+  return {
+    node: describe(node),
+    targets: targets.map(describe),
+    others: others.map(describe),
+    seed,
+  };
+}
+
+/** A node at which the fault is active beforehand is left out: it would prove nothing. */
+async function apply(
+  defined: DefinedNemesis,
+  drawn: Drawn,
+  cluster: Cluster,
+): Promise<FaultReport> {
+  const { nodes, topology } = cluster;
+  const ledger = cluster.ledger!;
+  const { targets: aimed, evidence: aim } = await resolveTarget(drawn, cluster);
+  // A recorded schedule may name any node.
+  const targets = aimed.filter((node) => strikableNodes(cluster).includes(node));
+  const after: Record<string, string> = {};
+  let why = 'none of its targets was running';
+  const failures = await attemptAll(targets, async (node) => {
+    const isDown = async () => (await nodes.state(node)) !== 'running';
+    if (await isDown()) return;
+    // The state lags: a kill may not be read back yet, and a restarted node may not listen yet.
+    const isDisturbed = async () => (await isDown()) || (await nodes.status(node)) === undefined;
+    const strike = strikeAt(node, targets, drawn.seed, topology, nodes.address!);
+    const fault = { ...customFault(defined, strike, ledger), isDisturbed };
+    if (ledger.state(fault.name) !== undefined || (await ledger.isActiveAlready(fault))) {
+      why = 'verify returned true before start';
+      return;
+    }
+    after[node] = 'unconfirmed';
+    await ledger.inject(fault);
+    after[node] = 'active';
+  });
+  const evidence = { ...aim, custom: true, after, failures };
+  const states = Object.values(after);
+  if (states.length === 0)
+    return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? why } };
+  const isInstalled = failures.length === 0 && states.length === targets.length;
+  return { outcome: isInstalled ? 'installed' : 'indeterminate', evidence };
+}
+
+async function heal(family: string, { ledger, nodes }: Cluster): Promise<FaultReport> {
+  const stateAt = (node: NodeId) => ledger!.state(`${family} of ${node}`);
+  const affected = nodes.ids.filter((node) => stateAt(node) !== undefined);
+  const failures = await attemptAll(affected, (node) => ledger!.undo(`${family} of ${node}`));
+  const after = Object.fromEntries(affected.map((node) => [node, stateAt(node) ?? 'healed']));
+  return {
+    outcome: failures.length === 0 ? 'installed' : 'indeterminate',
+    evidence: { after, failures },
+  };
+}

@@ -1,0 +1,46 @@
+/** What a run may do outside dsp's own processes: the hosts, and the user's commands. */
+import type { NodeId } from '../../core/ids.ts';
+import type { Plan } from '../../core/plan.ts';
+import { hasExternalRoles, roleAt } from '../../core/roles.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Address } from '../../core/seams/system.ts';
+import { commandLine } from '../../core/shell-quoting.ts';
+import { faultNodes, topologyOf } from '../../core/topology.ts';
+import type { Cast } from '../plan.ts';
+import { reachOf } from './reach.ts';
+
+/** Lines for the user; none for a run without external nodes and custom nemeses. */
+export function previewOf(plan: Plan, cast: Pick<Cast, 'system' | 'nemeses'>): string[] {
+  const { system, nemeses } = cast;
+  if (!hasExternalRoles(system) && !nemeses.some(({ custom }) => custom)) return [];
+  const topology = topologyOf(plan);
+  const roleOf = (node: NodeId) => roleAt({ system, topology }, node);
+  const addressOf = (node: NodeId): Address =>
+    roleOf(node).external?.[node] ?? { host: `<${node}>`, port: roleOf(node).ports?.client ?? 0 };
+  const stepsAt = (node: NodeId, nemesis: Nemesis): readonly string[] => {
+    const { family, needs, custom } = nemesis;
+    const commands = roleOf(node).external?.[node]?.commands;
+    if (custom === undefined && commands === undefined) return [];
+    if (!faultNodes(reachOf(nemesis, system, topology, plan.options)).includes(node)) return [];
+    if (custom !== undefined)
+      return custom.preview(topology, node, addressOf).map((step) => `${family}, ${step}`);
+    return [
+      ...(needs.includes('nodes.kill') ? (['kill', 'start'] as const) : []),
+      ...(needs.includes('nodes.pause') ? (['pause', 'resume'] as const) : []),
+    ].map((name) => `${name}: ${commandLine(commands![name]!)}`);
+  };
+  const lines = topology.nodes.flatMap((node) => {
+    const steps = new Set(nemeses.flatMap((nemesis) => stepsAt(node, nemesis)));
+    const external = roleOf(node).external?.[node];
+    if (external === undefined && steps.size === 0) return [];
+    const where = external ? `at ${external.endpoint}` : '(started by dsp)';
+    return [`  ${node} ${where}`].concat(Array.from(steps, (step) => `    ${step}`));
+  });
+  const custom = nemeses.filter((each) => each.custom).map(({ family }) => family);
+  const note = `  ${custom.join(', ')}: shown for a fault with one target; dsp.log has each command that ran`;
+  return [
+    `${system.name}: dsp uses these nodes, and may run these commands`,
+    ...lines,
+    ...(custom.length > 0 ? [note] : []),
+  ];
+}

@@ -1,0 +1,15 @@
+/** The preview of many runs: one for each system, with the nemeses of all its runs. */
+import type { Plan } from '../../core/plan.ts';
+import { type Definitions, hasCustomNemeses } from '../definitions.ts';
+import { castOf } from '../plan.ts';
+import { previewOf } from './preview.ts';
+
+/** Known without the configuration. */
+export const hasPreview = (plan: Plan): boolean =>
+  plan.roles?.some(({ external }) => external) === true || hasCustomNemeses(plan);
+
+export const previewsOf = (plans: readonly Plan[], definitions: Definitions): string[] =>
+  [...Map.groupBy(plans.filter(hasPreview), ({ system }) => system).values()].flatMap((own) => {
+    const plan = { ...own[0]!, nemeses: own.flatMap(({ nemeses }) => nemeses) };
+    return previewOf(plan, castOf(plan, definitions));
+  });

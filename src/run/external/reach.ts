@@ -1,0 +1,107 @@
+/**
+ * Which roles a nemesis can strike. An external role allows only faults of the links that lead to
+ * it, and those for which it has commands; a user's nemesis may name its role. The nemesis then
+ * sees the other roles as if they had `faults: false`.
+ */
+import { type DspError, usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/plan.ts';
+import { hasExternalRoles } from '../../core/roles.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Capability, Cluster } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import { faultNodes, type Topology } from '../../core/topology.ts';
+import { hasHostFaults } from '../../runtimes/capabilities.ts';
+
+interface Obstacle {
+  readonly why: string;
+  readonly hint: string;
+}
+
+const useCustom = 'defineNemesis can inject it with your commands: docs/custom-faults.md';
+
+/** The error for a nemesis that can strike no role of the system; undefined if it can. */
+export function unreachable(nemesis: Nemesis, system: System): DspError | undefined {
+  const { family, custom } = nemesis;
+  const refusal = (why: string, hint?: string) => usageError(`--nemesis: ${family} ${why}`, hint);
+  if (custom?.system !== undefined && custom.system !== system.name)
+    return refusal(`is for the system ${custom.system}`, `--system ${custom.system}`);
+  if (custom?.role !== undefined && !system.plannedRoles?.some(({ name }) => name === custom.role))
+    return refusal(`strikes the role ${custom.role}, which ${system.name} does not have`);
+  if (hasExternalRoles(system) && hasHostFaults(nemesis))
+    return refusal('cannot reach clocks or disks in a system with running nodes', useCustom);
+  const roles = (system.plannedRoles ?? []).filter(({ faults, job }) => faults && !job);
+  const obstacles = roles.map(({ name }) => obstacleAt(name, nemesis, system));
+  if (roles.length === 0 || obstacles.includes(undefined)) return undefined;
+  return refusal(`cannot strike ${system.name}: ${obstacles[0]!.why}`, obstacles[0]!.hint);
+}
+
+/** The nemesis, kept away from the roles that it cannot strike. */
+export function withinReach(nemesis: Nemesis, system: System): Nemesis {
+  if (!hasExternalRoles(system) && nemesis.custom?.role === undefined) return nemesis;
+  const narrow = (cluster: Cluster): Cluster => ({
+    ...cluster,
+    topology: reachOf(nemesis, system, cluster.topology),
+  });
+  return {
+    ...nemesis,
+    generator(context) {
+      const topology = reachOf(nemesis, system, context.topology!, context.options);
+      if (faultNodes(topology).length === 0 && context.nodes.length > 0)
+        throw usageError(`--nemesis: ${topology.roles.find(({ why }) => why)!.why}`);
+      return nemesis.generator({ ...context, topology, nodes: faultNodes(topology) });
+    },
+    apply: (operation, cluster, clients) => nemesis.apply(operation, narrow(cluster), clients),
+    heal: (cluster, clients) => nemesis.heal(narrow(cluster), clients),
+  };
+}
+
+export const reachOf = (
+  nemesis: Nemesis,
+  system: System,
+  topology: Topology,
+  options: Plan['options'] = {},
+): Topology => ({
+  ...topology,
+  roles: topology.roles.map((role) => {
+    const obstacle = role.faults ? obstacleAt(role.name, nemesis, system, options) : undefined;
+    return obstacle === undefined ? role : { ...role, faults: false, why: obstacle.why };
+  }),
+});
+
+function obstacleAt(
+  role: string,
+  { family, needs, needsLeader, custom }: Nemesis,
+  { roles, plannedRoles = [] }: System,
+  options: Plan['options'] = {},
+): Obstacle | undefined {
+  if (custom?.role !== undefined && custom.role !== role)
+    return { why: `${family} strikes only ${custom.role}`, hint: `let ${custom.role} have faults` };
+  const [node] = Object.values(roles[role]?.external ?? {});
+  if (node === undefined) return undefined;
+  const running = (what: string): Obstacle => ({
+    why: `the nodes of ${role} already run, so dsp ${what}`,
+    hint: useCustom,
+  });
+  const cutsOthers = plannedRoles.some(({ external, faults, job }) => !external && faults && !job);
+  if (needs.includes('links.blackhole') && (needsLeader || !cutsOthers))
+    return running('has no links between them to cut');
+  if (family === 'kill' && options['kill.disk'] === 'empty')
+    return running('cannot empty their disks');
+  if (needs.some((need) => ofOwnProcesses.has(need)))
+    return running('does not control their processes and connections');
+  const lacks = (need: Capability, fault: 'kill' | 'pause', undo: string) =>
+    needs.includes(need) && node.commands[fault] === undefined
+      ? {
+          why: `the nodes of ${role} already run, and the role has no ${fault} command`,
+          hint: `add commands: { ${fault}, ${undo} } to the role: docs/running-clusters.md`,
+        }
+      : undefined;
+  return lacks('nodes.kill', 'kill', 'start') ?? lacks('nodes.pause', 'pause', 'resume');
+}
+
+const ofOwnProcesses: ReadonlySet<Capability> = new Set<Capability>([
+  'nodes.terminate',
+  'nodes.upgrade',
+  'links.half-open',
+  'code.failpoints',
+]);

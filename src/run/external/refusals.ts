@@ -1,0 +1,60 @@
+/** Refuses the settings of a plan that cannot work with external nodes or a user's nemeses. */
+import { usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/plan.ts';
+import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
+import { topologyOf } from '../../core/topology.ts';
+import type { Cast } from '../plan.ts';
+import { previewOf } from './preview.ts';
+import { whyNoPrefix } from './key-prefix.ts';
+import { unreachable } from './reach.ts';
+
+export function refuseForExternal(plan: Plan, cast: Cast): void {
+  const { system, workload, nemeses, runtime } = cast;
+  const custom = nemeses.find((nemesis) => nemesis.custom !== undefined);
+  if (custom !== undefined && runtime.isVirtual)
+    throw usageError(
+      `--nemesis: ${custom.family} acts on real nodes, and those of --runtime ${plan.runtime} are simulated`,
+      '--runtime process',
+    );
+  for (const nemesis of nemeses) {
+    const error = unreachable(nemesis, system);
+    if (error !== undefined) throw error;
+  }
+  // Evaluates the commands of custom nemeses, so that a mistake in them shows before the run.
+  previewOf(plan, cast);
+  if (!hasExternalRoles(system)) return;
+  const running = `${system.name} has nodes that already run`;
+  if (plan.runtime !== 'process')
+    throw usageError(`--runtime ${plan.runtime}: ${running}`, '--runtime process');
+  if (plan.network === 'own')
+    throw usageError(`--network own: ${running}, outside any such network`, '--network host');
+  const why = system.keyPrefix === false ? undefined : whyNoPrefix(workload, system);
+  if (why !== undefined)
+    throw usageError(
+      `--workload: ${workload.name} ${why}, so dsp cannot keep it apart from the data of earlier runs`,
+      "remove that data in the system's setUp, and set keyPrefix: false: docs/running-clusters.md",
+    );
+  refusePeerLinks(plan, cast);
+}
+
+/** Options that aim at the links between external nodes would otherwise hit less than they say. */
+function refusePeerLinks(plan: Plan, { system }: Cast): void {
+  const { roles } = topologyOf(plan);
+  const external = roles.filter((role) => role.external);
+  const refuse = (option: string): never => {
+    throw usageError(
+      `option ${option}: dsp has no links between nodes that already run`,
+      'defineNemesis can cut them with your commands: docs/custom-faults.md',
+    );
+  };
+  const peers = external.map(({ name }) => `${name}:peers`);
+  if (startsNoNode(system)) peers.push('peers');
+  for (const family of plan.nemeses) {
+    const words = plan.options[`${family}.target`]?.split(',') ?? [];
+    if (words.some((word) => peers.includes(word))) refuse(`${family}.target`);
+  }
+  const names = new Set<string>(external.flatMap(({ name, nodes }) => [name].concat(nodes)));
+  const groups = plan.options['partition.groups']?.split('/') ?? [];
+  const withExternal = groups.filter((group) => group.split(',').some((n) => names.has(n.trim())));
+  if (withExternal.length > 1 && plan.nemeses.includes('partition')) refuse('partition.groups');
+}

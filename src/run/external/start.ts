@@ -1,0 +1,43 @@
+/** Starts a run's cluster, with a ledger if it has external nodes or a user's nemeses. */
+import type { Plan } from '../../core/plan.ts';
+import { hasExternalRoles } from '../../core/roles.ts';
+import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
+import { openLedger } from '../../runtimes/external/ledger.ts';
+import type { Cast } from '../plan.ts';
+import { newKeyPrefix } from './key-prefix.ts';
+import { previewOf } from './preview.ts';
+
+interface Start {
+  readonly plan: Plan;
+  readonly cast: Cast;
+  readonly runtime: Runtime;
+  readonly say: (line: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Disposal undoes the external faults before it stops anything. */
+export async function startWithLedger(
+  spec: ClusterSpec,
+  { plan, cast, runtime, say, signal }: Start,
+): Promise<Cluster> {
+  const { system, runFolder } = spec;
+  const isExternal = hasExternalRoles(system);
+  if (!isExternal && !cast.nemeses.some(({ custom }) => custom)) return runtime.start(spec, signal);
+  for (const line of previewOf(plan, cast)) say(line);
+  const nodes = Object.values(system.roles).flatMap(({ external = {} }) => Object.values(external));
+  const endpoints = nodes.map(({ endpoint }) => endpoint);
+  await using starting = new AsyncDisposableStack();
+  const ledger = starting.use(openLedger(runFolder, endpoints, say));
+  const cluster = starting.use(await runtime.start({ ...spec, ledger }, signal));
+  starting.defer(() => ledger.undoAll());
+  const keyPrefix = isExternal && system.keyPrefix !== false ? newKeyPrefix() : undefined;
+  if (keyPrefix !== undefined) say(`every key of this run begins with ${keyPrefix}`);
+  const started = starting.move();
+  return {
+    ...cluster,
+    ledger,
+    ...(keyPrefix !== undefined && { keyPrefix }),
+    lost: AbortSignal.any([cluster.lost, ledger.failed]),
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  };
+}

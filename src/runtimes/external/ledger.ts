@@ -1,0 +1,137 @@
+/**
+ * The ledger of a run's external faults. A fault is written to disk before it is applied, and
+ * removed only when it was read back as gone.
+ *
+ * A step that fails, and a fault without effect, end the run at once. An `undo` whose effect does
+ * not come gets another chance after healing: a restarted etcd member, for example, answers nothing
+ * while another nemesis keeps the quorum paused.
+ */
+import { spawnSync } from 'node:child_process';
+import { DspError } from '../../core/errors.ts';
+import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
+import { commandLine } from '../../core/shell-quoting.ts';
+import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
+import { createMutex, type Mutex } from '../../links/mutex.ts';
+import { claimNodes } from '../leftovers/undo-record.ts';
+import { commandRunner } from './command.ts';
+
+interface Entry {
+  readonly fault: ExternalFault;
+  readonly inTurn: Mutex;
+  state: 'active' | 'attempted';
+  hasRunUndo: boolean;
+}
+
+/**
+ * `addresses` are those of the external nodes. Throws if another run uses one of them, or has left
+ * a fault there. Disposal undoes nothing: it leaves the record of what remains.
+ */
+export function openLedger(
+  folder: string,
+  addresses: readonly string[],
+  say: (line: string) => void,
+): FaultLedger & Disposable {
+  const record = claimNodes(folder, addresses);
+  const entries = new Map<string, Entry>();
+  const failed = new AbortController();
+  let ending: Promise<void> | undefined;
+  const save = () => record.save([...entries.values()].map(({ fault }) => pendingOf(fault)));
+  const fail = async (fault: ExternalFault, error: unknown): Promise<never> => {
+    if ((await fault.isDisturbed?.()) !== true) failed.abort(error);
+    throw error;
+  };
+
+  const undo = async (name: string): Promise<void> => {
+    const entry = entries.get(name);
+    await entry?.inTurn(async () => {
+      if (entries.get(name) !== entry) return;
+      const { fault, hasRunUndo } = entry;
+      // The first time it runs in any case: a command without effect may have hit something else.
+      if (!hasRunUndo || (await mayBeActive(fault))) {
+        entry.hasRunUndo = true;
+        await fault.undo().catch(async (error: unknown) => {
+          if (await mayBeActive(fault)) await fail(fault, error);
+        });
+        await readBack(fault, 'undo');
+      }
+      entries.delete(name);
+      save();
+      say(`${name} is undone`);
+    });
+  };
+
+  const onExit = () => undoAtExit([...entries.values()]);
+  process.on('exit', onExit);
+  return {
+    isActiveAlready: (fault) => fault.isActive().catch((error: unknown) => fail(fault, error)),
+    async inject(fault) {
+      if (ending !== undefined || failed.signal.aborted) throw new Error('the run is ending');
+      const entry: Entry = { fault, inTurn: createMutex(), state: 'attempted', hasRunUndo: false };
+      entries.set(fault.name, entry);
+      await entry.inTurn(async () => {
+        try {
+          save();
+          await fault.apply();
+          await readBack(fault, 'apply');
+        } catch (error) {
+          await fail(fault, error);
+        }
+        entry.state = 'active';
+        say(`${fault.name} is active`);
+      });
+    },
+    undo,
+    state: (name) => entries.get(name)?.state,
+    undoAll: () => (ending ??= allSettled([...entries.keys()].map(undo), failed.signal)),
+    run: commandRunner(folder, say),
+    failed: failed.signal,
+    [Symbol.dispose]() {
+      process.off('exit', onExit);
+      record.release();
+    },
+  };
+}
+
+const pendingOf = ({ name, undoneBy }: ExternalFault) => ({
+  name,
+  undo: typeof undoneBy === 'string' ? undoneBy : commandLine(undoneBy),
+});
+
+const mayBeActive = (fault: ExternalFault): Promise<boolean> => fault.isActive().catch(() => true);
+
+const pollMs = 200;
+
+async function readBack(fault: ExternalFault, step: 'apply' | 'undo'): Promise<void> {
+  const deadline = hostClock.now() + fault.timeoutMs * nsPerMs;
+  for (;;) {
+    let lastError: unknown;
+    try {
+      if ((await fault.isActive()) === (step === 'apply')) return;
+    } catch (error) {
+      if (error instanceof DspError && error.code === 'usage') throw error;
+      lastError = error;
+    }
+    if (hostClock.now() > deadline) throw fault.noEffect(step, lastError);
+    await sleep(hostClock, pollMs * nsPerMs);
+  }
+}
+
+/** The failure that ended the run says more than those that followed from it. */
+async function allSettled(steps: readonly Promise<void>[], failed: AbortSignal): Promise<void> {
+  for (const outcome of await Promise.allSettled(steps))
+    if (outcome.status === 'rejected') throw failed.aborted ? failed.reason : outcome.reason;
+}
+
+/**
+ * After an uncaught error or `process.exit()` only synchronous code runs. Nothing can be read back,
+ * so the record stays.
+ */
+function undoAtExit(entries: readonly Entry[]): void {
+  for (const { undoneBy, timeoutMs } of entries.map(({ fault }) => fault))
+    if (typeof undoneBy !== 'string')
+      spawnSync(undoneBy[0]!, undoneBy.slice(1), {
+        stdio: 'ignore',
+        timeout: timeoutMs,
+        killSignal: 'SIGKILL',
+      });
+}

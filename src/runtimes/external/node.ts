@@ -1,0 +1,107 @@
+/**
+ * A node that already runs, behind the interface of one that dsp has started.
+ *
+ * dsp cannot see its process. All it knows is whether the node answers a probe at its own address,
+ * so the node counts as dead or paused from when it stops answering after the command until it
+ * answers again. The user's `ready` and `status` are not asked, because they may also fail on a
+ * live node that has no quorum.
+ */
+import { environmentError } from '../../core/errors.ts';
+import { clientsHost, type NodeId } from '../../core/ids.ts';
+import { addressAt, probeScripts, roleAt } from '../../core/roles.ts';
+import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import { probeLink } from '../../links/probe.ts';
+import type { RunningNode } from '../nodes.ts';
+
+const undoneBy = { kill: 'start', pause: 'resume' } as const;
+type Fault = keyof typeof undoneBy;
+
+const silenceMsMin = 1000;
+
+/** The first launch only checks that the node answers. A later one undoes its kill. */
+export function externalLauncher(spec: ClusterSpec): (id: NodeId) => Promise<RunningNode> {
+  const known = new Set<NodeId>();
+  return async (id) => {
+    const ledger = spec.ledger!;
+    if (known.has(id)) await ledger.undo(nameOf('kill', id));
+    else await refuseSilent(spec, id);
+    known.add(id);
+    return externalNode(spec, id, ledger);
+  };
+}
+
+function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): RunningNode {
+  const { external, ports } = roleAt(spec, id);
+  const { host, port } = external![id]!;
+  const stateOf = (fault: Fault) => ledger.state(nameOf(fault, id));
+  const strike = async (fault: Fault): Promise<void> => {
+    // Silence is evidence only if the node has answered just before.
+    if ((stateOf('kill') ?? stateOf('pause')) !== undefined || (await isSilent(spec, id)))
+      throw new Error(`${id} did not answer before the ${fault}, so it was left alone`);
+    await ledger.inject(faultOf(spec, id, fault, ledger));
+  };
+  return {
+    address: { ...addressAt(host, ports), port },
+    ended: new Promise(() => {}),
+    async state() {
+      if (stateOf('kill') === 'active') return 'dead';
+      return stateOf('pause') === 'active' ? 'paused' : 'running';
+    },
+    kill: () => strike('kill'),
+    pause: () => strike('pause'),
+    resume: () => ledger.undo(nameOf('pause', id)),
+    signal: () => Promise.reject(new Error(`dsp cannot send signals to ${id}`)),
+    output: () => '',
+  };
+}
+
+const nameOf = (fault: Fault, id: NodeId): string => `${fault} of ${id}`;
+
+function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedger): ExternalFault {
+  const node = roleAt(spec, id).external![id]!;
+  const { commands, timeoutMs } = node;
+  const undo = undoneBy[fault];
+  if (commands[fault] === undefined) throw new Error(`${id} has no ${fault} command`);
+  const run = async (name: Fault | typeof undo) =>
+    void (await ledger.run(`the ${name} command of ${id}`, commands[name]!, timeoutMs));
+  const where = `at ${node.endpoint} ${timeoutMs / 1000} s after`;
+  return {
+    name: nameOf(fault, id),
+    timeoutMs,
+    apply: () => run(fault),
+    undo: () => run(undo),
+    undoneBy: commands[undo]!,
+    isActive: () => isSilent(spec, id),
+    noEffect: (step) =>
+      step === 'apply'
+        ? environmentError(
+            `${id} still answers ${where} its ${fault} command`,
+            `check commands.${fault}, and that nothing restarts the node by itself; dsp.log has the output`,
+          )
+        : environmentError(
+            `${id} does not answer ${where} its ${undo} command`,
+            `either commands.${undo} did nothing, or the node cannot come back: see its own log, and dsp.log; commandTimeoutSeconds gives it more time`,
+          ),
+  };
+}
+
+/** One lost probe may be chance. */
+const isSilent = async (spec: ClusterSpec, id: NodeId): Promise<boolean> =>
+  !(await answers(spec, id)) && !(await answers(spec, id));
+
+async function answers(spec: ClusterSpec, id: NodeId): Promise<boolean> {
+  const { host, port } = roleAt(spec, id).external![id]!;
+  const link = { from: clientsHost, to: id } as const;
+  const timeoutMs = Math.max(silenceMsMin, spec.statusTimeoutMs);
+  const { forward } = await probeLink(link, { host, port }, probeScripts(spec)(link), timeoutMs);
+  return forward === 'open';
+}
+
+async function refuseSilent(spec: ClusterSpec, id: NodeId): Promise<void> {
+  if (await isSilent(spec, id))
+    throw environmentError(
+      `${id} does not answer at ${roleAt(spec, id).external![id]!.endpoint}`,
+      "dsp does not start a role with addresses: check that the node runs, and that probe names its port's protocol (docs/running-clusters.md)",
+    );
+}

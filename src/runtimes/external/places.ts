@@ -1,0 +1,67 @@
+/** The addresses of a run with external nodes: links listen on this host, and lead to theirs. */
+import { DspError, environmentError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/roles.ts';
+import type { Address, NodeAddress } from '../../core/seams/system.ts';
+import { freeAddresses } from '../network/loopback.ts';
+import { loopbackPerNode, type Places } from '../network/places.ts';
+
+export const placesWithExternal = (deployment: Deployment): Promise<Places> =>
+  startsNoNode(deployment.system) ? atFreePorts(deployment) : besideStarted(deployment);
+
+/** Where the node serves what its role has at this port; undefined for a node that dsp starts. */
+function upstreamOf(deployment: Deployment, id: NodeId, port: number): Address | undefined {
+  const { external, ports } = roleAt(deployment, id);
+  const node = external?.[id];
+  return node && { host: node.host, port: port === ports!.client ? node.port : port };
+}
+
+/** A node on this host may listen at every address, so its port is not free for a link. */
+async function atFreePorts(deployment: Deployment): Promise<Places> {
+  const portsOf = (node: NodeId) => roleAt(deployment, node).ports!;
+  const { nodes } = deployment.topology;
+  const names = nodes.flatMap((id) => clientPortsOf(portsOf(id)).map((port) => `${id} ${port}`));
+  const [toxiproxy, ...free] = await freeAddresses(names.length + 1);
+  const listen = (node: NodeId, port: number) => free[names.indexOf(`${node} ${port}`)]!;
+  const upstream = (node: NodeId, port: number) => upstreamOf(deployment, node, port)!;
+  const addressBy =
+    (at: typeof listen) =>
+    (node: NodeId): NodeAddress => {
+      const { client, others = {} } = portsOf(node);
+      const named = Object.entries(others).map(([name, port]) => [name, at(node, port)] as const);
+      return { ...at(node, client), others: Object.fromEntries(named) };
+    };
+  return {
+    toxiproxy: toxiproxy!,
+    toxiproxyIn: [],
+    node: addressBy(upstream),
+    nodeIn: (node) => ({ listenHost: addressBy(upstream)(node).host, prefix: [], clientHosts: [] }),
+    client: addressBy(listen),
+    link: ({ to }) => listen(to, portsOf(to).client),
+    proxyAddresses: ({ to }) =>
+      clientPortsOf(portsOf(to)).map((port) => ({
+        listen: listen(to, port),
+        upstream: upstream(to, port),
+      })),
+  };
+}
+
+/** Nodes that dsp starts reach an external one by its name, at the ports of its role. */
+async function besideStarted(deployment: Deployment): Promise<Places> {
+  const places = await loopbackPerNode(deployment).catch((error: unknown) => {
+    if (!(error instanceof DspError) || !error.message.startsWith('port ')) throw error;
+    throw environmentError(
+      error.message,
+      'if a role with addresses listens there, put that port into its addresses, and a free one into ports.client',
+      error,
+    );
+  });
+  return {
+    ...places,
+    proxyAddresses: (link) =>
+      places.proxyAddresses(link).map(({ listen, upstream }) => ({
+        listen,
+        upstream: upstreamOf(deployment, link.to, upstream.port) ?? upstream,
+      })),
+  };
+}

@@ -1,0 +1,105 @@
+/**
+ * Undo records: which external nodes a run uses, and which of its external faults are not undone
+ * yet. They keep two runs away from one cluster, and a run away from a fault that it does not know.
+ * A record is only ever printed; nothing in it is executed.
+ */
+import { randomUUID } from 'node:crypto';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { isGone, thisController } from './controller.ts';
+import { ownFolder, ownFolders } from './own-folder.ts';
+
+export interface UndoRecord {
+  readonly path: string;
+  readonly controller: string;
+  readonly folder: string;
+  /** `host:port` of each external node. */
+  readonly addresses: readonly string[];
+  readonly faults: readonly { readonly name: string; readonly undo: string }[];
+  /** The run is over, though its process may make more runs. */
+  readonly hasEnded: boolean;
+}
+
+interface Claim {
+  save(faults: UndoRecord['faults']): void;
+  /** Removes the record, unless it has faults. */
+  release(): void;
+}
+
+const ending = '.undo.json';
+
+/** Throws an environment error if the nodes are not free. */
+export function claimNodes(folder: string, addresses: readonly string[]): Claim {
+  const path = join(ownFolder(), randomUUID() + ending);
+  const identity = { path, controller: thisController(), folder: resolve(folder), addresses };
+  let record: UndoRecord = { ...identity, faults: [], hasEnded: false };
+  // Written first, so that of two runs that start together at least one sees the other.
+  write(record);
+  removeEmptyRecords();
+  const other = readAll().find(
+    (each) => each.path !== path && each.addresses.some((one) => addresses.includes(one)),
+  );
+  if (other !== undefined) {
+    forget(record);
+    throw refusal(other);
+  }
+  return {
+    save: (faults) => write((record = { ...record, faults })),
+    release: () =>
+      record.faults.length === 0 ? forget(record) : write({ ...record, hasEnded: true }),
+  };
+}
+
+const refusal = (other: UndoRecord): Error =>
+  isOver(other)
+    ? environmentError(
+        `an earlier run has not undone its ${other.faults.map(({ name }) => name).join(', ')} in this cluster`,
+        'dsp clean prints how to undo that; afterwards run dsp clean --undone',
+      )
+    : environmentError(
+        `another run (pid ${Number.parseInt(other.controller, 10)}, ${other.folder}) is testing this cluster`,
+        `each run would meet the other's faults: wait for its end; if it has ended, remove ${other.path}`,
+      );
+
+/** The records of ended runs that have left faults. `alsoOwn` counts this process as ended. */
+export const unfinishedRecords = (alsoOwn = false): UndoRecord[] =>
+  readAll().filter(
+    (record) =>
+      record.faults.length > 0 &&
+      (isOver(record) || (alsoOwn && record.controller === thisController())),
+  );
+
+/** Those of runs that were killed between two faults. */
+export function removeEmptyRecords(): void {
+  for (const record of readAll()) if (record.faults.length === 0 && isOver(record)) forget(record);
+}
+
+export const forget = ({ path }: UndoRecord): void => rmSync(path, { force: true });
+
+/** What the user has to do; empty for no records. */
+export const undoLines = (records: readonly UndoRecord[]): string[] =>
+  records.flatMap(({ folder, faults }) => [
+    `${folder}: these faults may still be active; undo them, then run dsp clean --undone`,
+    ...faults.map(({ name, undo }) => `  ${name}: ${undo}`),
+  ]);
+
+const isOver = ({ hasEnded, controller }: UndoRecord): boolean => hasEnded || isGone(controller);
+
+function write(record: UndoRecord): void {
+  writeFileSync(`${record.path}.tmp`, JSON.stringify(record), { mode: 0o600 });
+  renameSync(`${record.path}.tmp`, record.path);
+}
+
+const readAll = (): UndoRecord[] =>
+  ownFolders()
+    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+    .filter((path) => path.endsWith(ending))
+    .flatMap((path) => {
+      try {
+        return [{ ...(JSON.parse(readFileSync(path, 'utf8')) as UndoRecord), path }];
+      } catch {
+        // Its run has ended in the meantime.
+        return [];
+      }
+    });
