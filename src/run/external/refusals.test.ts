@@ -72,6 +72,7 @@ describe('what cannot work is refused', () => {
     [aimed('kill', { 'kill.target': 'db' }), mixed, 'the role has no kill command'],
     [aimed('slow-link', { 'slow-link.target': 'peers' }), {}, 'no links between nodes'],
     [aimed('partition', { 'partition.groups': 'a,api/b' }), mixed, 'no links between nodes'],
+    [aimed('partition', { 'partition.shape': 'halves' }), mixed, 'no links between nodes'],
     [{ runtime: 'sim' }, {}, '--runtime sim: kv has nodes that already run'],
     [{ runtime: 'docker' }, {}, '--runtime docker: kv has nodes that already run'],
     [{ network: 'own' }, {}, '--network own'],

@@ -1,4 +1,5 @@
 /** Refuses the settings of a plan that cannot work with external nodes or a user's nemeses. */
+import { roleShapeNames, shapeNames } from '../../../nemeses/partition-roles.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
@@ -53,8 +54,15 @@ function refusePeerLinks(plan: Plan, { system }: Cast): void {
     const words = plan.options[`${family}.target`]?.split(',') ?? [];
     if (words.some((word) => peers.includes(word))) refuse(`${family}.target`);
   }
+  if (!plan.nemeses.includes('partition')) return;
+  const betweenRoles = new Set(['one', ...roleShapeNames]);
+  const ofPeers = (shape: string) =>
+    shapeNames.some((each) => each === shape && !betweenRoles.has(each));
+  const startsPeers = roles.some(({ hasPeers, nodes }) => hasPeers && nodes.length > 1);
+  if (!startsPeers && plan.options['partition.shape']?.split(',').some(ofPeers))
+    refuse('partition.shape');
   const names = new Set<string>(external.flatMap(({ name, nodes }) => [name].concat(nodes)));
   const groups = plan.options['partition.groups']?.split('/') ?? [];
   const withExternal = groups.filter((group) => group.split(',').some((n) => names.has(n.trim())));
-  if (withExternal.length > 1 && plan.nemeses.includes('partition')) refuse('partition.groups');
+  if (withExternal.length > 1) refuse('partition.groups');
 }
