@@ -7,17 +7,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
 import type { Policy } from '../campaign/policy.ts';
+import { binFlagOf } from '../core/bin-flag.ts';
 import { describeCluster } from '../core/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
-import { quoted } from '../core/shell-quoting.ts';
 import type { Finding } from '../core/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../gate/terminal.ts';
 import { readJudgedRun } from '../gate/write-gate-files.ts';
 import { announce } from './announce.ts';
 import { runRow, tallyLine } from './closing.ts';
-import { type Definitions, isOfMaelstrom } from '../run/definitions.ts';
+import type { Definitions } from '../run/definitions.ts';
 import { shrinkCommand } from '../run/replay.ts';
 import { refuseFileForResults } from '../store/run-folder.ts';
 import type { RunResult } from '../run/run.ts';
@@ -130,9 +130,6 @@ function tell(
   if (verdict === 'error') say(text);
   else if (!json) print(text);
 }
-
-const binFlagOf = (plan: Plan): string =>
-  isOfMaelstrom(plan) ? ` --bin ${quoted(plan.options['bin'] ?? '')}` : '';
 
 const usualSystem = configSchema.parse({}).system;
 

@@ -1,6 +1,7 @@
 /**
  * Computes the report value of a run from its folder. Pure: the same folder gives the same value.
  */
+import { binFlagOf } from '../core/bin-flag.ts';
 import { describeCluster } from '../core/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
@@ -51,7 +52,7 @@ export function makeReport(run: RunOnDisk): Report {
     },
     replay: textOfLine(verdict.replay),
     recheck: textOfLine(verdict.recheck),
-    shrink: shrinkOf(verdict),
+    shrink: shrinkOf(verdict, plan),
     counts: verdict.counts,
     range,
     phases,
@@ -88,9 +89,11 @@ const rolesOf = (plan: Plan): Report['roles'] =>
     .map(({ name, nodes }) => ({ name, nodes }));
 
 /** Names the folder as the recorded command does, wherever the report is rendered. */
-function shrinkOf({ verdict, recheck }: VerdictFile): string | undefined {
+function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undefined {
   const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
-  return verdict === 'invalid' && shrink !== recheck ? textOfLine(shrink) : undefined;
+  return verdict === 'invalid' && shrink !== recheck
+    ? textOfLine(shrink + binFlagOf(plan))
+    : undefined;
 }
 
 /** From just before the load to the end of the history. */

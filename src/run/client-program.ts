@@ -11,7 +11,7 @@ import type { Cluster, Runtime } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 import { shown } from '../core/shown.ts';
 import { clientNodes, topologyOf } from '../core/topology.ts';
-import { isCommand } from '../definitions/system-schema.ts';
+import { isCommand } from '../definitions/check-definition.ts';
 import { refuseMissingProgram } from '../runtimes/process/find-program.ts';
 import { runFiles } from '../store/run-folder.ts';
 import { type ClientGate, clientGate } from './client-gate.ts';
