@@ -109,6 +109,9 @@ describe('in the simulator', () => {
     expect((await maelstrom(`${flags} --check-determinism`)).stdout).toMatch(
       /^invalid[^]*byte for byte/,
     );
+    expect(readFileSync(join(folder, 'latest/report.html'), 'utf8')).toMatch(
+      /dsp shrink \S+ --bin \S+broadcast\.js/,
+    );
     const refused = await dsp(`replay latest --out ${folder}`);
     expect(refused).toMatchObject({
       exitCode: 64,

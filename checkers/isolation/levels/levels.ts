@@ -17,7 +17,8 @@ export interface Level {
 
 export const levels: Readonly<Record<string, Level>> = {
   'read-uncommitted': {
-    forbids: ['G0', 'duplicate-elements', 'cyclic-versions'],
+    // A dirty read shows another transaction's write, never a value that none has written.
+    forbids: ['G0', 'duplicate-elements', 'cyclic-versions', 'thin-air-read'],
     implies: [],
     decided: true,
   },

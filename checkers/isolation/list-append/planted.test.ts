@@ -33,7 +33,7 @@ const planted: readonly [anomaly: string, not: readonly string[], history: Histo
     ['read-committed'],
     together('ok: append x 1, append x 2', 'ok: append x 3', 'ok: r x [2, 1, 3]'),
   ],
-  ['thin-air-read', ['read-committed'], together('ok: append x 1', 'ok: r x [7]')],
+  ['thin-air-read', ['read-uncommitted'], together('ok: append x 1', 'ok: r x [7]')],
   ['G1a', ['read-committed'], together('fail: append x 1', 'ok: r x [1]')],
   ['G1b', ['read-committed'], together('ok: append x 1, append x 2', 'ok: r x [1]')],
   ['future-read', ['read-committed'], together('ok: r x [1], append x 1')],

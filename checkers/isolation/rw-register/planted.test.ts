@@ -90,6 +90,15 @@ describe('of rw-register', () => {
     expect(await anomaliesOf('rw-register', history)).toEqual([anomaly]);
   });
 
+  test.each([
+    ['invalid', 'ok: r x 101'],
+    ['valid', 'ok: r x 1'],
+  ])('read-uncommitted is %s after a failed write of 1 and "%s"', async (verdict, read) => {
+    const history = together('fail: w x 1', 'ok: w y 1', read);
+    const result = await judged('rw-register', history, { consistency: 'read-uncommitted' });
+    expect(result.verdict.verdict, result.summary).toBe(verdict);
+  });
+
   test('a lost update is found, and the write skew that it is', async () => {
     const history = together('ok: r x null, w x 1', 'ok: r x null, w x 2');
     expect(await anomaliesOf('rw-register', history)).toEqual(['lost-update', 'G2-item']);
