@@ -2,9 +2,23 @@
  * lost-message and duplicate-message: single messages between nodes vanish, or arrive a second
  * time. TCP hides both, so they exist only where dsp passes the messages itself.
  */
+import { clientsHost } from '../src/core/ids.ts';
+import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { MessageFault } from '../src/core/seams/stdio.ts';
 import { cycle } from './cycle.ts';
+import {
+  bothDirections,
+  drawLinkTargets,
+  linkTargetOption,
+  resolveLinks,
+  type TargetedLinks,
+} from './link-targets.ts';
+import { asksForLeader } from './targets.ts';
+
+interface Share extends TargetedLinks {
+  readonly share: number;
+}
 
 const [percentMin, percentMax] = [10, 50];
 
@@ -12,25 +26,36 @@ const messageNemesis = (family: string, fault: MessageFault, does: string): Neme
   family,
   description: `${does.replace('SHARE', `${percentMin} to ${percentMax} % of the messages between nodes`)} (dsp maelstrom)`,
   needs: [`messages.${fault}`],
-  options: {},
-  generator: ({ random, stability }) =>
-    cycle({
-      random,
-      stability,
-      draw: (drawn) => ({ share: drawn.integer(percentMin, percentMax) / 100 }),
-    }),
-  async apply({ value }, { links }) {
-    const messages = links.messages!;
+  options: linkTargetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  generator(context) {
+    const { random, stability, options } = context;
+    const drawTarget = drawLinkTargets(
+      family,
+      { [`${family}.target`]: 'all', ...options },
+      context,
+    );
+    const draw = (drawn: Random): Share => ({
+      share: drawn.integer(percentMin, percentMax) / 100,
+      ...drawTarget(drawn),
+    });
+    return cycle({ random, stability, draw });
+  },
+  async apply({ value }, cluster) {
+    const drawn = value as Share;
+    const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
+    const pairs = links.filter(({ from }) => from !== clientsHost).flatMap(bothDirections);
+    const messages = cluster.links.messages!;
     const before = messages.count(fault);
-    messages.set(fault, (value as { share: number }).share);
+    messages.set(fault, drawn.share, pairs);
     const measure = async (): Promise<FaultEffect> =>
       messages.count(fault) > before
         ? { hit: true }
         : { hit: false, why: 'the nodes sent each other few messages or none' };
-    return { outcome: 'installed', evidence: {}, measure };
+    return { outcome: 'installed', evidence, measure };
   },
   async heal({ links }) {
-    links.messages!.set(fault, 0);
+    links.messages!.set(fault, 0, []);
     return { outcome: 'installed', evidence: { messagesSoFar: links.messages!.count(fault) } };
   },
 });

@@ -2,7 +2,7 @@
  * The seam of nodes that have no ports: they read messages on standard input and write them on
  * standard output, one JSON object a line, and dsp is their network. See `docs/maelstrom.md`.
  */
-import type { NodeId } from '../ids.ts';
+import type { HostPair, NodeId } from '../ids.ts';
 import type { Random } from '../random.ts';
 import type { ReturnType } from './calls.ts';
 
@@ -46,8 +46,8 @@ export type MessageFault = 'lose' | 'duplicate';
 
 /** Faults of single messages between nodes. */
 export interface MessageFaults {
-  /** The chance of each message to be hit, from now on; 0 heals. */
-  set(fault: MessageFault, share: number): void;
+  /** The chance that a message between these pairs is hit, from now on; 0 heals. */
+  set(fault: MessageFault, share: number, pairs: readonly HostPair[]): void;
   /** How many were hit in the run. */
   count(fault: MessageFault): number;
 }

@@ -1,7 +1,7 @@
 /**
  * One node as a process on this host, in its own process group, with its output written to files.
- * Its stdin is a pipe, usually without data. When the pipe closes, the controller has ended, and one of
- * dsp's own nodes then exits by itself.
+ * Its stdin is a pipe, usually without data. When the pipe closes, the controller has ended, and
+ * one of dsp's own nodes then exits by itself.
  */
 import { closeSync, createWriteStream, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /** The faults of a network of messages, as the runtime seam's `Links`, and what they do to one. */
-import { clientsHost, type HostId, type HostPair, type Link, linkName } from '../../core/ids.ts';
+import { type HostId, type HostPair, type Link, linkName } from '../../core/ids.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind, Links } from '../../core/seams/runtime.ts';
 import type { MessageFault } from '../../core/seams/stdio.ts';
@@ -15,7 +15,7 @@ const duplicateMsMax = 1000;
 
 export function networkFaults(all: readonly Link[], random: Random): NetworkFaults {
   const installed = new Map<string, Map<LinkFaultKind, LinkFault>>();
-  const shares: Record<MessageFault, number> = { lose: 0, duplicate: 0 };
+  const active = new Map<MessageFault, { share: number; pairs: ReadonlySet<string> }>();
   const counts: Record<MessageFault, number> = { lose: 0, duplicate: 0 };
   /** Undefined if the link is cut. */
   const delayMsOf = (pair: HostPair): number | undefined => {
@@ -26,8 +26,10 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
       ? delay.latencyMs + delay.jitterMs * (2 * random.fraction() - 1)
       : 0;
   };
-  const hits = (fault: MessageFault): boolean =>
-    shares[fault] > 0 && random.chance(shares[fault]) && ++counts[fault] > 0;
+  const hits = (fault: MessageFault, pair: HostPair): boolean => {
+    const { share = 0, pairs } = active.get(fault) ?? {};
+    return pairs?.has(linkName(pair)) === true && random.chance(share) && ++counts[fault] > 0;
+  };
   const heal = (name: string, kinds?: readonly LinkFaultKind[]): void => {
     for (const kind of kinds ?? []) installed.get(name)?.delete(kind);
     if (kinds === undefined || installed.get(name)?.size === 0) installed.delete(name);
@@ -36,9 +38,8 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
     delaysMsOf(from, to) {
       const delayMs = delayMsOf({ from, to });
       if (delayMs === undefined) return [];
-      if (from === clientsHost || to === clientsHost || from === to) return [delayMs];
-      if (hits('lose')) return [];
-      return hits('duplicate')
+      if (hits('lose', { from, to })) return [];
+      return hits('duplicate', { from, to })
         ? [delayMs, delayMs + duplicateMsMax * random.fraction() ** 2]
         : [delayMs];
     },
@@ -62,7 +63,8 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
       // Nodes have no way around this network, so one that keeps silent has withstood the fault.
       wasUsed: async () => true,
       messages: {
-        set: (fault, share) => void (shares[fault] = share),
+        set: (fault, share, pairs) =>
+          void active.set(fault, { share, pairs: new Set(pairs.map(linkName)) }),
         count: (fault) => counts[fault],
       },
     },
