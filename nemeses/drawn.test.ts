@@ -30,12 +30,14 @@ describe.each(all)('%s', (family, nemesis) => {
 });
 
 describe.each(aimed)('the targets of %s', (family, nemesis) => {
-  test('are all drawn where nothing is said', () => {
+  test('are the default ones without the option', () => {
     const seen = new Set(drawn(nemesis).map(({ target }) => target));
     const names: readonly string[] = /-link$|^lost-reply$|^late-message$/.test(family)
       ? linkTargetNames
       : targetNames;
-    expect([...seen].toSorted()).toEqual(names.toSorted());
+    // These never hit a client's link, and are mild enough for all others at once.
+    const isOfMessages = family === 'lost-message' || family === 'duplicate-message';
+    expect([...seen].toSorted()).toEqual(isOfMessages ? ['all'] : names.toSorted());
   });
 
   test('are those that the option names', () => {
