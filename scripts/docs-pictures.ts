@@ -3,12 +3,13 @@
  * It makes a simulated run with a planted bug, shrinks it, and photographs parts of the reports in
  * a headless Chromium. Seeds are fixed, so the pictures change only when runs or reports do.
  */
-import { mkdtemp, rm, symlink } from 'node:fs/promises';
+import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium } from 'playwright-core';
+import { filesIn } from '../test/support/document.ts';
 import { installShop } from '../test/support/shop.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -37,6 +38,12 @@ await dsp(
   `test --runtime sim ${race} --no-shrink --quiet --out ${scratch}/sql`,
   join(root, 'examples/services/lost-update'),
 );
+const checkout = join(scratch, 'checkout');
+await cp(join(root, 'examples/checkout'), checkout, { recursive: true });
+await writeFile(join(checkout, 'dsp.config.mts'), filesIn('docs/tutorial.md')('dsp.config.mts'));
+await symlink(join(root, 'examples/services/node_modules'), join(checkout, 'node_modules'));
+await dsp('test --runtime sim --nemesis lost-reply --time-limit 4 --seed 1 --no-shrink', checkout);
+await dsp('shrink latest', checkout);
 
 const pictures: readonly (readonly [name: string, report: string, part: string])[] = [
   ['stale-read', 'run/latest/report.html', '.counterexample'],
@@ -45,6 +52,7 @@ const pictures: readonly (readonly [name: string, report: string, part: string])
   ['two-holders', 'lease/latest/report.html', '.periods'],
   ['retried-commit', 'shop/results/latest/report.html', '.sequence'],
   ['interleaving', 'sql/latest/report.html', '.interleaving'],
+  ['double-charge', 'checkout/results/latest/report.html', '.interleaving'],
 ];
 const browser = await chromium.launch({
   executablePath: process.env['DSP_CHROMIUM'] ?? '/usr/bin/chromium',
