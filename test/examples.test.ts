@@ -1,18 +1,22 @@
 /** Examples: what they claim can be read, and become commands. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { trackRecord } from '../scripts/examples/track-record.ts';
 import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
 
 const folder = new URL('../examples/', import.meta.url);
+const folders = readdirSync(folder).filter((name) => name !== 'README.md');
 
 test('every example says what it shows, but for those that end-to-end tests run', () => {
   const examples = readExamples(folder);
-  expect(readdirSync(folder).filter((name) => !examples.has(name))).toEqual([
-    'client-programs',
-    'services',
-    'tutorial',
-  ]);
+  const others = ['checkout', 'client-programs', 'services', 'tutorial'];
+  expect(folders.filter((name) => !examples.has(name) && !others.includes(name))).toEqual([]);
+});
+
+test('the index has one row for each example, and no others', () => {
+  const index = readFileSync(new URL('README.md', folder), 'utf8');
+  const listed = [...index.matchAll(/^\| \[([\w-]+)\]\(\1\) \|/gm)].map(([, name]) => name!);
+  expect(listed.toSorted()).toEqual(folders.toSorted());
 });
 
 test('the track record leaves out a planted bug, also once it is measured', () => {
