@@ -1,11 +1,12 @@
 /**
- * Documents: their links lead somewhere, their prose fits into a terminal, and examples show the
- * commands that `npm run examples` runs.
+ * Documents: their links lead somewhere, also in the installed package, their prose fits into a
+ * terminal, and examples show the commands that `npm run examples` runs.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { type Page, readPages, shippedPages } from '../scripts/reference/pages.ts';
 import { commandOf, readExamples } from '../src/init/examples.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -33,20 +34,76 @@ const anchorsOf = (file: string): readonly string[] =>
     anchorOf(heading!),
   );
 
-function brokenLinks(page: string): readonly string[] {
-  const text = withoutCode(readFileSync(join(root, page), 'utf8'));
-  return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
+const linksOf = (text: string): readonly string[] =>
+  [...withoutCode(text).matchAll(/(?:\]\(|\b(?:src|srcset|href)=")([^)"\s]+)[)"]/g)]
     .map(([, link]) => link!)
-    .filter((link) => !/^[a-z]+:/.test(link))
-    .filter((link) => {
-      const [path = '', anchor] = link.split('#');
-      const file = path === '' ? join(root, page) : resolve(root, dirname(page), path);
-      return !existsSync(file) || (anchor !== undefined && !anchorsOf(file).includes(anchor));
-    });
+    .filter((link) => !/^[a-z]+:/.test(link));
+
+function leadsTo(page: string, link: string, isThere: (file: string) => boolean): boolean {
+  const [path = '', anchor] = link.split('#');
+  const file = path === '' ? join(root, page) : resolve(root, dirname(page), path);
+  return isThere(file) && (anchor === undefined || anchorsOf(file).includes(anchor));
 }
 
 test.each(pages)('every link of %s leads somewhere', (page) => {
-  expect(brokenLinks(page)).toEqual([]);
+  const links = linksOf(readFileSync(join(root, page), 'utf8'));
+  expect(links.filter((link) => !leadsTo(page, link, existsSync))).toEqual([]);
+});
+
+const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  files: readonly string[];
+};
+
+/** npm adds three files to those that `package.json` lists. */
+function isShipped(file: string): boolean {
+  const path = relative(root, file);
+  const last = [...files, 'README.md', 'LICENSE', 'package.json'].findLast((entry) =>
+    matchesGlob(path, `${entry.replace('!', '')}{,/**}`),
+  );
+  return last !== undefined && !last.startsWith('!') && existsSync(file);
+}
+
+const linksOutOfPackage = ({ path, text }: Page): readonly string[] =>
+  linksOf(text)
+    .filter((link) => !leadsTo(path, link, isShipped))
+    .map((link) => `${path}: ${link}`);
+
+test('every link of a shipped page leads to a shipped file', () => {
+  expect(shippedPages().flatMap(linksOutOfPackage)).toEqual([]);
+});
+
+test('a link to a file that only a checkout has is found', () => {
+  const text = '[a](../README.md) [b](../examples) [c](../knip.json) <img src="none.png">';
+  expect(linksOutOfPackage({ path: 'docs/a.md', text })).toEqual([
+    'docs/a.md: ../knip.json',
+    'docs/a.md: none.png',
+  ]);
+});
+
+/** Doc comments may name any file, but a page that they name must exist as well. */
+function missingFiles({ path, text }: Page): readonly string[] {
+  const withoutComments = text.replaceAll(/^\s*(\/?\*|\/\/).*/gm, '');
+  return [
+    ...(text.match(/(?<=^|[^\w/.-]|dsp-harness\/)docs\/[\w/-]+\.md(#[\w-]+)?/g) ?? []),
+    ...(withoutComments.match(/(?<![\w/.-])(results\/README\.md|scripts\/[\w-]+)/g) ?? []),
+  ]
+    .filter((link) => !leadsTo('README.md', link, isShipped))
+    .map((link) => `${path}: ${link}`);
+}
+
+test('every page or script that the source names is shipped', () => {
+  const sources = readPages('{src,nodes,workloads,checkers,nemeses}/**/*.ts', 'examples/**/*.ts');
+  const product = sources.filter(({ path }) => !/\.(test|fixture)\.ts$/.test(path));
+  expect(product.flatMap(missingFiles)).toEqual([]);
+});
+
+test('a message that names a missing page, heading or script is found', () => {
+  const text = `'docs/api.md#types, docs/api.md#none, dsp-harness/docs/none.md, scripts/make-images'`;
+  expect(missingFiles({ path: 'a.ts', text })).toEqual([
+    'a.ts: docs/api.md#none',
+    'a.ts: docs/none.md',
+    'a.ts: scripts/make-images',
+  ]);
 });
 
 test('a heading has the anchor by which hosts link it', () => {
