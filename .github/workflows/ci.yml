@@ -1,0 +1,43 @@
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  ci:
+    # The image has Python, Docker and Chromium. .ci/run installs the servers under test.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: test/fixtures/antithesis/go.mod
+          cache: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
+          init-shell: none
+      - name: Allow the namespaces that servers need
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Install the keys with which debootstrap verifies Debian
+        run: sudo apt-get update -qq && sudo apt-get install -qq --yes debian-archive-keyring
+      # Git refuses a checkout of another user, and some tests run servers as other users.
+      - name: Give the checkout to root
+        run: sudo chown -R root:root . && sudo chmod o+x "$HOME"
+      # The public histories are not in the repository.
+      - name: Run all checks
+        run: sudo env "PATH=$PATH:$RUNNER_TEMP/bin" DSP_TEST_WITHOUT=histories bash .ci/run
+      - name: Return the checkout, for the actions' clean-up
+        if: always()
+        run: sudo chown -R "$(id -u):$(id -g)" .
