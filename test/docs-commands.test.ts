@@ -5,11 +5,12 @@ import { codeBlocksOf, shippedPages } from '../scripts/reference/pages.ts';
 
 const flagsByCommand = new Map<string, readonly string[]>([
   ...[...(await allCommands())].map(([command, { flags, baseFlags }]) => {
-    const names = Object.entries({ ...baseFlags, ...flags }).flatMap(([name, flag]) => [
-      `--${name}`,
-      ...(flag.char === undefined ? [] : [`-${flag.char}`]),
-      ...(flag.type === 'boolean' && flag.allowNo ? [`--no-${name}`] : []),
-    ]);
+    const names = Object.entries({ ...baseFlags, ...flags }).flatMap(([name, flag]) =>
+      [`--${name}`].concat(
+        flag.char === undefined ? [] : `-${flag.char}`,
+        flag.type === 'boolean' && flag.allowNo ? `--no-${name}` : [],
+      ),
+    );
     return [command, names] as const;
   }),
   // The plugins of oclif.

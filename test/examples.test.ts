@@ -9,8 +9,8 @@ const folders = readdirSync(folder).filter((name) => name !== 'README.md');
 
 test('every example says what it shows, but for those that end-to-end tests run', () => {
   const examples = readExamples(folder);
-  const others = ['checkout', 'client-programs', 'services', 'tutorial'];
-  expect(folders.filter((name) => !examples.has(name) && !others.includes(name))).toEqual([]);
+  const others = new Set(['checkout', 'client-programs', 'services', 'tutorial']);
+  expect(folders.filter((name) => !examples.has(name) && !others.has(name))).toEqual([]);
 });
 
 test('the index has one row for each example, and no others', () => {

@@ -6,7 +6,7 @@ import { codeBlocksOf, type Page, readPages } from './pages.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
-export const entryPoints = {
+const entryPoints = {
   'dsp-harness': new URL('../../src/index.ts', import.meta.url),
   'dsp-harness/assert': new URL('../../src/assert/index.ts', import.meta.url),
 };
@@ -16,29 +16,7 @@ const linksMax = 3;
 export async function apiPage(): Promise<string> {
   const pages = readPages('docs/*.md').filter(({ path }) => !/\/(api|commands)\.md$/.test(path));
   const sections = await Promise.all(
-    Object.entries(entryPoints).map(async ([specifier, file]) => {
-      const values = (await import(file.href)) as Values;
-      const names = exportsOf(file);
-      const rows = (shown: readonly Exported[]) =>
-        shown.map((each) => [...row(each, values), links(each.name, pages)]);
-      const header = ['name', 'kind', 'description', 'used in'];
-      const types = names.filter(({ name }) => !(name in values));
-      return [
-        `## ${specifier}`,
-        table(header, rows(sorted(names.filter(({ name }) => name in values)))),
-        ...(types.length === 0 ? [] : ['### Types', table(header, rows(sorted(types)))]),
-        ...names
-          .filter(({ keyword }) => keyword === 'namespace')
-          .flatMap(({ name, summary, members }) => [
-            `### ${name}`,
-            wrapped(prose(summary)),
-            table(
-              header.slice(0, -1),
-              sorted(members).map((member) => row(member, values[name] as Values)),
-            ),
-          ]),
-      ];
-    }),
+    Object.entries(entryPoints).map(([specifier, file]) => section(specifier, file, pages)),
   );
   return page(
     '# API',
@@ -46,6 +24,34 @@ export async function apiPage(): Promise<string> {
     "Every name that the package exports. Signatures and fields are in the package's types, which an editor shows.",
     ...sections.flat(),
   );
+}
+
+async function section(
+  specifier: string,
+  file: URL,
+  pages: readonly Page[],
+): Promise<readonly string[]> {
+  const values = (await import(file.href)) as Values;
+  const names = exportsOf(file);
+  const rows = (shown: readonly Exported[]) =>
+    shown.map((each) => [...row(each, values), links(each.name, pages)]);
+  const header = ['name', 'kind', 'description', 'used in'];
+  const types = names.filter(({ name }) => !(name in values));
+  return [
+    `## ${specifier}`,
+    table(header, rows(sorted(names.filter(({ name }) => name in values)))),
+    ...(types.length === 0 ? [] : ['### Types', table(header, rows(sorted(types)))]),
+    ...names
+      .filter(({ keyword }) => keyword === 'namespace')
+      .flatMap(({ name, summary, members }) => [
+        `### ${name}`,
+        wrapped(prose(summary)),
+        table(
+          header.slice(0, -1),
+          sorted(members).map((member) => row(member, values[name] as Values)),
+        ),
+      ]),
+  ];
 }
 
 const sorted = (names: readonly Exported[]): readonly Exported[] =>

@@ -31,7 +31,7 @@ export async function commandsPage(): Promise<string> {
 }
 
 function section(name: string, command: Command.Class): readonly string[] {
-  const { summary = '', description = '', examples = [] } = command;
+  const { summary = '', description = '' } = command;
   const args = Object.entries(command.args ?? {});
   const flags = Object.entries(command.flags ?? {}).filter(([, { hidden }]) => hidden !== true);
   const groups = Map.groupBy(flags, ([, { helpGroup }]) => helpGroup?.toLowerCase());
@@ -39,7 +39,9 @@ function section(name: string, command: Command.Class): readonly string[] {
     required === true ? arg.toUpperCase() : `[${arg.toUpperCase()}]`,
   );
   const usage = [command.usage ?? [name, ...words, '[FLAGS]'].join(' ')].flat();
-  const lines = examples.map((each) => (typeof each === 'string' ? each : each.command));
+  const lines = (command.examples ?? []).map((each) =>
+    typeof each === 'string' ? each : each.command,
+  );
   return [
     `## dsp ${name}`,
     usage.map((each) => code(`dsp ${each}`)).join(', '),
