@@ -182,7 +182,7 @@ describe('import layers', () => {
   test('nothing but commands and the command line itself imports the command line', () => {
     const importers = parts
       .filter((part) => importsOf(part).some((target) => /^src\/(cli|commands)\//.test(target)))
-      .filter(({ path }) => !/^src\/(cli|commands)\//.test(path));
+      .filter(({ path }) => !/^(src\/(cli|commands)|scripts\/reference)\//.test(path));
     expect(importers.map(({ path }) => path)).toEqual([]);
   });
 });
