@@ -16,7 +16,7 @@ describe('a leak', () => {
       findings: [
         {
           type: 'leak',
-          summary: 'n2 still held 3 requests when no client sent requests; the limit is 0',
+          summary: 'n2 still held 3 requests after the load ended; the limit is 0',
         },
       ],
     });

@@ -50,7 +50,7 @@ const leaksIn = ({ index, value }: Entry): readonly Finding[] =>
         type: 'leak',
         title: messageTitle(what),
         kind: 'liveness' as const,
-        summary: `${node} still held ${count} ${what} when no client sent requests; the limit is ${max}`,
+        summary: `${node} still held ${count} ${what} after the load ended; the limit is ${max}`,
         entries: [index],
         details: { node, what, count, max },
       })),

@@ -29,7 +29,7 @@ test('a node that leaves one out is named, although all agree', async () => {
   });
 });
 
-test('it is unknown if a node ended by itself, or none was asked', async () => {
+test('it is unknown if a node exited unexpectedly, or none was asked', async () => {
   for (const entries of [[exited, final, ...answer(1, 'n1')], [final]])
     expect(await check(...entries)).toMatchObject({ verdict: { verdict: 'unknown' } });
 });

@@ -27,7 +27,7 @@ export const members: NamedChecker = {
     if (entries.some(({ process, f }) => process === phaseProcess && f === nodeExited))
       return resultOf(
         unknown('undecided'),
-        'a node exited by itself, so it is uncertain which nodes are members',
+        'a node exited unexpectedly, so it is uncertain which nodes are members',
       );
     const answers = finalAnswersIn(entries).flatMap((each) => each.answers);
     if (answers.length === 0)

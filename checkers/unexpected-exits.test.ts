@@ -13,16 +13,16 @@ const mark: RecordedEntry = {
   value: { node: 'n3', how: 'exit code 1' },
 };
 
-test('a node that ended by itself is found, and named', () => {
+test('a node that exited unexpectedly is found, and named', () => {
   expect(check(mark)).toMatchObject({
     verdict: { verdict: 'invalid', kind: 'liveness' },
-    findings: [{ summary: 'node n3 ended by itself: exit code 1', entries: [0] }],
+    findings: [{ summary: 'node n3 exited unexpectedly: exit code 1', entries: [0] }],
   });
 });
 
 test('a mark that says no more counts all the same', () => {
   expect(check({ ...mark, value: null })).toMatchObject({
-    findings: [{ summary: 'node without a name ended by itself: unknown how' }],
+    findings: [{ summary: 'node without a name exited unexpectedly: unknown how' }],
   });
 });
 

@@ -26,7 +26,7 @@ export const unexpectedExits: Checker = {
     return {
       checker: 'unexpected-exits',
       verdict: findings.length === 0 ? valid : invalid('liveness'),
-      summary: findings[0]?.summary ?? 'no node ended by itself',
+      summary: findings[0]?.summary ?? 'no node exited unexpectedly',
       findings,
     };
   },
@@ -49,7 +49,7 @@ function toFinding({ index, value }: Entry): Finding {
     type: 'unexpected-exit',
     title: `${how}: ${messageTitle(error) || 'cause unknown'}`,
     kind: 'liveness',
-    summary: `node ${node} ended by itself: ${how}${logged}`,
+    summary: `node ${node} exited unexpectedly: ${how}${logged}`,
     entries: [index],
   };
 }

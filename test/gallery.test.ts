@@ -60,7 +60,7 @@ test('only a violation of safety counts as the planted bug', () => {
   const passes = (output: string): boolean =>
     tally({ bug: [verdictOf('invalid', output)], fix: ['valid'] }).passes;
   expect(passes('invalid (safety): deposit 17 took effect twice')).toBe(true);
-  expect(passes('invalid (liveness): node api-1 ended by itself')).toBe(false);
+  expect(passes('invalid (liveness): node api-1 exited unexpectedly')).toBe(false);
 });
 
 describe('the command line', () => {

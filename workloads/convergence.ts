@@ -17,7 +17,7 @@ const calls: CallTable<ConvergenceCalls> = { get: registerCalls.get, put: regist
 
 export const convergence = {
   name: 'convergence',
-  description: 'registers written at every node: at the end all nodes give the same answers',
+  description: 'registers written at every node: at the end all nodes return the same results',
   options: {},
   calls,
 

@@ -55,8 +55,8 @@ describe('vacuity', () => {
   test('the reason why no fault was installed is given, if there is one', async () => {
     const summaryOf = async (evidence: object) =>
       (await check([...nemesis('start', 'fail', { evidence }), ...works])).summary;
-    expect(await summaryOf({ why: 'no peers' })).toContain('been in force (no peers)');
-    expect(await summaryOf({})).not.toContain('been in force (');
+    expect(await summaryOf({ why: 'no peers' })).toContain('taken effect (no peers)');
+    expect(await summaryOf({})).not.toContain('taken effect (');
   });
 
   test('a nemesis that planned no fault is not', async () => {

@@ -20,9 +20,9 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undef
   if (unproven.length > 0) return describeIdle(unproven);
   if (faults.planned > 0 && faults.met === 0)
     return faults.installed === 0
-      ? `none of ${faults.planned} planned faults is known to have been in force` +
+      ? `none of ${faults.planned} planned faults is known to have taken effect` +
           (faults.skippedWhy === undefined ? '' : ` (${faults.skippedWhy})`)
-      : 'no fault was in force while an operation was open';
+      : 'no fault was active while an operation was open';
   return faults.leaderMissed.map(leaderMissedWords)[0];
 }
 

@@ -121,12 +121,12 @@ function vacuityOf(
 ): Pick<Judgement, 'vacuous'> {
   const reads = ok.filter(({ f }) => f === 'read');
   const transfer = ok.find(({ f }) => f === 'transfer');
-  if (reads.length === 0) return { vacuous: 'no read was answered' };
+  if (reads.length === 0) return { vacuous: 'no read succeeded' };
   if (transfer === undefined) return { vacuous: 'no transfer succeeded' };
   if (reads.every(({ completeIndex }) => completeIndex! < transfer.invokeIndex))
     return { vacuous: 'every read ended before the first successful transfer' };
   return total === undefined && reads.length === 1
-    ? { vacuous: 'only one read was answered, and there is no total to compare it with' }
+    ? { vacuous: 'only one read succeeded, and there is no total to compare it with' }
     : {};
 }
 

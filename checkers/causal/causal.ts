@@ -50,7 +50,7 @@ export function judgeCausally(
     const vacuous =
       ambiguous.size > 0
         ? 'every key has a value that was written twice, so reads cannot be matched to writes'
-        : 'no read was answered';
+        : 'no read succeeded';
     return { findings, figures, vacuous };
   }
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };

@@ -48,7 +48,7 @@ export const aNumber: OptionReader<number> = (checker, name, value) => {
 export const anAtom: OptionReader<Atom> = (checker, name, value) => {
   if (value !== null && !['number', 'string', 'boolean'].includes(typeof value))
     throw usageError(
-      `the option ${name} of the checker ${checker} must be a number, a text, true, false or null`,
+      `the option ${name} of the checker ${checker} must be a number, a string, true, false or null`,
     );
   return atom(value);
 };

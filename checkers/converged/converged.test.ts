@@ -39,7 +39,7 @@ describe('nodes that answer alike at the end', () => {
     const load = [write(1, 5), read(2, 4), write(3, 6), read(1, 5)];
     expect(await check([...load, final, ...rounds(6, 6, 6)])).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: 'at the end all 3 nodes gave the same answers about 1 object',
+      summary: 'at the end all 3 nodes returned the same results for 1 object',
     });
   });
 
@@ -55,7 +55,7 @@ describe('nodes that answer differently at the end', () => {
     const entries = [final, ...rounds(5, 6, 6)];
     expect(await check(entries)).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'liveness' },
-      summary: 'key 0: at the end n1 answers 5, n2 and n3 answer 6',
+      summary: 'key 0: at the end n1 returns 5, n2 and n3 return 6',
       findings: [{ type: 'not-converged', entries: [7, 9, 11] }],
     });
   });
@@ -102,7 +102,7 @@ describe('nothing is claimed of nodes that did not answer', () => {
   test('where one node answered for all', async () => {
     const { verdict, summary } = await check([final, read(2, 5), read(2, 5)]);
     expect(verdict).toEqual({ verdict: 'unknown', reason: 'vacuous' });
-    expect(summary).toBe('only n2 answered the final reads, so there is nothing to compare');
+    expect(summary).toBe('only n2 responded to the final reads, so there is nothing to compare');
   });
 
   test('which does not weigh on the run, unless another node was silent', async () => {
@@ -125,7 +125,7 @@ describe('nothing is claimed of nodes that did not answer', () => {
   test('where one node is missing', async () => {
     const { verdict, summary } = await check([final, ...rounds(5, 5, 5)], {}, 4);
     expect(verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
-    expect(summary).toContain('n4 did not answer');
+    expect(summary).toContain('n4 did not respond');
   });
 
   test('where nothing was read', async () => {

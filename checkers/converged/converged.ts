@@ -36,7 +36,7 @@ export function convergedFrom(options: GivenOptions): NamedChecker {
   const { anyOrder } = readOptions(checker, options, { anyOrder: yesOrNo });
   return {
     name: checker,
-    description: 'at the end, all nodes give the same answers',
+    description: 'at the end, all nodes return the same results',
     spec: { checker, ...(Object.keys(options).length === 0 ? {} : { options }) },
     check({ history: { entries }, nodes }) {
       const objects = finalAnswersIn(entries);
@@ -83,10 +83,10 @@ function judge(found: Found): Judged {
   if (objects.length === 0)
     return judged(
       unknown('vacuous'),
-      'no node answered the final reads, so there is nothing to compare',
+      'no node responded to the final reads, so there is nothing to compare',
     );
   if (answering.length === 1) {
-    const summary = `only ${answering[0]} answered the final reads, so there is nothing to compare`;
+    const summary = `only ${answering[0]} responded to the final reads, so there is nothing to compare`;
     return {
       ...judged(unknown('vacuous'), summary),
       ...(wasEachAnswered ? { notApplicable: true } : {}),
@@ -107,7 +107,7 @@ function judge(found: Found): Judged {
   if (differing !== undefined)
     return judged(
       unknown('undecided'),
-      `${wordsOf(differing)}; their answers may still be changing`,
+      `${wordsOf(differing)}; their results may still be changing`,
     );
   if (reordered[0] !== undefined)
     return judged(
@@ -115,10 +115,10 @@ function judge(found: Found): Judged {
       `${wordsOf(reordered[0])}: the same elements in another order; set the option anyOrder to say whether order matters`,
     );
   if (silent.length > 0)
-    return judged(unknown('undecided'), `${silent.join(', ')} did not answer all final reads`);
+    return judged(unknown('undecided'), `${silent.join(', ')} did not respond to all final reads`);
   return judged(
     valid,
-    `at the end all ${answering.length} nodes gave the same answers about ${counted(objects.length, 'object')}`,
+    `at the end all ${answering.length} nodes returned the same results for ${counted(objects.length, 'object')}`,
   );
 }
 
@@ -155,7 +155,7 @@ const toFinding = (object: ReadObject): Finding => ({
   entries: object.answers.map(({ entry }) => entry),
 });
 
-/** `key 3: n1 answers 45, n2 and n3 answer 47` */
+/** `key 3: n1 returns 45, n2 and n3 return 47` */
 function wordsOf({ key, answers }: ReadObject): string {
   const groups = Map.groupBy(answers, ({ value }) => shown(value));
   const words = Array.from(groups, ([value, alike]) => `${namesOf(alike)} ${value}`);
@@ -163,6 +163,6 @@ function wordsOf({ key, answers }: ReadObject): string {
 }
 
 const namesOf = (answers: readonly LastAnswer[]): string =>
-  `${answers.map(({ node }) => node).join(' and ')} ${answers.length === 1 ? 'answers' : 'answer'}`;
+  `${answers.map(({ node }) => node).join(' and ')} ${answers.length === 1 ? 'returns' : 'return'}`;
 
 const findingsMax = 20;

@@ -102,7 +102,7 @@ function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
 
 /** A last read that is up to date counts even if it was allowed to be stale. */
 function vacuityOf({ reads, acknowledged }: Bounds): Pick<Judgement, 'vacuous'> {
-  if (reads.length === 0) return { vacuous: 'no read was answered' };
+  if (reads.length === 0) return { vacuous: 'no read succeeded' };
   if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
   return reads.at(-1)!.isCurrent || reads.some(({ required }) => required > 0)
     ? {}

@@ -183,7 +183,7 @@ function setRead(reader: Reader, mop: number, answer: number, completed: number)
   if (!isList(answer)) {
     const of = describeAtom(reader.table.keyNumbers.values[key]!);
     const shown = JSON.stringify(entries.values[answer]);
-    throw wrong(entries, completed, `a read of ${of} cannot answer ${shown}`);
+    throw wrong(entries, completed, `a read of ${of} cannot return ${shown}`);
   }
   mops.mopAt[mop] = addList(found, key, answer);
   mops.mopLength[mop] = sizeOfList(entries.lists, answer);

@@ -104,7 +104,7 @@ function judge(
 function unexplained(decided: Decided): CheckResult {
   const { parts, violations } = decided;
   const { place } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
-  const summary = `${onKey(parts[place]!.key)}no order of the operations explains all answers`;
+  const summary = `${onKey(parts[place]!.key)}no order of the operations explains all results`;
   const finding = { type: 'not-linearizable', kind: 'safety', summary, entries: [] } as const;
   return violated(decided, violations.length, [finding]);
 }

@@ -28,7 +28,7 @@ export type OwnModel<State = unknown, Call = unknown> = Omit<
 /** Throws a `usage` error, immediately or later, for a model that contradicts itself. */
 export function ownModel(model: OwnModel): Model {
   const words: Pick<Model, Words | 'description'> = {
-    description: descriptionOf(model) ?? 'a model of your own',
+    description: descriptionOf(model) ?? 'a custom model',
     describeCall: (call, outcome) =>
       model.describeCall?.(call, outcome) ?? `${shown(call)}${outcomeSuffix(outcome)}`,
     describeState: (state) => model.describeState?.(state) ?? shown(state),

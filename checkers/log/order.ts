@@ -14,7 +14,7 @@ export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
     fallsIn(records.map(({ offset }) => ({ offset, operation }))).map(([before, after]) =>
       violation(
         'unordered-poll',
-        `one poll ${where} answers offset ${after.offset} after ${before.offset}`,
+        `one poll ${where} returned offset ${after.offset} after ${before.offset}`,
         [operation],
       ),
     ),

@@ -16,7 +16,7 @@ export type Range = readonly [from: string, to: string];
 
 export const answers: Claim = {
   name: 'scans',
-  description: 'the answer to a scan is sorted and within its bounds',
+  description: 'the result of a scan is sorted and within its bounds',
   reads: ['write', 'scan'],
   objects: 'together',
   judge(operations) {
@@ -34,7 +34,7 @@ function vacuityOf(
   operations: readonly Operation[],
   scans: readonly Operation[],
 ): Pick<Judgement, 'vacuous'> {
-  if (scans.length === 0) return { vacuous: 'no scan was answered' };
+  if (scans.length === 0) return { vacuous: 'no scan succeeded' };
   const hasRows = scans.some((scan) => rowsOf(scan).length > 0);
   return hasRows || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
 }

@@ -29,7 +29,7 @@ describe('sequential', () => {
     expect(await judged('sequential', lines)).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary:
-        'no order explains all answers: 6 operations would each have to come before the others, of clients 0, 3, 3, 1, 2, 2',
+        'no order explains all results: 6 operations would each have to come before the others, of clients 0, 3, 3, 1, 2, 2',
       findings: [{ type: 'not-sequential' }],
     });
     expect(await verdictOf('sequential', [...writes, ...one])).toBe('valid');

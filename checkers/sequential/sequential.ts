@@ -30,7 +30,7 @@ export function sequentialFrom(given: GivenOptions): Claim {
   return {
     name: 'sequential',
     description:
-      'all operations fit one order that keeps the order of each process and explains every answer',
+      'all operations fit one order that keeps the order of each process and explains every result',
     reads: registerFunctions,
     objects: 'together',
     judge: (operations, meter) => judge(operations, initial, meter),
@@ -60,7 +60,7 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): J
   }
   if (outcome.kind === 'cut-off') throw new BudgetEnded();
   const stuck = outcome.stuck.map(({ operation }) => operation);
-  const description = `no order of ${steps.length} operations explains all answers: after ${outcome.furthest} of them each client waits for another`;
+  const description = `no order of ${steps.length} operations explains all results: after ${outcome.furthest} of them each client waits for another`;
   return { findings: [violation('not-sequential', description, stuck)], figures: counts };
 }
 
@@ -68,7 +68,7 @@ function circleFinding(steps: readonly Step[]): Finding {
   const clients = steps.map(({ operation }) => operation.process).join(', ');
   return violation(
     'not-sequential',
-    `no order explains all answers: ${steps.length} operations would each have to come before the others, of clients ${clients}`,
+    `no order explains all results: ${steps.length} operations would each have to come before the others, of clients ${clients}`,
     steps.map(({ operation }) => operation),
   );
 }

@@ -56,7 +56,7 @@ function judge(
       figures,
       vacuous: 'a value was written twice, so reads cannot be matched to writes',
     };
-  if (observations === 0) return { findings, figures, vacuous: 'no read was answered' };
+  if (observations === 0) return { findings, figures, vacuous: 'no read succeeded' };
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   const all = asFarAsBudget(findings, () =>
     findingsOf(precedencesOf(steps, initial, meter), promised, meter),

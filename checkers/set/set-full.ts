@@ -129,7 +129,7 @@ function vacuityOf(
 ): Pick<Judgement, 'vacuous'> {
   const acknowledged = fates.filter(({ element }) => elements.get(element)!.acknowledged);
   if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
-  if (reads === 0) return { vacuous: 'no read was answered' };
+  if (reads === 0) return { vacuous: 'no read succeeded' };
   return acknowledged.every(({ kind }) => kind === 'never-read')
     ? { vacuous: 'no read came after an acknowledged add' }
     : {};

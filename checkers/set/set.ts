@@ -34,7 +34,7 @@ function judge(operations: readonly Operation[], _meter: Meter, ending: Ending):
   const elements = elementsOf(operations);
   const last = readsOf(operations, ending).at(-1);
   const figures = { elementsAttempted: elements.size };
-  if (last === undefined) return { findings: [], figures, vacuous: 'no read was answered' };
+  if (last === undefined) return { findings: [], figures, vacuous: 'no read succeeded' };
   const due = [...elements.values()].filter((each) => mustBeIn(each, last));
   const lost = due.filter(({ element }) => !last.elements.has(element));
   const recovered = [...elements.values()].filter(

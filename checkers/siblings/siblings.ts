@@ -76,7 +76,7 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
   if (acknowledged.length === 0 && figures.siblingsMax === 0)
     return { findings, figures, vacuous: 'no write was acknowledged or read' };
   const undecided =
-    'not all nodes gave the same answer at the end, so values may still be replicating';
+    'not all nodes returned the same result at the end, so values may still be replicating';
   return { findings, figures, ...(last === undefined ? { undecided } : {}) };
 }
 

@@ -66,7 +66,7 @@ describe('total-queue', () => {
     const taken = ['1 invoke dequeue', '1 info dequeue'];
     expect(await judged('total-queue', [...passed, ...put, ...taken, ...drained])).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: '2 acknowledged elements, 1 came out, 1 may have, in answers that were lost',
+      summary: '2 acknowledged elements, 1 came out, 1 may have, in responses that were lost',
     });
     const another = ['0 invoke enqueue 2', '0 ok enqueue 2'];
     expect(await judged('total-queue', [...put, ...another, ...taken, ...drained])).toMatchObject({

@@ -34,7 +34,7 @@ export function totalQueueFrom(given: GivenOptions): Claim {
       [
         `${counted(elementsAcknowledged, 'acknowledged element')}, ${grouped(elementsTaken)} came out`,
         ...(elementsPerhapsTaken > 0
-          ? [`${elementsPerhapsTaken} may have, in answers that were lost`]
+          ? [`${elementsPerhapsTaken} may have, in responses that were lost`]
           : []),
       ].join(', '),
   };

@@ -36,10 +36,10 @@ export const watchDelivery: NamedChecker = {
     if (first !== undefined)
       return { checker, verdict: invalid('liveness'), summary: first.summary, findings };
     if (answers === 0) {
-      const summary = 'no watch answered at the end, after the system had settled';
+      const summary = 'no watch responded at the end, after the system had settled';
       return { checker, verdict: unknown('vacuous'), summary, findings };
     }
-    const summary = `${counted(answers, 'answer')} of watches at the end, and no event came later than ${boundSeconds} s`;
+    const summary = `${counted(answers, 'response')} of watches at the end, and no event came later than ${boundSeconds} s`;
     return { checker, verdict: valid, summary, findings };
   },
 };

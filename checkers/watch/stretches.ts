@@ -28,7 +28,7 @@ export function disorderIn({ watch, from, events }: Stretch): Finding[] {
       return [violation('unordered-event', `${where} after ${before.revision}`, evidence)];
     return before.operation === operation
       ? []
-      : [violation('split-revision', `${where} in two answers`, evidence)];
+      : [violation('split-revision', `${where} in two responses`, evidence)];
   });
 }
 

@@ -54,7 +54,7 @@ describe('watch', () => {
     }
   });
 
-  test('events out of order, twice, or of one revision in two answers are found', async () => {
+  test('events out of order, twice, or of one revision in two responses are found', async () => {
     for (const [events, type] of [
       [[two, one], 'unordered-event'],
       [[one, one], 'repeated-event'],

@@ -58,5 +58,5 @@ function earlyStarts(stretches: ReturnType<typeof stretchesOf>): string {
   );
   const early = leads.filter((lead) => lead > 0);
   const most = early.reduce((a, b) => Math.max(a, b), 0);
-  return `${early.length} of ${leads.length} answers began before the requested revision, by at most ${counted(most, 'revision')}.`;
+  return `${early.length} of ${leads.length} responses began before the requested revision, by at most ${counted(most, 'revision')}.`;
 }

@@ -61,6 +61,6 @@ function fieldsOf({ text }: HttpAnswer): Fields | undefined {
 }
 
 const badAnswer = (answer: HttpAnswer): SessionError =>
-  new SessionError('bad-answer', `the node answered ${excerpt(answer)}`);
+  new SessionError('bad-answer', `the node responded with ${excerpt(answer)}`);
 
 const excerpt = ({ text }: HttpAnswer): string => JSON.stringify(text.slice(0, 200));

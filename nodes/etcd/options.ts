@@ -35,7 +35,7 @@ export interface EtcdOptions {
 export const optionsHelp: Readonly<Record<string, string>> = {
   ...numbers.help,
   'serializable-reads':
-    'reads are answered by one node alone, so a node that is cut off returns stale values (default false)',
+    'reads are served by one node alone, so a node that is cut off returns stale values (default false)',
 };
 
 /** Sample values of every option; see `System`. */

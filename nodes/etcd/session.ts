@@ -53,7 +53,7 @@ async function openConnection(address: Address, signal: AbortSignal): Promise<Ht
   try {
     const { status } = await connection.ask({ method: 'GET', path: '/version' }, signal);
     if (status === 200) return connection;
-    throw new Error(`asked for its version it answered with status ${status}`);
+    throw new Error(`the version request returned status ${status}`);
   } catch (error) {
     connection.close();
     throw new SessionError('not-connected', messageOf(error));

@@ -15,7 +15,7 @@ const table = wholeNumberOptions({
   'probe-helpers': {
     default: 2,
     min: 0,
-    description: 'how many other nodes are asked to probe a node that does not answer',
+    description: 'how many other nodes are asked to probe a node that does not respond',
     samples: [0, 4],
   },
   'suspicion-rounds': {

@@ -29,7 +29,7 @@ const table = wholeNumberOptions({
   },
   'retry-ms': {
     default: 200,
-    description: 'how long a vote or decision waits for its answer before it is sent again',
+    description: 'how long a vote or decision waits for its reply before it is sent again',
     samples: [20, 1000],
   },
   'clock-error-ms': {

@@ -18,12 +18,12 @@ const table = wholeNumberOptions({
     default: 900,
     min: 2,
     description:
-      'the longest such silence; also how long a leader stays leader without answers from a majority',
+      'the longest such silence; also how long a leader stays leader without replies from a majority',
     samples: [450, 3000],
   },
   'request-expiry-ms': {
     default: 1500,
-    description: 'how long a request waits in a node for its answer',
+    description: 'how long a request waits in a node for its response',
     samples: [200, 10_000],
   },
   'queued-requests-max': {
@@ -33,7 +33,7 @@ const table = wholeNumberOptions({
   },
   'waiting-requests-max': {
     default: 4096,
-    description: 'the most requests that wait in one node for their answers',
+    description: 'the most requests that wait in one node for their responses',
     samples: [1, 20],
   },
   'snapshot-after-entries': {

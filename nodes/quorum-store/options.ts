@@ -29,7 +29,7 @@ const table = wholeNumberOptions({
   },
   'waiting-requests-max': {
     default: 4096,
-    description: 'the most questions to replicas that wait for answers in one node',
+    description: 'the most outstanding requests to replicas in one node',
     samples: [20],
   },
   ...logBounds,

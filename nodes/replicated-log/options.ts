@@ -24,7 +24,7 @@ const table = wholeNumberOptions({
     default: 900,
     min: 2,
     description:
-      'the longest such silence; also how long a leader stays leader without answers from a quorum',
+      'the longest such silence; also how long a leader stays leader without replies from a quorum',
     samples: [450, 3000],
   },
   'suspect-at-phi': {
@@ -49,7 +49,7 @@ const table = wholeNumberOptions({
     // Longer than an election, so that a request survives one; short enough that a leader without a
     // quorum does not keep its clients waiting for long.
     default: 1500,
-    description: 'how long a request waits in a node for its answer',
+    description: 'how long a request waits in a node for its response',
     samples: [200, 10_000],
   },
   'queued-requests-max': {
@@ -59,7 +59,7 @@ const table = wholeNumberOptions({
   },
   'waiting-requests-max': {
     default: 4096,
-    description: 'the most requests that wait in one node for their answers',
+    description: 'the most requests that wait in one node for their responses',
     samples: [1, 20],
   },
   'batch-entries-max': {
@@ -70,7 +70,7 @@ const table = wholeNumberOptions({
   'requests-in-flight-max': {
     default: 16,
     description:
-      'the most unanswered requests to one peer, appends and forwarded batches each; 1 for one at a time',
+      'the most outstanding requests to one peer, appends and forwarded batches each; 1 for one at a time',
     samples: [1, 2],
   },
   'request-batch-max': {
@@ -117,7 +117,7 @@ const table = wholeNumberOptions({
   'read-stale-ms-max': {
     default: 0,
     min: 0,
-    description: 'how old the state may be that a follower answers reads from; 0 for any age',
+    description: 'how old the state may be that a follower serves reads from; 0 for any age',
     samples: [50, 500],
     beside: { reads: 'follower' },
   },
@@ -129,7 +129,7 @@ const table = wholeNumberOptions({
   },
   'retry-after-ms': {
     default: 300,
-    description: 'how long a client waits for an answer before it sends the request again',
+    description: 'how long a client waits for a response before it sends the request again',
     samples: [50, 1000],
     beside: { retries: '3' },
   },
@@ -159,7 +159,7 @@ const reads = ['leader', 'follower'] as const;
 export const optionsHelp: Readonly<Record<string, string>> = {
   ...table.help,
   reads:
-    'who answers reads: the leader, or any follower that has applied all that the client has seen (default leader)',
+    'who serves reads: the leader, or any follower that has applied all that the client has seen (default leader)',
 };
 
 /** Sample values of every option; see `System`. */

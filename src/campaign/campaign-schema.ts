@@ -24,9 +24,9 @@ import type { Row } from './row.ts';
 
 const positive = z.int('a whole number above 0').min(1, 'a whole number above 0');
 
-const textLists = z.array(texts, 'a list of lists of texts');
+const textLists = z.array(texts, 'a list of lists of strings');
 
-const choices = z.record(z.string(), texts, 'an object of lists of texts');
+const choices = z.record(z.string(), texts, 'an object of lists of strings');
 
 const variationSchema = object({
   nodes: z.array(positive, 'a list of whole numbers').exactOptional(),

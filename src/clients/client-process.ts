@@ -81,14 +81,16 @@ export class ClientProcess {
     const wrote =
       this.#partialLine === '' ? '' : `, and wrote ${quoted(this.#partialLine)} without a newline`;
     this.#mistake(
-      `did not answer ${this.unanswered} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
+      `did not respond to ${this.unanswered} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
       'flush stdout after each line; if the program needs longer to start, raise --ready-timeout-ms',
     );
   }
 
   /** Reports a result that is well-formed and cannot be accepted. */
   blameResult(call: string, result: Result, expected: string): void {
-    this.#mistake(`answered ${call} with ${quoted(JSON.stringify(result))}: expected ${expected}`);
+    this.#mistake(
+      `responded to ${call} with ${quoted(JSON.stringify(result))}: expected ${expected}`,
+    );
   }
 
   /** Closes its stdin, and kills it if it is still there after `graceMs`. */
@@ -131,7 +133,7 @@ export class ClientProcess {
       clearTimeout(timer);
       timer = setTimeout(() => {
         if (this.#hasExited) child.stdout!.destroy();
-        else this.#mistake('closed its stdout: expected it to answer until stdin ends');
+        else this.#mistake('closed its stdout: expected it to respond until stdin ends');
       }, endMsMax);
     };
     child.stdout!.once('end', soon);
@@ -158,9 +160,9 @@ export class ClientProcess {
     const said = errorLine(folder, { stderr: 0, stdout: 0 });
     const [when, expected] =
       this.#pending.length > 0
-        ? [`before it answered ${this.unanswered}`, 'a result']
-        : [`after it answered ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
-    const saying = said === undefined ? '' : `, saying "${quoted(said)}"`;
+        ? [`before it responded to ${this.unanswered}`, 'a result']
+        : [`after it responded with ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
+    const saying = said === undefined ? '' : `, after logging "${quoted(said)}"`;
     this.#mistake(
       `${how} ${when}${saying}: expected ${expected}`,
       said === undefined ? protocolHint : `its stderr is in ${logIn(folder)}`,

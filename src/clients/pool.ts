@@ -98,7 +98,7 @@ export class ClientPool implements AsyncDisposable {
       this.#spares = Math.min(this.#spares + 1, this.#spec.sessions);
       this.#fill();
       cancel = this.#after(Math.max(operationTimeoutMs, startsBeforeKill * startMs), () => {
-        this.#spec.say(`killed a client process that did not answer ${process.unanswered}`);
+        this.#spec.say(`killed a client process that did not respond to ${process.unanswered}`);
         void process.end(0);
       });
     });

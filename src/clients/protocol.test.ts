@@ -29,7 +29,7 @@ test.each([
   ['{"id":7,"type":"error","error":"no"}', /"ok", "fail" or "info"/],
   ['{"id":7,"type":"fail"}', /an "error" that is a string/],
   ['{"id":7,"type":"ok","value":3,"error":"timeout"}', /no "error"/],
-  ['{"id":7,"type":"ok"}', /a "value" that is a number or a text/],
+  ['{"id":7,"type":"ok"}', /a "value" that is a number or a string/],
   ['{"id":7,"type":"ok","value":3,"isOpen":1}', /true or false/],
   ['{"id":7,"type":"ok","value":3,"answeredBy":"n3"}', /names a node \(n1, n2\)/],
   ['{"id":7,"type":"ok","value":9007199254740993}', /9007199254740993 would be rounded/],

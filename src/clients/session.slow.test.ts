@@ -119,9 +119,12 @@ test('takes back a process that hangs in connect', async () => {
 
 test.each([
   ['logs', /wrote starting up in reply to {"id":1,"call":"init","args":\[\]}: expected one line/],
-  ['throws', /exited with code 1 before it answered .*"init".*, saying "Error: no driver"/],
-  ['refuses', /answered init with .*"unknown call"}: expected "type":"ok"/],
-  ['quits', /exited with code 0 before it answered .*"close"/],
+  [
+    'throws',
+    /exited with code 1 before it responded to .*"init".*, after logging "Error: no driver"/,
+  ],
+  ['refuses', /responded to init with .*"unknown call"}: expected "type":"ok"/],
+  ['quits', /exited with code 0 before it responded to .*"close"/],
 ])('a program that %s does not start', async (mode, message) => {
   await expect(poolOf(mode).pool.start(never)).rejects.toThrow(message);
 });
@@ -134,12 +137,12 @@ test('a script whose interpreter is missing does not start', async () => {
 
 test('a program that never answers does not start', async () => {
   await expect(poolOf('silent', { readyTimeoutMs: 10 }).pool.start(never)).rejects.toThrow(
-    'did not answer {"id":1,"call":"init","args":[]} within 10 ms: expected the line {"id":1,"type":"ok"}',
+    'did not respond to {"id":1,"call":"init","args":[]} within 10 ms: expected the line {"id":1,"type":"ok"}',
   );
 });
 
 test.each<[string, (session: ProgramSession) => Promise<unknown>, RegExp]>([
-  ['an exit', (s) => s.call('exit'), /exited with code 3 before it answered .*"exit"/],
+  ['an exit', (s) => s.call('exit'), /exited with code 3 before it responded to .*"exit"/],
   ['a log line', (s) => s.call('log', '\u001b[1mhi'), /wrote \\u{1b}\[1mhi in reply to/],
   ['a numeral for a number', (s) => s.get('3', never), /"value":"3".*3 and "3" differ/],
   ['a reserved name', (s) => s.call('close'), /expected a name other than init, connect, close/],

@@ -28,7 +28,7 @@ export const fields: Readonly<Record<ConfigKey, Field>> = {
   },
   rate: { kind: 'number', expects: 'a number of operations a second, or max', example: '100' },
   timeLimit: { kind: 'number', expects: 'a number of seconds', example: '30' },
-  seed: { kind: 'text', expects: 'a text of 1 to 100 characters', example: '42' },
+  seed: { kind: 'text', expects: 'a string of 1 to 100 characters', example: '42' },
   bug: { kind: 'list', expects: 'a list of planted bugs', example: 'quorum/half-is-enough' },
   toxiproxy: { kind: 'text', expects: 'auto, embedded or a path', example: 'auto' },
   network: { kind: 'text', expects: 'auto, own or host', example: 'host' },

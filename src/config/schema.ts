@@ -63,7 +63,7 @@ export const configSchema = z.strictObject({
   stopOnViolation: z
     .boolean()
     .default(false)
-    .describe('end the load at the first violation, and go on to the verdict'),
+    .describe('end the load at the first violation, and continue with the verdict'),
   shrink: z
     .boolean()
     .default(true)
@@ -75,7 +75,7 @@ export const configSchema = z.strictObject({
   operationTimeoutMs: milliseconds
     .default(2000)
     .describe(
-      'how long a client waits for an answer; then the operation may or may not have happened',
+      'how long a client waits for a response; then the operation may or may not have happened',
     ),
   readyTimeoutMs: milliseconds.default(15_000).describe('how long a node may take to start'),
   statusTimeoutMs: milliseconds

@@ -60,7 +60,7 @@ export const errorRegistry = {
   'clock-uncertain': {
     definite: true,
     description:
-      "the node's clock may be too wrong for a transaction to get a time; none was begun",
+      "the node's clock may be too skewed to give a transaction a time; none was started",
   },
   'partition-moving': {
     definite: true,
@@ -72,7 +72,7 @@ export const errorRegistry = {
   },
   'too-many-rows': {
     definite: true,
-    description: 'the range has more keys than fit into one answer; ask for a smaller one',
+    description: 'the range has more keys than fit into one response; ask for a smaller one',
   },
   'too-many-siblings': {
     definite: true,
@@ -81,8 +81,7 @@ export const errorRegistry = {
   },
   'too-many-waiting': {
     definite: true,
-    description:
-      'too many requests wait for their answers; this one was refused before anything was done',
+    description: 'too many requests are outstanding; this one was refused before anything was done',
   },
   'log-full': {
     definite: true,
@@ -103,7 +102,7 @@ export const errorRegistry = {
   },
   'read-unanswered': {
     definite: true,
-    description: 'a read got no answer; it would have changed nothing in any case',
+    description: 'a read got no response; it would have changed nothing in any case',
   },
   'connection-lost': {
     definite: false,
@@ -111,7 +110,7 @@ export const errorRegistry = {
   },
   timeout: {
     definite: false,
-    description: 'the request was begun and not answered in time; it may yet take effect',
+    description: 'the request was started and got no response in time; it may yet take effect',
   },
   'leader-changed': {
     definite: false,
@@ -120,7 +119,7 @@ export const errorRegistry = {
   },
   'node-failed': {
     definite: false,
-    description: 'the node answered that it failed, and not that nothing was done',
+    description: 'the node reported a failure, which does not rule out an effect',
   },
   aborted: {
     definite: false,

@@ -29,7 +29,7 @@ describe('visible text', () => {
 });
 
 describe('shortened', () => {
-  test('a short text is left alone', () => {
+  test('a short string is left alone', () => {
     expect(shortened('four', 4)).toBe('four');
   });
 

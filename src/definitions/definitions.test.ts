@@ -118,9 +118,9 @@ describe('what cannot be is refused in one sentence that names the file and the 
     [changed({ ports: undefined }), '.ports must be an object such as', /missing/],
     [changed({ ports: { client: 80, peer: [] } }), '.ports.peer is not a field', /peers\?/],
     [changed({ comand: ['x'] }), '.comand is not a field of a system', /command\?/],
-    [changed({ command: 'node x' }), '.command must be a list of texts', /"node x"/],
-    [changed({ command: [] }), '.command must be a list of texts', /\[\]/],
-    [changed({ environment: { PORT: 80 } }), '.environment must be an object of texts', /80/],
+    [changed({ command: 'node x' }), '.command must be a list of strings', /"node x"/],
+    [changed({ command: [] }), '.command must be a list of strings', /\[\]/],
+    [changed({ environment: { PORT: 80 } }), '.environment must be an object of strings', /80/],
     [changed({ image: '' }), '.image must be the name of an image', /""/],
     [changed({ dataFolder: 'data' }), '.dataFolder must be the absolute path', /"data"/],
     [
@@ -132,7 +132,7 @@ describe('what cannot be is refused in one sentence that names the file and the 
     [changed({ ready: 3 }), '.ready must be a function', /3/],
     [
       changed({ options: { level: 3 } }),
-      '.options.level must be a text, or { description, val',
+      '.options.level must be a string, or { description, val',
       /3/,
     ],
     [changed({ nodesMin: 0 }), '.nodesMin must be a whole number from 1', /0/],
@@ -154,9 +154,9 @@ describe('what cannot be is refused in one sentence that names the file and the 
     [changed({ setUp: [] }), '.setUp must be a function', /\[\]/],
     [changed({ probe: 'PING' }), '.probe must be http, etcd, kafka, mongodb, ', /"PING"/],
     [changed({ probe: 'toString' }), '.probe must be http, ', /"toString"/],
-    [changed({ probe: { asks: 'x' } }), '.probe.ask must be a text or bytes', /missing/],
+    [changed({ probe: { asks: 'x' } }), '.probe.ask must be a string or bytes', /missing/],
     [changed({ probe: { ask: 'x', greet: 1 } }), '.probe.greet is not a field', /greets\?/],
-    [changed({ probe: { greets: true } }), '.probe.ask must be a text or bytes', /missing/],
+    [changed({ probe: { greets: true } }), '.probe.ask must be a string or bytes', /missing/],
     [bare, ' must have an image, a command or both', /./],
     ['etcd', ' must be a definition of a system', /"etcd"/],
   ])('%j: %s', (definition, sentence, hint) => {
@@ -180,7 +180,7 @@ describe('what cannot be is refused in one sentence that names the file and the 
       /systems\.my-kv\.command must return a list/,
     );
     expect(() => node.environment?.(firstNode as RoleNode)).toThrow(
-      /environment must return texts/,
+      /environment must return strings/,
     );
   });
 });

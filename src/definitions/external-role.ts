@@ -40,7 +40,7 @@ export function checkExternalRole(place: string, role: RoleDefinition): void {
     if (stray === undefined) return;
     throw usageError(
       `${place}.${stray} needs addresses`,
-      'dsp kills and pauses the nodes that it starts by itself',
+      'dsp needs no commands to kill and pause the nodes that it starts',
     );
   }
   const misplaced = ofStartedRoles.find((field) => role[field] !== undefined);

@@ -9,7 +9,7 @@ import { is, isText } from './check-definition.ts';
 
 const verdicts =
   "{ verdict: 'valid' }, { verdict: 'invalid', kind: 'safety' or 'liveness' } or { verdict: 'unknown', reason: 'undecided' }";
-const texts = z.array(is('a text', isText), 'a list of texts');
+const texts = z.array(is('a string', isText), 'a list of strings');
 
 const finding = z.object(
   {

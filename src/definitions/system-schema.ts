@@ -39,7 +39,7 @@ const probe = z
     (value) => (isProbeName(value) ? probesByName[value] : value),
     z.strictObject(
       {
-        ask: is('a text or bytes', (value) => isText(value) || value instanceof Uint8Array),
+        ask: is('a string or bytes', (value) => isText(value) || value instanceof Uint8Array),
         greets: is('true or false', (value) => typeof value === 'boolean').optional(),
       },
       {
@@ -56,11 +56,11 @@ const isProbeName = (value: unknown): value is ProbeName =>
 const version = {
   image: text('the name of an image'),
   command: is(
-    'a list of texts (program and arguments), or a function that returns one',
+    'a list of strings (program and arguments), or a function that returns one',
     (value) => isFunction(value) || isCommand(value),
   ).optional(),
   environment: is(
-    'an object of texts, or a function that returns one',
+    'an object of strings, or a function that returns one',
     (value) => isFunction(value) || isTexts(value),
   ).optional(),
 };
@@ -108,13 +108,13 @@ const system = {
   options: z
     .record(
       z.string(),
-      is('a text, or { description, values }', (value) => isText(value) || isChoice(value)),
+      is('a string, or { description, values }', (value) => isText(value) || isChoice(value)),
       { error: 'an object: what each option means' },
     )
     .optional(),
   varied: z
     .record(z.string(), z.array(z.string()), {
-      error: "an object of lists of texts: { 'cache-size': ['0', '1000'] }",
+      error: "an object of lists of strings: { 'cache-size': ['0', '1000'] }",
     })
     .optional(),
   variedWorkloads: is(

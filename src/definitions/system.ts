@@ -137,9 +137,9 @@ function roleFrom(
 function versionFrom(place: string, { image, command, environment }: NextVersion): Program {
   return present({
     image,
-    command: command && told(command, isCommand, `${place}.command must return a list of texts`),
+    command: command && told(command, isCommand, `${place}.command must return a list of strings`),
     environment:
-      environment && told(environment, isTexts, `${place}.environment must return texts`),
+      environment && told(environment, isTexts, `${place}.environment must return strings`),
   });
 }
 

@@ -15,7 +15,7 @@ export const commonFields = {
   description: text('a sentence'),
   says: text('a sentence'),
   system: is('the definition of a system', isObject).optional(),
-  options: is('an object of texts: what each option means', isTexts).optional(),
+  options: is('an object of strings: what each option means', isTexts).optional(),
 };
 
 const schema = z.strictObject(

@@ -5,7 +5,7 @@ import type { Probe } from './doctor.ts';
 export const probeClocks: Probe = async () => {
   const obstacle = await noClockSkew();
   return obstacle === undefined
-    ? { status: 'ok', description: 'servers that run as processes can have wrong clocks' }
+    ? { status: 'ok', description: 'servers that run as processes can have clock skew' }
     : {
         status: 'warn',
         description: `${obstacle.why}, so --nemesis clock does not work for servers`,

@@ -26,7 +26,7 @@ export const probeDocker: Probe = async ({ images }) => {
       : {
           status: 'ok',
           description: `Docker ${Version}; ${helper}; images that will be pulled when needed: ${missing.map(({ image }) => image).join(', ')}`,
-          remedy: 'without a registry: run scripts/make-images, and pass --image NAME=IMAGE',
+          remedy: 'without a registry: build or load the images, and pass --image NAME=IMAGE',
         };
   } catch (thrown) {
     return {

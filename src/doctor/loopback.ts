@@ -7,7 +7,7 @@ export const probeLoopback: Probe = async () => {
   if (process.platform !== 'linux')
     return { status: 'ok', description: 'one loopback address; runs share its ports' };
   await listenOnce('127.1.2.3');
-  return { status: 'ok', description: 'a loopback address of its own for each run' };
+  return { status: 'ok', description: 'a separate loopback address for each run' };
 };
 
 /** Rejects if the address cannot be used. */

@@ -5,7 +5,7 @@ import type { Probe } from './doctor.ts';
 export const probeNetworks: Probe = async () => {
   const why = noNetworks();
   return why === undefined
-    ? { status: 'ok', description: 'a network of its own for each server' }
+    ? { status: 'ok', description: 'a separate network for each server' }
     : {
         status: 'ok',
         description: `servers share the host's network: ${why}`,

@@ -10,7 +10,7 @@ export const probeServers: Probe = async () => {
   return why === undefined
     ? {
         status: 'ok',
-        description: 'servers such as etcd can run as processes, with hosts files of their own',
+        description: 'servers such as etcd can run as processes, with separate hosts files',
       }
     : {
         status: 'warn',

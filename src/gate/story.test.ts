@@ -43,7 +43,7 @@ test('a run is described line by line: time, client, operation, outcome', () => 
       0.300 s  client 1 at n2  write 4: 7                ok after 200 ms
       0.400 s  client 0 at n1  read 4                    ok: null after 200 ms
       0.700 s  client 2        compare-and-set a: [1,2]  failed (other value) after 100 ms
-      0.900 s  client 0        read                      was never answered
+      0.900 s  client 0        read                      got no response
       1.000 s  · heal
       1.100 s  · done"
   `);

@@ -86,7 +86,7 @@ function askedOf({ f, key, input }: Operation): string {
 }
 
 function becameOf({ outcome, input, callNs }: Operation, answer: Entry | undefined): string {
-  if (answer === undefined) return 'was never answered';
+  if (answer === undefined) return 'got no response';
   const after = `after ${Math.round(((answer.timeNs - callNs) / nsPerMs) * 10) / 10} ms`;
   if (outcome !== 'ok')
     return `${outcome === 'fail' ? 'failed' : 'unknown'} (${answer.error ?? '?'}) ${after}`;

@@ -37,24 +37,24 @@ export const exportLines = (name: string, settings: readonly string[]): string =
 const statusLines = `  // FILL IN: who leads, as this node sees it, by the name that dsp gave it ('n2'). Then faults can strike
   // the leader, and a run begins when all nodes follow the same one. Without leaders, delete this.
   status: async ({ host, port }, { signal }) => {
-    const answer = await fetch(\`http://\${host}:\${port}/status\`, { signal });
-    if (!answer.ok) throw new Error(\`status \${answer.status}\`);
-    return (await answer.json()) as { leader?: string };
+    const response = await fetch(\`http://\${host}:\${port}/status\`, { signal });
+    if (!response.ok) throw new Error(\`status \${response.status}\`);
+    return (await response.json()) as { leader?: string };
   },
 `;
 
 export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
-  // FILL IN: how a client asks, and what of an answer is the value. A put that throws counts as
+  // FILL IN: how a client asks, and where a response has the value. A put that throws counts as
   // "may have happened"; where it has definitely not, throw a SessionError of dsp-harness.
   connect({ host, port }) {
     const ask = async (path: string, body: object, signal: AbortSignal): Promise<unknown> => {
-      const answer = await fetch(\`http://\${host}:\${port}\${path}\`, {
+      const response = await fetch(\`http://\${host}:\${port}\${path}\`, {
         method: 'POST',
         body: JSON.stringify(body),
         signal,
       });
-      if (!answer.ok) throw new Error(\`status \${answer.status}\`);
-      return answer.json();
+      if (!response.ok) throw new Error(\`status \${response.status}\`);
+      return response.json();
     };
     return {
       get: async (key, signal) => (await ask('/get', { key }, signal)) as Value,

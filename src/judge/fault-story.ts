@@ -44,7 +44,7 @@ export function faultStory(
   if (inForce.length === 0) {
     const last = begun.reduce((a, b) => (b.toNs >= a.toNs ? b : a));
     return [
-      `No fault was in force ${when}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
+      `No fault was active ${when}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
     ];
   }
   const first = missed ?? seen;
@@ -52,7 +52,7 @@ export function faultStory(
   const ended = first.answer.type === 'ok' ? 'returned' : 'ended';
   const named = mostVaried(inForce).map(
     (fault) =>
-      `${name(fault)}, begun ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} ${ended}`,
+      `${name(fault)}, started ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} ${ended}`,
   );
   const more = inForce.length - named.length;
   return [
@@ -63,14 +63,14 @@ export function faultStory(
 /** Healing is a change too, such as the jump of a clock, and is confirmed only later. */
 function progressAt(timeNs: number, fault: Disturbance, { history }: CheckInput): string {
   if (fault.toNs < timeNs) return `ended ${offsetText(fault.toNs, timeNs)}`;
-  const begun = `begun ${offsetText(fault.fromNs, timeNs)}`;
+  const started = `started ${offsetText(fault.fromNs, timeNs)}`;
   const { process } = eachEntry(history, fault.index).next().value!;
   const stop = marksIn(history).find(
     (mark) => mark.index > fault.index && mark.process === process && mark.f === 'stop',
   );
-  if (stop === undefined || stop.timeNs > timeNs) return begun;
+  if (stop === undefined || stop.timeNs > timeNs) return started;
   const healing = familyOf(fault) === 'clock' ? 'the clocks were set right' : 'its healing began';
-  return `${begun}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
+  return `${started}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
 }
 
 /** The first of each family: otherwise many partitions would hide the one power loss. */
@@ -108,7 +108,7 @@ function faultName(
   const effect = effectText(effects[node]);
   const family = familyOf(fault)
     .replaceAll('-', ' ')
-    .replace(/^clock$/, 'wrong clock');
+    .replace(/^clock$/, 'clock skew');
   const loss = lossText(targets.map((target) => effects[target]));
   if (loss !== undefined) {
     const own = targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;

@@ -44,15 +44,12 @@ const reset = (seconds: number, unanswered?: string): InjectedReset => ({
   ...(unanswered !== undefined && { unanswered }),
 });
 
-const noFault = /no fault was in force/i;
+const noFault = /no fault was active/i;
 
-test.each([{}, { resets: [reset(6)] }])(
-  'no fault was in force if none struck until then',
-  (none) => {
-    expect(storyWith(none)).toMatch(noFault);
-    expect(storyWith(none)).not.toContain('simulator');
-  },
-);
+test.each([{}, { resets: [reset(6)] }])('no fault was active if none struck until then', (none) => {
+  expect(storyWith(none)).toMatch(noFault);
+  expect(storyWith(none)).not.toContain('simulator');
+});
 
 test.each([
   [{ resets: [reset(4.5)] }, 'Meanwhile the simulator reset a connection n2 → n1.'],

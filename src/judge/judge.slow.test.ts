@@ -251,7 +251,7 @@ describe('what goes beyond the limits', () => {
     expect(checks[0]!.result).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary:
-        'no order of the operations explains all answers; the check was not finished: the memory of its process was full',
+        'no order of the operations explains all results; the check was not finished: the memory of its process was full',
       findings: [
         { type: 'not-linearizable', kind: 'safety' },
         { type: 'unfinished-check', kind: 'note' },

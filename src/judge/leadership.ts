@@ -22,7 +22,7 @@ interface Leadership {
   readonly successor: Traced<'leader-elected'> | undefined;
 }
 
-/** `Client 7 asked n3, answered by n5, which no longer led; n2 had been elected 0.28 s before.` */
+/** `Client 7 asked n3, served by n5, which no longer led; n2 had been elected 0.28 s before.` */
 export function whoAnswered(call: Call, events: readonly Traced[], originNs: number): string[] {
   const { invoke, answer } = call;
   const reached = answer.node ?? invoke.node;
@@ -30,7 +30,7 @@ export function whoAnswered(call: Call, events: readonly Traced[], originNs: num
   const node = relayedFrom(call, events, originNs) ?? reached;
   const first = invoke.node ?? reached;
   const tried = reached === first || reached === node ? first : `${first} and then ${reached}`;
-  const asked = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, answered by ${node}`}`;
+  const asked = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, served by ${node}`}`;
   const fromNs = originNs + invoke.timeNs;
   const known = leadershipAt(only(events, ...roleEvents), node, fromNs, originNs + answer.timeNs);
   if (known === undefined) return [`${asked}.`];

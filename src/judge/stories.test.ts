@@ -77,7 +77,7 @@ test('a damaged trace proves nothing about leaders', () => {
 
 test('a lost write names the power loss, as far as that is confirmed', () => {
   expect(storyWith(traceOf([]))[1]).toBe(
-    "Faults from client 1's write at n1 to client 7's read at n3: power loss of n1 n2, begun 1 s after the write returned.",
+    "Faults from client 1's write at n1 to client 7's read at n3: power loss of n1 n2, started 1 s after the write returned.",
   );
   expect(storyWith(traceOf([]), 'info')[1]).toContain('power-loss majority (unconfirmed)');
   expect(storyWith(traceOf([]), 'fail')).toHaveLength(1);
@@ -140,7 +140,7 @@ test('broken invariants come before a cycle, and directly after any other first 
 });
 
 test.each([
-  [7, ', answered by n1, which no longer led; n2 had been elected 2 s before'],
+  [7, ', served by n1, which no longer led; n2 had been elected 2 s before'],
   [17, ''],
 ])('an answer that was relayed to client %d', (client, rest) => {
   const relayed = { ...at(6.5, 'n3', 'answer-relayed', 0), request: `1/${client}@n3.1.2#4` };
@@ -163,7 +163,7 @@ test('a fault whose healing has begun says so', () => {
     details: { events: [at(seconds, 'n1', 'x', 0)] },
   });
   expect(storyWith(traceOf([]), 'ok', until(4.5))).toEqual([
-    'Faults until then: power loss of n1 n2, begun 2.5 s before; its healing began 0.5 s before.',
+    'Faults until then: power loss of n1 n2, started 2.5 s before; its healing began 0.5 s before.',
   ]);
   expect(storyWith(traceOf([]), 'ok', until(3.5))[0]).not.toContain('healing');
 });

@@ -150,7 +150,7 @@ describe('the choice', () => {
     process.env['PATH'] = `${folder}:/bin:/usr/bin`;
     await expect(start('auto')).rejects.toMatchObject({
       exitStatus: 69,
-      message: `${file} is not a Toxiproxy server: it does not answer -version as Toxiproxy does`,
+      message: `${file} is not a Toxiproxy server: it does not respond to -version as Toxiproxy does`,
     });
   });
 
@@ -187,7 +187,7 @@ describe('the choice', () => {
     const file = await serverAnswering(status, `'${body}'`);
     await expect(start(file)).rejects.toMatchObject({
       exitStatus: 69,
-      message: `${file} answered GET /version with status ${status}: ${body}`,
+      message: `${file} responded to GET /version with status ${status}: ${body}`,
       hint: expect.stringContaining(hint),
     });
   });
@@ -206,7 +206,7 @@ describe('the choice', () => {
     );
     await expect(start(file)).rejects.toMatchObject({
       exitStatus: 69,
-      message: `${file} ended at its start: no wish to`,
+      message: `${file} exited during startup: no wish to`,
     });
   });
 });

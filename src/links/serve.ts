@@ -157,13 +157,13 @@ async function ready(
       return { said: versionIn(answer.reply, program) };
     if (/address already in use|is taken/.test(written)) return 'port taken';
     if (ended || written.includes('Server finished with error')) {
-      throw environmentError(`${program.file} ended at its start: ${lastLine(written)}`);
+      throw environmentError(`${program.file} exited during startup: ${lastLine(written)}`);
     }
     if (deadline.aborted) {
       const last =
         answer.reply === undefined
           ? `the last request failed: ${answer.failure}`
-          : `the last answer was ${quoted(answer.reply)}, but its log does not show the request`;
+          : `the last response was ${quoted(answer.reply)}, but its log does not show the request`;
       throw environmentError(
         `${program.file} did not start within ${readyMsMax / 1000} s; ${last}`,
         program.kind === 'real' ? versionHint : undefined,
@@ -187,7 +187,7 @@ function versionIn(reply: Reply, { file }: ServerProgram): string {
     return readShown(shownVersion, JSON.parse(reply.body), 'GET /version').version;
   } catch (error) {
     const hint = reply.status === 401 ? 'it must not set TOXIPROXY_AUTH_TOKEN itself' : versionHint;
-    throw environmentError(`${file} answered GET /version with ${quoted(reply)}`, hint, error);
+    throw environmentError(`${file} responded to GET /version with ${quoted(reply)}`, hint, error);
   }
 }
 

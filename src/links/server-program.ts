@@ -83,7 +83,7 @@ async function mustBeToxiproxy(file: string, named: string): Promise<void> {
     throw environmentError(`${named} is Toxiproxy ${oldVersion}, which is too old`, versionHint);
   if (!failed && stdout.startsWith(`${realName} version `)) return;
   throw environmentError(
-    `${named} is not a Toxiproxy server: it does not answer -version as Toxiproxy does`,
+    `${named} is not a Toxiproxy server: it does not respond to -version as Toxiproxy does`,
     versionHint,
   );
 }

@@ -31,5 +31,5 @@ export function readShown<T>(schema: z.ZodType<T>, data: unknown, call: string):
   const read = schema.safeParse(data);
   if (read.success) return read.data;
   const why = z.prettifyError(read.error).replaceAll(/\s+/g, ' ');
-  throw harnessError(`Toxiproxy's answer to ${call} cannot be read: ${why}`);
+  throw harnessError(`Toxiproxy's response to ${call} cannot be read: ${why}`);
 }

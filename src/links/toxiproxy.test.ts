@@ -105,7 +105,7 @@ describe('a server that', () => {
       await expect(toxiproxy.proxies()).rejects.toMatchObject({
         code: 'environment',
         message: expect.stringMatching(
-          /^Toxiproxy at 127.0.0.1:\d+: did not answer within 300 ms$/,
+          /^Toxiproxy at 127.0.0.1:\d+: did not respond within 300 ms$/,
         ),
       });
     });
@@ -114,7 +114,7 @@ describe('a server that', () => {
   test('begins to answer and never ends is not waited for', async () => {
     const begins: RequestListener = (_request, response) => void response.write('{');
     await against(begins, async (toxiproxy) => {
-      await expect(toxiproxy.proxies()).rejects.toThrow('did not answer within 300 ms');
+      await expect(toxiproxy.proxies()).rejects.toThrow('did not respond within 300 ms');
     });
   });
 
@@ -154,7 +154,7 @@ describe('a server that', () => {
   test('answers with something else is not believed', async () => {
     await against(always(200, { plain: { name: 1 } }), async (toxiproxy) => {
       await expect(toxiproxy.proxies()).rejects.toThrow(
-        /^Toxiproxy's answer to GET \/proxies cannot be read: .*name/,
+        /^Toxiproxy's response to GET \/proxies cannot be read: .*name/,
       );
     });
   });

@@ -46,7 +46,7 @@ export function createTransport(
       try {
         return await send(method, url, { body, headers, agent, signal });
       } catch (error) {
-        const why = signal.aborted ? `did not answer within ${timeoutMs} ms` : messageOf(error);
+        const why = signal.aborted ? `did not respond within ${timeoutMs} ms` : messageOf(error);
         throw environmentError(`${server} at ${new URL(url).host}: ${why}`, undefined, error);
       }
     },

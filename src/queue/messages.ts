@@ -49,7 +49,7 @@ export interface Answer {
 }
 
 const answerSchema = object({
-  worker: text.max(300, 'a short text'),
+  worker: text.max(300, 'a short string'),
   made: z.array(object({ row: z.unknown(), archive: z.uuid('a UUID').exactOptional() }), 'a list'),
 });
 
@@ -59,7 +59,7 @@ export function parseAnswer(
   batch: Batch,
   campaign: Campaign,
 ): { readonly worker: string; readonly made: ReadonlyMap<number, MadeRun> } {
-  const { worker, made: sent } = parseJson(json, answerSchema, 'the answer of a worker');
+  const { worker, made: sent } = parseJson(json, answerSchema, 'the response of a worker');
   const made = new Map<number, MadeRun>();
   for (const each of sent) {
     const row = checkedRow(each.row, `a row of worker ${worker}`);

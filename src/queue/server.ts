@@ -40,7 +40,7 @@ export async function connect(address: QueueAddress, options: ServerOptions): Pr
   });
   const first = new AbortController();
   redis.on('error', (error) => first.abort(error));
-  const late = new Error(`no answer in ${connectSecondsMax} s`);
+  const late = new Error(`no response in ${connectSecondsMax} s`);
   const timer = setTimeout(() => first.abort(late), connectSecondsMax * 1000);
   try {
     await unlessAborted(redis.connect(), first.signal);
@@ -104,7 +104,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/certificate/, '--queue-ca names the certificate of a private authority'],
   [/ECONNREFUSED|ENOTFOUND|EAI_AGAIN/, 'is Redis or Valkey running there?'],
   [
-    /EPIPE|ECONNRESET|ETIMEDOUT|closed|no answer|SSL|TLS/,
+    /EPIPE|ECONNRESET|ETIMEDOUT|closed|no response|SSL|TLS/,
     'rediss:// is with TLS, redis:// without; it may want --queue-cert',
   ],
 ];

@@ -56,7 +56,7 @@ export function noClientWorks({ plan, clients: { failures } }: FirstOperation): 
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
   const slow = said.every((each) => /abort|time/i.test(each));
   return environmentError(
-    `${said.join('; ') || 'no answer'}: no client could do anything in the first ${seconds} s, at any node`,
+    `${said.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
     `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
     [...failures.values()][0],
   );

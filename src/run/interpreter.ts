@@ -261,7 +261,7 @@ class EventDrivenInterpreter implements Interpreter {
     if (this.#lastTurn.count > this.#limits.turnsPerMomentMax)
       throw harnessError(
         'operations end and begin without end while the clock stands still',
-        'a client that answers at once, without its node, must wait for a moment between its answers',
+        'a client that returns at once, without its node, must wait briefly between operations',
       );
     this.#yielding = true;
     this.#options.clock.after(0, () => {

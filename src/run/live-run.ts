@@ -98,7 +98,7 @@ export async function liveRun(
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
-  say(`every link answers, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
+  say(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
   await runPhases({
     plan,
     cast: { ...cast, system },

@@ -39,7 +39,7 @@ export async function linksOpen(
   const [pair] = (await cluster.directlyConnected?.()) ?? [];
   if (pair !== undefined)
     throw environmentError(
-      `${pair.join(' and ')} are connected directly, beside their links, so no partition would separate them`,
+      `${pair.join(' and ')} are connected directly, bypassing their links, so no partition would separate them`,
       'a server must tell its peers its name (id), not its address: docs/your-own-system.md, Names',
     );
 }
@@ -53,7 +53,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     if (silent.length === 0) return undefined;
     const more = silent.length > namedMax ? ` and ${silent.length - namedMax} more` : '';
     return environmentError(
-      `no probe of ${silent.slice(0, namedMax).map(linkName).join(', ')}${more} was answered within ${timeoutMs} ms, so no fault of a link could be proved`,
+      `no probe of ${silent.slice(0, namedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
       'probe and ports.peers of the system say what makes a node speak, and where: docs/your-own-system.md',
     );
   };

@@ -123,7 +123,7 @@ async function live(
     await liveOnce(plan, folder, options, log, hooks);
   } catch (error) {
     if (!(error instanceof NeedsUsualNetwork) || plan.network !== undefined) throw error;
-    log.say(`begins again in the usual network, because ${error.why}: ${error.message}`);
+    log.say(`restarts in the usual network, because ${error.why}: ${error.message}`);
     for (const name of [runFiles.history, runFiles.nodes, runFiles.clients])
       rmSync(join(folder, name), { recursive: true, force: true });
     await liveOnce({ ...plan, network: 'host' }, folder, options, log, hooks);

@@ -68,7 +68,7 @@ describe('a call that throws', () => {
 
 describe('a mistake in the client ends the run', () => {
   test.each([
-    [undefined, /^my-kv: get must return a number, a text or null, and returned undefined$/],
+    [undefined, /^my-kv: get must return a number, a string or null, and returned undefined$/],
     [{ value: 1 }, /and returned \{"value":1\}$/],
   ])('get returns %j', async (value, sentence) => {
     const session = calls({ ...complete, get: async () => value });

@@ -59,7 +59,7 @@ function checkedCall(
     if (returns.accepts(value)) return value;
     throw harnessError(
       `${system}: ${name} must return ${returns.description}, and returned ${JSON.stringify(value) ?? typeof value}`,
-      'the session that connect opens turns what the server answers into such values',
+      'the session that connect opens turns responses of the server into such values',
     );
   };
 }

@@ -16,7 +16,7 @@ test('a server that nobody reaches is told where to listen', () => {
 });
 
 test('one that answers something else is told what it is asked', () => {
-  expect(didNotAnswer(server, 5, new Error('status 404')).hint).toMatch(/^ready, status and/);
+  expect(didNotAnswer(server, 5, new Error('status 404')).hint).toMatch(/^check `ready`, `status`/);
 });
 
 test('a port that accepts the probe and does not reply may use TLS; a closed port does not', () => {

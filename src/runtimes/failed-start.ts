@@ -78,7 +78,7 @@ function silenceHint(cause: string): string {
 const probeHint = "set probe to the port's protocol, such as probe: 'tls' if it uses TLS";
 const listenHint =
   'it must listen on the address that it is given, listenHost, at the ports of its system';
-const statusHint = 'ready, status and clientProbe of its system say what it is asked';
+const statusHint = 'check `ready`, `status` and `clientProbe` in the system definition';
 
 /**
  * Only servers need the advice: dsp's own programs listen at the address in their configuration.

@@ -37,12 +37,12 @@ test.each([
   [withOperations({ ...good, thread: 2 }), '.0.thread must be a client thread or a nemesis'],
   [withOperations({ ...good, thread: 'nemesis:pause' }), 'thread must be a client thread or a'],
   [withOperations({ ...good, thread: 'nemesis:kill' }), '.f must be start or stop, for a nemesis'],
-  [withOperations({ ...good, f: 7 }), 'schedule.operations.0.f must be a text'],
-  [withOperations({ ...good, key: {} }), '.0.key must be a number or a text'],
+  [withOperations({ ...good, f: 7 }), 'schedule.operations.0.f must be a string'],
+  [withOperations({ ...good, key: {} }), '.0.key must be a number or a string'],
   [{ ...plan(), nodes: '5' }, 'nodes must be a whole number from 1 to 100'],
   [{ ...plan(), nodes: 5000 }, 'nodes must be at most 100'],
   [{ ...plan(), stability: { faultSeconds: [1] } }, 'stability.faultSeconds must be two numbers'],
-  [{ ...plan(), options: { a: 5 } }, 'options.a must be a text'],
+  [{ ...plan(), options: { a: 5 } }, 'options.a must be a string'],
   [[], 'it must be an object'],
 ])('another is bad data, named by its place: %#', (damaged, message) => {
   expect(() => checked(damaged, planSchema, 'plan.json')).toThrow(

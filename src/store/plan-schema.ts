@@ -13,7 +13,7 @@ const operation = object({
     'a client thread or a nemesis',
   ),
   f: text,
-  key: z.union([text, z.number()], 'a number or a text').exactOptional(),
+  key: z.union([text, z.number()], 'a number or a string').exactOptional(),
   value: z.unknown(),
 });
 const schedule = object({ operations: z.array(operation, 'a list of operations'), calm: flag });

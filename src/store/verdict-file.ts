@@ -1,6 +1,6 @@
 /**
  * `verdict.json`: the result of a run. Its schema is versioned and documented in
- * `results/README.md`.
+ * `docs/run-files.md`.
  */
 import type { Goal } from '../core/assertions.ts';
 import type { CheckResult, Finding } from '../core/verdict.ts';

@@ -27,7 +27,7 @@ async function storyOf(bug: string): Promise<string> {
 test.each([
   ['leader-and-followers/stale-leader-reads', /which no longer led/],
   ['idempotent-receiver/no-dedup', /A retried request took effect twice/],
-  ['request-pipeline/match-by-arrival-order', /for the answer to request/],
+  ['request-pipeline/match-by-arrival-order', /for the response to request/],
   ['request-batch/one-error-resets-all', /sent a whole batch to n. again/],
   ['request-batch/answers-shifted-on-partial-failure', /gave result \d+ of a batch/],
   ['leaderless-quorum/r-plus-w-equals-n', /need not overlap/],

@@ -50,7 +50,7 @@ describe.runIf(docker !== undefined)('all that Docker has', () => {
     try {
       await expect(dockerRuntime({ network: 'host' }).start(spec, never)).rejects.toMatchObject({
         code: 'environment',
-        message: expect.stringMatching(/^Docker made no network for the run: /),
+        message: expect.stringMatching(/^cannot create a network for the run: /),
       });
     } finally {
       await Promise.all(taken.map((id) => docker!.getNetwork(id).remove()));

@@ -89,7 +89,7 @@ describe.runIf(docker !== undefined)(
 describe('without a Docker that can be used', () => {
   test.each([
     ['unix:///no/such.sock', 'no Docker daemon: /no/such.sock does not exist'],
-    ['tcp://127.0.0.1:9', 'no Docker daemon answers at DOCKER_HOST tcp://127.0.0.1:9'],
+    ['tcp://127.0.0.1:9', 'no Docker daemon responds at DOCKER_HOST tcp://127.0.0.1:9'],
     ['tcp://docker.example:2375', 'the Docker daemon at tcp://docker.example:2375 is not on this'],
   ])('%s: exit 69, one sentence', async (host, sentence) => {
     const args = ['test', '--runtime', 'docker', '--out', folder];

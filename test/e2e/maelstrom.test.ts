@@ -165,7 +165,7 @@ describe('as processes', () => {
     ['no-src', 'expected src to be "n0", the node_id of its init'],
     [
       'no-line-break',
-      /n0 did not answer \{.*"type":"init".*\} within 10 s: expected init_ok[^]*flush/,
+      /n0 did not respond to \{.*"type":"init".*\} within 10 s: expected init_ok[^]*flush/,
     ],
     ['ends', /n0 died at its start: exit code 0\s+a node must read stdin/],
   ])('the mistake "%s" gets a sentence and no verdict', async (mistake, sentence) => {

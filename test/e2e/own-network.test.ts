@@ -153,7 +153,7 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     expect(JSON.parse(stdout), stderr).toMatchObject({ checks: expect.any(Array) });
     const log = readFileSync(join(runFolder, 'latest/dsp.log'), 'utf8');
     expect(log).toContain(
-      `begins again in the usual network, because they tried to reach localhost:${port}`,
+      `restarts in the usual network, because they tried to reach localhost:${port}`,
     );
     expect([...readHistory(join(runFolder, 'latest')).entries].some(isOk)).toBe(true);
   });

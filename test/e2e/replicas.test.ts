@@ -41,14 +41,14 @@ describe('replicas that missed a write', () => {
     const verdict = await run();
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
     const judged = verdict.checks.map(({ summary }) => summary).join('; ');
-    expect(judged).toContain('all 3 nodes gave the same answers');
+    expect(judged).toContain('all 3 nodes returned the same results');
     expect(judged).toContain('the cluster had been settled for 0.2 s');
   });
 
   test('and never get it have not', async () => {
     const verdict = await run('--option', 'repair=false', '--recovery-bound-seconds', '5');
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'liveness' });
-    expect(verdict.summary).toMatch(/^key \w+: at the end n1( and n[23])? answers? \d+, n\d/);
+    expect(verdict.summary).toMatch(/^key \w+: at the end n1( and n[23])? returns? \d+, n\d/);
   });
 });
 

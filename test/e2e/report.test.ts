@@ -16,7 +16,7 @@ describe.skipIf(!hasBrowser())('report.html', () => {
       { kind: 'valid', word: 'Valid', why: 'are each linearizable' },
       { kind: 'invalid', word: 'Invalid', why: 'is not linearizable' },
       { kind: 'unknown', word: 'Unknown', why: 'proves nothing' },
-      { kind: 'error', word: 'Error', why: 'node n3 ended by itself' },
+      { kind: 'error', word: 'Error', why: 'node n3 exited unexpectedly' },
     ] as const)('of a run that is $kind, in light and dark', async ({ kind, word, why }) => {
       for (const scheme of ['light', 'dark'] as const) {
         const page = await open({ seed: '1', kind }, scheme);

@@ -42,7 +42,7 @@ describe.runIf(hasNetworks && hasUserNamespaces())('without root', () => {
     expect(exitCode, stdout + stderr).toBe(0);
     expect(stdout).toMatch(/kills?, .*took effect/);
     const log = readFileSync(join(folder, 'latest/dsp.log'), 'utf8');
-    expect(log).toContain('each node has a network of its own');
+    expect(log).toContain('each node has a separate network');
   });
 
   test('clients see refusals, silence and recovery as they do under root', async () => {

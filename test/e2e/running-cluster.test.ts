@@ -156,7 +156,7 @@ describe('a command that goes wrong is an error and not a verdict', () => {
   const kill = 'test --nemesis kill --option kill.target=n1';
   test.each([
     ['echo no route >&2; exit 255', /the kill command of n1 failed with exit code 255: no route/],
-    ['exit 0', /n1 still answers at \S+ 3 s after its kill command/],
+    ['exit 0', /n1 still responds at \S+ 3 s after its kill command/],
     ['sleep 1000', /the kill command of n1 did not finish within 3 s/],
   ])('kill: %s', async (broken, sentence) => {
     const { exitCode, stderr } = await dsp(kill, { BROKEN_kill: broken, COMMAND_SECONDS: '3' });
@@ -168,7 +168,7 @@ describe('a command that goes wrong is an error and not a verdict', () => {
 
   test('a start that does nothing, which leaves something to undo', async () => {
     const { exitCode, stderr } = await dsp(kill, { BROKEN_start: 'exit 0', COMMAND_SECONDS: '2' });
-    expect(stderr).toMatch(/n1 does not answer at \S+ 2 s after its start command/);
+    expect(stderr).toMatch(/n1 does not respond at \S+ 2 s after its start command/);
     expect(stderr).toContain(`kill of n1: sh control.sh start ${ports[0]}`);
     expect(exitCode).toBe(69);
   });
@@ -182,7 +182,7 @@ describe('a command that goes wrong is an error and not a verdict', () => {
   test('a node that does not run', async () => {
     await control('kill', ports[1]!);
     const { exitCode, stderr } = await dsp(kill);
-    expect(stderr).toContain(`n2 does not answer at 127.0.0.1:${ports[1]}`);
+    expect(stderr).toContain(`n2 does not respond at 127.0.0.1:${ports[1]}`);
     expect(exitCode).toBe(69);
   });
 });

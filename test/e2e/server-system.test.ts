@@ -176,7 +176,7 @@ describe('before the load begins', () => {
     await expect(linksOpen(cluster, 30_000, never)).rejects.toMatchObject({
       code: 'environment',
       message:
-        'n2 and n3 are connected directly, beside their links, so no partition would separate them',
+        'n2 and n3 are connected directly, bypassing their links, so no partition would separate them',
     });
   });
 

@@ -55,10 +55,10 @@ describe('a store over a Raft library', () => {
   test('ends by itself in some runs without any fault, by a rejection that it does not handle', async () => {
     const { stdout, exitCode } = await campaign('--stop-at-first');
     expect(exitCode, stdout).toBe(1);
-    expect(stdout).toMatch(/node n\d ended by itself: exit code 1/);
+    expect(stdout).toMatch(/node n\d exited unexpectedly: exit code 1/);
     const [, command = ''] = /npx dsp (test .*)/.exec(stdout)!;
     const again = await project.dsp(...command.split(' '), '--quiet', '--check-determinism');
-    expect(again.stdout).toMatch(/^invalid \(liveness\): node n\d ended by itself/);
+    expect(again.stdout).toMatch(/^invalid \(liveness\): node n\d exited unexpectedly/);
   });
 
   test('does not with that part of the library replaced', async () => {

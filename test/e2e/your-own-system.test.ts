@@ -58,7 +58,7 @@ test('a server that the probe says nothing to is no cluster whose faults could b
   const wait = ['--ready-timeout-ms', '2000', '--quiet'];
   const { exitCode, stderr } = await project.dsp('test', '--config', 'silent.config.ts', ...wait);
   expect(stderr).toContain(
-    'no probe of n1→n2, n1→n3, n2→n1 and 6 more was answered within 2000 ms',
+    'no probe of n1→n2, n1→n3, n2→n1 and 6 more got a response within 2000 ms',
   );
   expect(exitCode).toBe(69);
 });

@@ -39,7 +39,7 @@ const outcomes = {
   invalid: { kind: 'safety' },
   unknown: { reason: 'vacuous' },
   error: {
-    error: 'node n3 ended by itself with status 1 while it was not being killed',
+    error: 'node n3 exited unexpectedly with status 1 while it was not being killed',
     errorCode: 'environment',
     errorHint: 'read nodes/n3/stderr.log',
   },
@@ -49,8 +49,8 @@ const summaries = {
   valid:
     '24 keys are each linearizable under 6 partitions, and every client recovered within 1.3 s',
   invalid: 'not linearizable',
-  unknown: 'no fault was in force while an operation was in flight, so this run proves nothing',
-  error: 'the run ended after 9 s because node n3 ended by itself',
+  unknown: 'no fault was active while an operation was in flight, so this run proves nothing',
+  error: 'the run ended after 9 s because node n3 exited unexpectedly',
 } as const;
 
 function checksOf(
@@ -71,7 +71,7 @@ function checksOf(
       verdict: kind === 'unknown' ? unknown('vacuous') : valid,
       summary:
         kind === 'unknown'
-          ? 'no fault was in force while an operation was in flight'
+          ? 'no fault was active while an operation was in flight'
           : 'every client had an answer within 1.3 s of healing',
       findings: [],
       figures: { recoverySeconds: 1.3, faultsInForce: 6 },

@@ -236,7 +236,7 @@ describe('a history that cannot be judged', () => {
   test.each([
     [txns('ok: w x 1'), 'entry 0: w is not a known function'],
     [txns('ok: append x 1', 'ok: append x 1'), 'entry 2: writes 1 to key "x", as entry 0 does'],
-    [txns('ok: r x 7'), 'entry 1: a read of "x" cannot answer 7'],
+    [txns('ok: r x 7'), 'entry 1: a read of "x" cannot return 7'],
     [overlapping(['0 ok: r x []', '0 ok: r x []', '0']), 'process 0 invokes while its operation'],
   ])('is refused', async (history, sentence) => {
     await expect(judged('list-append', history)).rejects.toMatchObject({

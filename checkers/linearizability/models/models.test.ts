@@ -234,8 +234,13 @@ describe('multi-register', () => {
   });
 
   test.each([
-    ['an answer to another step', [['r', 'x', null]], [['r', 'y', 1]], /step 1 .* as another one/],
-    ['an answer too few', [['r', 'x', null]], [], /of 1 steps has 0 answers/],
+    [
+      'an answer to another step',
+      [['r', 'x', null]],
+      [['r', 'y', 1]],
+      /step 1 .* of a different step/,
+    ],
+    ['an answer too few', [['r', 'x', null]], [], /of 1 steps has 0 results/],
     ['an unknown step', [['cas', 'x', 1]], [['cas', 'x', 1]], /expected \[r, key/],
     ['a write of nothing', [['w', 'x']], [['w', 'x']], /expected \[r, key/],
   ])('%s is refused', (_, input, output, message) => {

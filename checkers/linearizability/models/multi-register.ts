@@ -100,12 +100,12 @@ function stepsOf({ input, output, outcome }: Operation): MicroCall[] {
   const asked = listOf(input, 'has');
   const answered = outcome === 'ok' ? listOf(output, 'is ok but has') : asked;
   if (answered.length !== asked.length)
-    throw dataError(`a txn of ${asked.length} steps has ${answered.length} answers`);
+    throw dataError(`a txn of ${asked.length} steps has ${answered.length} results`);
   return asked.flatMap(([f, name, value], place): MicroCall[] => {
     const [answeredF, answeredName, seen] = answered[place]!;
     const register = JSON.stringify(atom(name));
     if (answeredF !== f || JSON.stringify(atom(answeredName)) !== register)
-      throw dataError(`step ${place + 1} of a txn is answered as another one`);
+      throw dataError(`step ${place + 1} of a txn has the result of a different step`);
     if ((f === 'w' || f === 'write') && value !== undefined)
       return [{ kind: 'write', register, value: atom(value) }];
     if (f === 'r' || f === 'read')

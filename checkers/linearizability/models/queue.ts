@@ -17,7 +17,7 @@ const functions = ['enqueue', 'dequeue'];
 /** A state is the JSON of its elements, oldest first. */
 export const queue = (): Model<string, QueueCall> => ({
   name: 'queue',
-  description: 'a first-in-first-out queue; a dequeue of an empty one answers null',
+  description: 'a first-in-first-out queue; a dequeue of an empty one returns null',
   functions,
   initial: '[]',
   call({ f, input, output, outcome }) {

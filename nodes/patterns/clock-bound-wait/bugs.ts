@@ -13,7 +13,7 @@ export const clockBoundWaitBugs = {
     }),
   },
   'no-read-wait': {
-    mistake: 'answers a read of the current state immediately, although other clocks are behind',
+    mistake: 'serves a read of the current state immediately, although other clocks are behind',
     shows: { under: ['clock'], as: ['external-times', 'told-times-are-over'] },
     part: (env, options) => ({
       ...clockBoundWait(env, options),

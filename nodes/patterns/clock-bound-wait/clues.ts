@@ -9,7 +9,7 @@ const shortWaits = clueFinder({
     const countOf = (kind: string) => short.filter(({ of }) => of === kind).length;
     if (short.length > 0)
       yield clue(
-        `In the run, ${countOf('commit')} commits and ${countOf('read')} reads were answered without waiting out the uncertainty of the clock`,
+        `In the run, ${countOf('commit')} commits and ${countOf('read')} reads returned without waiting out the uncertainty of the clock`,
       );
     else if (
       type === 'timestamp-inversion' &&

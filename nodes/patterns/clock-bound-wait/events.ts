@@ -4,12 +4,12 @@ import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
 export const clockBoundWaitEvents = {
   'time-told': {
     fields: { time: 'number', leftMs: 'number' },
-    description: 'answered a transaction, `leftMs` before its time had passed on every clock',
+    description: 'responded to a transaction, `leftMs` before its time had passed on every clock',
     shown: 'evidence',
   },
   'wait-cut-short': {
     fields: { of: 'string' },
-    description: 'answered a `commit` or a `read` before its time had passed on every clock',
+    description: 'responded to a `commit` or a `read` before its time had passed on every clock',
     shown: 'evidence',
   },
 } satisfies EventLabels;

@@ -7,7 +7,7 @@ import type { MakeVisibleState } from './visible-state.ts';
 
 export const followerReadsBugs = {
   'ignore-token': {
-    mistake: 'answers from its state, even if the client has seen a newer one',
+    mistake: 'serves reads from its state, even if the client has seen a newer one',
     shows: { under: ['slow-link', 'partition', 'pause'], as: ['session-guarantees', 'causal'] },
     part(env, options) {
       const reads = followerReads(env, options);

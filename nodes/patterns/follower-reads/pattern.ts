@@ -4,7 +4,7 @@ import { followerReadsBugs, visibleStateBugs } from './bugs.ts';
 import { followerReadsClues } from './clues.ts';
 
 export const followerReadsPattern = {
-  description: 'every node answers reads, and never from an older state than the client has seen',
+  description: 'every node serves reads, and never from an older state than the client has seen',
   system: 'replicated-log',
   workload: 'session',
   nemeses: ['slow-link', 'partition', 'kill', 'pause'],

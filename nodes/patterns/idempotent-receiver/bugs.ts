@@ -29,7 +29,7 @@ export const idempotentReceiverBugs = {
     }),
   },
   'dedup-only-on-leader': {
-    mistake: 'keeps replies only on the leader that answered, not in the replicated state',
+    mistake: 'keeps replies only on the leader that replied, not in the replicated state',
     shows: { under: ['succession', 'kill', 'partition'], as: ['counter'] },
     part: rememberedWhereAsked,
   },

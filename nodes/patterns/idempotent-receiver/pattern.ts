@@ -6,7 +6,7 @@ import { idempotentReceiverEvents } from './events.ts';
 
 export const idempotentReceiverPattern = {
   description:
-    'a request that arrives twice takes effect once, and gets the same answer both times',
+    'a request that arrives twice takes effect once, and gets the same response both times',
   system: 'replicated-log',
   workload: 'counter',
   nemeses: ['succession', 'kill'],

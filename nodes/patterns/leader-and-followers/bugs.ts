@@ -61,7 +61,7 @@ export const electionBugs = {
 /** Leaders that do not notice that they were deposed. */
 export const leadershipBugs = {
   'stale-leader-reads': {
-    mistake: 'assumes that it still leads, and answers reads without asking a quorum',
+    mistake: 'assumes that it still leads, and serves reads without asking a quorum',
     // A killed leader answers no requests. One that was cut off or paused does, from an old state.
     shows: { under: ['partition', 'pause', 'succession'], as: ['not-linearizable'] },
     part: (env, options) => ({
@@ -71,7 +71,7 @@ export const leadershipBugs = {
     }),
   },
   'never-step-down': {
-    mistake: 'keeps leading although no quorum answers',
+    mistake: 'keeps leading although no quorum responds',
     // A leader whose messages still arrive but which receives none keeps the others from electing a
     // leader that could commit entries.
     shows: {

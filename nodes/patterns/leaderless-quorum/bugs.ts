@@ -8,7 +8,7 @@ import { chooseQuorums, type ChooseQuorums } from './quorums.ts';
 
 export const quorumReadBugs = {
   'no-write-back': {
-    mistake: 'answers with the newest value, and does not write it back to the other replicas',
+    mistake: 'returns the newest value, and does not write it back to the other replicas',
     // All nodes are killed while a write has reached some of them, so the write is never completed.
     shows: {
       under: ['kill', 'partition'],
@@ -20,7 +20,7 @@ export const quorumReadBugs = {
   // scylladb#6299: reads were answered before the replicas that lacked the value were repaired, so
   // a later read could still return the old one (https://github.com/scylladb/scylladb/issues/6299).
   'async-read-repair': {
-    mistake: 'answers a read before the value is written back',
+    mistake: 'responds to a read before the value is written back',
     shows: { under: ['slow-disk', 'partition'], as: ['not-linearizable'] },
     part: (options) =>
       readAnd(options, (writeBack) => {

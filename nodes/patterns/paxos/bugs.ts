@@ -104,7 +104,7 @@ export const proposerBugs = {
   // Cassandra answered reads without finishing a round that it found in progress
   // (https://issues.apache.org/jira/browse/CASSANDRA-12126).
   'read-without-finishing-round': {
-    mistake: 'answers reads before the values that it found in the promises are chosen',
+    mistake: 'serves reads before the values that it found in the promises are chosen',
     shows: { under: ['succession', 'partition'], as: ['not-linearizable'] },
     part: () => ({ ...proposer(), readableFrom: (_, mark) => mark }),
   },

@@ -18,7 +18,7 @@ const partialFailures = { 'request-linger-ms': '50', 'queued-requests-max': '1' 
 
 export const requestBatchBugs = {
   'answers-shifted-on-partial-failure': {
-    mistake: 'leaves refused requests out of the answers, so that later answers move up',
+    mistake: 'leaves refused requests out of the responses, so that later responses move up',
     shows: { under: ['succession'], as: ['not-linearizable'], options: partialFailures },
     part: (env, options) =>
       requestBatch(env, {
@@ -32,7 +32,7 @@ export const requestBatchBugs = {
       }),
   },
   'retry-whole-batch': {
-    mistake: 'sends a batch again, as new requests, when its answer is late',
+    mistake: 'sends a batch again, as new requests, when its response is late',
     shows: {
       under: ['slow-disk'],
       as: ['not-linearizable'],

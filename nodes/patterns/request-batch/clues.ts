@@ -9,7 +9,7 @@ const repeatedBatch = clueFinder({
       const { node, peer, requests, refused } = event;
       const why =
         refused === 0
-          ? 'its answer was overdue'
+          ? 'its response was overdue'
           : `it contained a refusal (${refused} of ${requests})`;
       yield clue(`${node} sent a whole batch to ${peer} again, as new requests, when ${why}`, [
         event,

@@ -5,7 +5,7 @@ import { requestBatchClues } from './clues.ts';
 import { requestBatchEvents } from './events.ts';
 
 export const requestBatchPattern = {
-  description: 'requests are collected and sent together, and each gets its own answer',
+  description: 'requests are collected and sent together, and each gets its own response',
   system: 'replicated-log',
   workload: 'register',
   nemeses: ['succession', 'partition'],

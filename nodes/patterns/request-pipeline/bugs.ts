@@ -8,7 +8,7 @@ import {
 
 export const requestPipelineBugs = {
   'match-by-arrival-order': {
-    mistake: 'matches each answer to its oldest request',
+    mistake: 'matches each response to its oldest request',
     shows: { under: ['partition', 'kill'], as: ['not-linearizable'] },
     part: <Answer>(...given: Parameters<MakeRequestPipeline>): RequestPipeline<Answer> => {
       const pipeline = requestPipeline<Answer>(...given);
@@ -26,7 +26,7 @@ export const requestPipelineBugs = {
     },
   },
   'unbounded-in-flight': {
-    mistake: 'sends every request immediately, without a limit on unanswered ones',
+    mistake: 'sends every request immediately, without a limit on outstanding ones',
     shows: { under: ['partition', 'pause'], as: ['requests-in-flight-are-bounded'] },
     part: (env, options) =>
       requestPipeline(env, { ...options, inFlightMax: Number.POSITIVE_INFINITY }),
@@ -37,7 +37,7 @@ export const requestPipelineBugs = {
    * others. Source: github.com/redis/redis-py/issues/2624.
    */
   'cancelled-leaves-answer': {
-    mistake: 'reuses the number of a cancelled request, so that the next one may get its answer',
+    mistake: 'reuses the number of a cancelled request, so that the next one may get its response',
     // Requests are cancelled when they expire. The expiry is short, so that many answers arrive too
     // late.
     shows: {

@@ -7,8 +7,8 @@ const mismatchedAnswer = clueFinder({
   *find(events) {
     for (const event of events)
       yield clue(
-        `${event.node} took the answer of ${event.peer} to its pipelined request ${event.answer} for the answer to request ${event.request}`,
-        [event, `gave answer ${event.answer} to request ${event.request}`],
+        `${event.node} took the response of ${event.peer} to its pipelined request ${event.answer} for the response to request ${event.request}`,
+        [event, `gave response ${event.answer} to request ${event.request}`],
       );
   },
 });
@@ -19,7 +19,7 @@ const reusedNumber = clueFinder({
   *find(events) {
     for (const event of events)
       yield clue(
-        `${event.node} sent a request to ${event.peer} under the number ${event.request}, which an earlier request had used; answers are matched by this number`,
+        `${event.node} sent a request to ${event.peer} under the number ${event.request}, which an earlier request had used; responses are matched by this number`,
         [event, `reused the request number ${event.request}`],
       );
   },

@@ -5,12 +5,12 @@ export const requestPipelineEvents = {
   'requests-in-flight': {
     fields: { peer: 'node', count: 'number', limit: 'number' },
     description:
-      'has more unanswered requests to a peer: twice the last maximum, or above the limit',
+      'has more outstanding requests to a peer: twice the last maximum, or above the limit',
     shown: 'evidence',
   },
   'answer-mismatched': {
     fields: { peer: 'node', answer: 'number', request: 'number' },
-    description: 'gave an answer to a request with another number',
+    description: 'matched a response to a request with another number',
     shown: 'diagrams',
   },
   'number-reused': {

@@ -5,7 +5,7 @@ const events = ['started', 'requests-in-flight'] as const;
 
 export const requestsInFlightAreBounded = eventInvariant<(typeof events)[number]>({
   name: 'requests-in-flight-are-bounded',
-  description: 'no node has more unanswered requests to a peer than its limit',
+  description: 'no node has more outstanding requests to a peer than its limit',
   reads: events,
   provedByItsEvents: true,
   begin() {

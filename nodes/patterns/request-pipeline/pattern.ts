@@ -7,7 +7,7 @@ import { requestsInFlightAreBounded } from './invariants.ts';
 
 export const requestPipelinePattern = {
   description:
-    'several requests are in flight on one connection, and answers are matched by number',
+    'several requests are in flight on one connection, and responses are matched by number',
   system: 'replicated-log',
   workload: 'register',
   nemeses: ['partition', 'pause'],

@@ -12,7 +12,7 @@ import {
 
 export const requestWaitingListBugs = {
   'reply-before-quorum': {
-    mistake: 'answers as soon as a request is put on the list, before any quorum holds it',
+    mistake: 'responds as soon as a request is put on the list, before any quorum holds it',
     // A slow disk is enough: the next client reads before the change is committed.
     shows: {
       under: ['kill', 'partition', 'pause', 'power-loss', 'slow-disk', 'succession'],
@@ -30,7 +30,7 @@ export const requestWaitingListBugs = {
     },
   },
   'double-reply': {
-    mistake: 'leaves an answered request on the list, and answers it again when it expires',
+    mistake: 'leaves a completed request on the list, and responds again when it expires',
     // Clients ignore an answer that they are not waiting for, so only the traces show it.
     shows: { under: ['pause', 'kill', 'partition'], as: ['answered-once'] },
     part: answeredAndKept,
@@ -46,7 +46,8 @@ export const requestWaitingListBugs = {
 export const correlationBugs = {
   // Students' Guide to Raft (Gjengset 2016), "Applying client operations".
   'match-by-index-only': {
-    mistake: 'answers the request that waits for an index, even if another one was committed there',
+    mistake:
+      'responds to the request that waits for an index, even if another one was committed there',
     // Requests of a leader that was cut off must still be waiting when it learns of the next one.
     shows: {
       under: ['succession'],

@@ -16,8 +16,8 @@ const earlyAnswer = clueFinder({
     if (2 * early.length <= answers) return;
     for (const event of early)
       yield clue(
-        `${event.node} answered the request of entry ${event.index} before that entry was committed, as with ${early.length} of the run's ${answers} answers`,
-        [event, `answered for the uncommitted entry ${event.index}`],
+        `${event.node} responded to the request of entry ${event.index} before that entry was committed, as with ${early.length} of the run's ${answers} responses`,
+        [event, `responded for the uncommitted entry ${event.index}`],
       );
   },
 });
@@ -42,8 +42,8 @@ const answerForReplacedEntry = clueFinder({
         const isFirst = byGeneration.get(entry.generation)![0]!.index === index;
         if (isFirst || answers.get(index)!.some((other) => other.request !== request))
           yield clue(
-            `${node}, last the leader in generation ${led.get(node)}, answered the request that it had put at index ${index} when it applied another leader's entry there, of generation ${entry.generation}`,
-            [event, `answered for the replaced entry ${index}`],
+            `${node}, last the leader in generation ${led.get(node)}, responded to the request that it had put at index ${index} when it applied another leader's entry there, of generation ${entry.generation}`,
+            [event, `responded for the replaced entry ${index}`],
           );
       }
     }

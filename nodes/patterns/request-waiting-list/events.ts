@@ -4,12 +4,12 @@ import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
 export const requestWaitingListEvents = {
   'request-answered': {
     fields: { request: 'string', index: 'number' },
-    description: 'answered a request; `index` is that of its entry',
+    description: 'responded to a request; `index` is that of its entry',
     shown: 'evidence',
   },
   'answer-relayed': {
     fields: { request: 'string', leader: 'node' },
-    description: 'passed the answer of a leader on to its own client',
+    description: 'passed the response of a leader on to its own client',
     shown: 'evidence',
   },
 } satisfies EventLabels;

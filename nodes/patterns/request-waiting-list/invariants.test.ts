@@ -19,7 +19,7 @@ describe('answered-once', () => {
     );
     expect(answeredOnce.check(trace)).toMatchObject({
       kind: 'violated',
-      summary: expect.stringMatching(/^n1 answered request a#1 twice, .* ms apart$/) as string,
+      summary: expect.stringMatching(/^n1 responded to request a#1 twice, .* ms apart$/) as string,
       events: [{ number: 0 }, { number: 2 }],
     });
   });

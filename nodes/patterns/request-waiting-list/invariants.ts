@@ -6,7 +6,7 @@ import type { Traced } from '../../../src/core/trace.ts';
 /** A retried request gets an entry of its own, so it may be answered again. */
 export const answeredOnce = eventInvariant<'request-answered'>({
   name: 'answered-once',
-  description: 'no waiting request is answered twice',
+  description: 'no waiting request gets two responses',
   reads: ['request-answered'],
   provedByItsEvents: true,
   begin() {
@@ -18,15 +18,15 @@ export const answeredOnce = eventInvariant<'request-answered'>({
         const earlier = answered.get(id);
         if (earlier !== undefined)
           return violated(
-            `${node} answered request ${request} twice, ${durationText(event.timeNs - earlier.timeNs)} apart`,
+            `${node} responded to request ${request} twice, ${durationText(event.timeNs - earlier.timeNs)} apart`,
             [earlier, event],
           );
         answered.set(id, event);
       },
       atEnd: () =>
         answered.size === 0
-          ? vacuous('no request waited for its answer')
-          : held(`${answered.size} requests, each answered once`),
+          ? vacuous('no request waited for its response')
+          : held(`${answered.size} requests, each with one response`),
     };
   },
 });

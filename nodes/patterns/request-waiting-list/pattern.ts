@@ -6,7 +6,7 @@ import { requestWaitingListEvents } from './events.ts';
 import { answeredOnce } from './invariants.ts';
 
 export const requestWaitingListPattern = {
-  description: 'a request waits until enough nodes have answered, and is answered once or expires',
+  description: 'a request waits until enough nodes have replied, and gets one response or expires',
   system: 'replicated-log',
   workload: 'register',
   nemeses: ['succession', 'kill', 'partition'],

@@ -25,7 +25,7 @@ export const segmentsAreContiguous = eventInvariant<'segment-begun'>({
       },
       atEnd: () =>
         segments === 0
-          ? vacuous('no segment was begun')
+          ? vacuous('no segment was started')
           : held(`${segments} segments, each after the one before it`),
     };
   },

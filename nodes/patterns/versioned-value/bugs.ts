@@ -4,7 +4,7 @@ import { versioning, type Versioning } from './versioned-value.ts';
 
 export const versionedValueBugs = {
   'overwrite-in-place': {
-    mistake: 'keeps only the newest version, and answers reads of any time with it',
+    mistake: 'keeps only the newest version, and serves reads of any time with it',
     shows: { under: ['partition', 'kill'], as: ['snapshots'] },
     part: { add: (_, version) => [version], at: (versions) => versions.at(-1) },
   },

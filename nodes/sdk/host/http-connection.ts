@@ -123,7 +123,7 @@ async function textOf(response: IncomingMessage): Promise<string> {
   let bytes = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > answerBytesMax) throw new SessionError('bad-answer', 'the answer is too long');
+    if (bytes > answerBytesMax) throw new SessionError('bad-answer', 'the response is too long');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

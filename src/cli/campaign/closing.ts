@@ -34,7 +34,7 @@ export function campaignClosing(
       [
         [paint('dim', 'seed'), summary.seed],
         [paint('dim', 'results'), folder],
-        ...(complete ? [] : [[paint('dim', 'go on'), resume]]),
+        ...(complete ? [] : [[paint('dim', 'resume'), resume]]),
       ],
       '  ',
     ),

@@ -107,7 +107,7 @@ async function followed(campaign: Campaign, options: ConductOptions): Promise<En
   }
 }
 
-const onFirst = 'interrupted: no other run is begun; once more to stop at once';
+const onFirst = 'interrupted: no new runs will start; press Ctrl-C again to abort';
 const onSecond = 'stopping at once';
 
 const plannedOf = (campaign: Campaign): number =>

@@ -117,7 +117,9 @@ async function followed(
   quiet: boolean,
 ): Promise<{ summary: SelftestSummary; interruptedBy: number | undefined }> {
   await using view = progressView(title, quiet, line);
-  using interruption = listenForInterruption(() => view.note('interrupted: no other run is begun'));
+  using interruption = listenForInterruption(() =>
+    view.note('interrupted: no new runs will start'),
+  );
   const beganMs = performance.now();
   let now: SelftestProgress | undefined;
   const timer = setInterval(() => {

@@ -58,11 +58,11 @@ describe('the codec', () => {
     ['a gap in the indexes', { index: 5 }, 'history.jsonl:3: index is 5: expected 1'],
     ['a type that is none', { type: 'maybe' }, 'history.jsonl:3: type is "maybe"'],
     ['a time that is no number', { timeNs: '5' }, 'history.jsonl:3: timeNs is not a number'],
-    ['a function that is no text', { f: 5 }, 'history.jsonl:3: f is not a text'],
+    ['a function that is no text', { f: 5 }, 'history.jsonl:3: f is not a string'],
     ['a process that is nobody', { process: '0' }, 'history.jsonl:3: process is "0"'],
     ['a client that is no whole number', { process: 0.5 }, 'history.jsonl:3: process is 0.5'],
     ['a key that is a structure', { key: [1] }, 'history.jsonl:3: key is neither'],
-    ['an error that is no text', { error: 5 }, 'history.jsonl:3: error is not a text'],
+    ['an error that is no text', { error: 5 }, 'history.jsonl:3: error is not a string'],
   ])('%s is refused by its line', (_, change, sentence) => {
     const lines = text.split('\n');
     lines[2] = typeof change === 'string' ? change : JSON.stringify({ ...entries[1], ...change });

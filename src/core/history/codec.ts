@@ -63,11 +63,11 @@ function problemOf(entry: { readonly [Field in keyof Entry]?: unknown }): string
   if (!entryTypes.has(entry.type))
     return `type is ${JSON.stringify(entry.type)}, not invoke, ok, fail or info`;
   if (typeof entry.timeNs !== 'number') return 'timeNs is not a number';
-  if (typeof entry.f !== 'string') return 'f is not a text';
+  if (typeof entry.f !== 'string') return 'f is not a string';
   if (!isProcess(entry.process))
     return `process is ${JSON.stringify(entry.process)}, not a whole number, nemesis:FAMILY or phase`;
-  if (!isKey(entry.key)) return 'key is neither a number nor a text';
-  if (entry.error !== undefined && typeof entry.error !== 'string') return 'error is not a text';
+  if (!isKey(entry.key)) return 'key is neither a number nor a string';
+  if (entry.error !== undefined && typeof entry.error !== 'string') return 'error is not a string';
   if (entry.requests !== undefined && !isStrings(entry.requests))
     return 'requests is not a list of strings';
   return undefined;

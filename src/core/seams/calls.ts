@@ -39,7 +39,7 @@ export const returns = {
     accepts: (value) => value === null || isNumber(value),
   },
   id: {
-    description: 'a number or a text',
+    description: 'a number or a string',
     accepts: (value) => isNumber(value) || typeof value === 'string',
   },
   numbers: {
@@ -47,11 +47,11 @@ export const returns = {
     accepts: (value) => Array.isArray(value) && value.every(isNumber),
   },
   texts: {
-    description: 'a list of texts',
+    description: 'a list of strings',
     accepts: (value) => Array.isArray(value) && value.every((each) => typeof each === 'string'),
   },
   value: {
-    description: 'a number, a text or null',
+    description: 'a number, a string or null',
     accepts: (value) => value === null || isNumber(value) || typeof value === 'string',
   },
 } satisfies Record<string, ReturnType>;

@@ -112,7 +112,7 @@ function firstOf(later: readonly Strike[], outlook: Outlook): Strike[] {
 function timed({ text, connection, fromNs }: Strike, count: number, sentNs: number): string {
   if (count > 1) return `${text}, ${count === 2 ? 'twice' : `${count} times`}`;
   return connection === undefined
-    ? `${text}, begun ${offsetText(fromNs, sentNs)} the request`
+    ? `${text}, started ${offsetText(fromNs, sentNs)} the request`
     : text;
 }
 

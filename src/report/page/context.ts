@@ -19,7 +19,7 @@ export function describe({ operations }: Context, place: number): string[] {
   const node = text(place, 'nodes');
   const key = text(place, 'keys');
   const lasted = isOpen(place)
-    ? 'no answer until the end'
+    ? 'no response until the end'
     : duration(endUs[place]! - callUs[place]!);
   return [
     textOf(operations, place),

@@ -58,7 +58,7 @@ function factsOf({ operations, report }: Context, place: number): [string, strin
   const { text, callUs, endUs, process, invokeIndex, completeIndex, isOpen } = operations;
   const [startUs, untilUs] = [callUs[place]!, endUs[place]!];
   const done = completeIndex[place]!;
-  const answer = done < 0 ? 'no answer' : `its answer is entry ${done}`;
+  const answer = done < 0 ? 'no response' : `its response is entry ${done}`;
   const lasted = isOpen(place) ? 'without an end' : `for ${duration(untilUs - startUs)}`;
   const faults = report.faults.filter(
     (fault) => fault.outcome !== 'skipped' && fault.startUs <= untilUs && fault.endUs >= startUs,

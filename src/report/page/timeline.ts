@@ -21,7 +21,7 @@ export function timeline(context: Context): HTMLElement {
     tabindex: 0,
     role: 'img',
     'aria-label':
-      'Timeline of operations by client, under the faults in force. The same operations are in the table below.',
+      'Timeline of operations by client, under the active faults. The same operations are in the table below.',
     'aria-describedby': 'timeline-keys',
   });
   const show = (window: Geometry['window']) => store.set({ window: within(window, report.range) });

@@ -79,7 +79,7 @@ describe('the diagram of a finding', () => {
     ]);
   });
 
-  test('has a line for a node that ended by itself, and none for the Node.js that the run tells of', () => {
+  test('has a line for a node that exited unexpectedly, and none for the Node.js that the run tells of', () => {
     const told = (f: string, value: object): Entry => ({
       index: 0,
       timeNs: 10_000_000,

@@ -63,7 +63,7 @@ test('a server without traces is down until another nemesis has restarted it', (
   expect(outagesOf(history, traceOf([]), originNs).map(({ endUs }) => endUs)).toEqual([200, 400]);
 });
 
-test('a node that ended by itself is down to the end', () => {
+test('a node that exited unexpectedly is down to the end', () => {
   const exited: Draft = {
     us: 70,
     process: 'phase',

@@ -81,12 +81,12 @@ async function noDocker(): Promise<DspError> {
   const code = isSocket ? await connectError(socket) : undefined;
   if (context !== undefined && code !== 'EACCES')
     return environmentError(
-      `no Docker daemon answers at ${context.host}, of the context ${JSON.stringify(context.name)}`,
+      `no Docker daemon responds at ${context.host}, of the context ${JSON.stringify(context.name)}`,
       `start it, or ${chooseAnotherContext}`,
     );
   if (!isSocket)
     return environmentError(
-      `no Docker daemon answers at DOCKER_HOST ${named}`,
+      `no Docker daemon responds at DOCKER_HOST ${named}`,
       'start it, or unset DOCKER_HOST',
     );
   switch (code ?? 'nothing') {
@@ -101,7 +101,7 @@ async function noDocker(): Promise<DspError> {
         'install Docker and start it',
       );
     default:
-      return environmentError(`no Docker daemon answers at ${socket}`, 'start the daemon');
+      return environmentError(`no Docker daemon responds at ${socket}`, 'start the daemon');
   }
 }
 

@@ -24,7 +24,7 @@ export async function createDisks(run: DockerRun): Promise<void> {
         await run.docker.createVolume({ Name: diskName(run, node), Labels });
       } catch (cause) {
         const said = daemonSaid(cause);
-        throw environmentError(`Docker made no volume for ${node}: ${said}`, undefined, cause);
+        throw environmentError(`cannot create a volume for ${node}: ${said}`, undefined, cause);
       }
     }),
   );

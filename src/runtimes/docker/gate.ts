@@ -194,10 +194,13 @@ async function until(
   while (!(await answers())) {
     if (how !== undefined) {
       const words = readFileSync(log, 'utf8').trimEnd().split('\n').at(-1) ?? '';
-      throw environmentError(`${what} ended at its start: ${how}, saying "${words}"`, `see ${log}`);
+      throw environmentError(
+        `${what} exited during startup: ${how}; it logged: "${words}"`,
+        `see ${log}`,
+      );
     }
     if (deadline.aborted)
-      throw environmentError(`${what} did not answer within ${readyMsMax / 1000} s`, `see ${log}`);
+      throw environmentError(`${what} did not respond within ${readyMsMax / 1000} s`, `see ${log}`);
     await sleep(hostClock, pollMs * nsPerMs, signal);
   }
 }

@@ -22,7 +22,7 @@ export async function presentImage(docker: Docker, what: string, image: string):
   } catch (cause) {
     throw environmentError(
       `the image ${image} (${what}) is not on this machine and cannot be pulled: ${daemonSaid(cause)}`,
-      `--image ${what}=IMAGE names another; scripts/make-images makes dsp's own where no registry is reachable`,
+      `--image ${what}=IMAGE names another; without a registry, build the image or import it with docker load`,
       cause,
     );
   }

@@ -32,7 +32,7 @@ export async function createNetwork(
   } catch (cause) {
     const said = daemonSaid(cause);
     throw environmentError(
-      `Docker made no network for the run: ${said}`,
+      `cannot create a network for the run: ${said}`,
       /address pool|overlap|subnet/i.test(said)
         ? 'its address ranges are used up: dsp clean and docker network prune free those of runs that are over'
         : undefined,

@@ -12,7 +12,7 @@ export async function pidOf({ container }: RunningContainer): Promise<number> {
   if (!State.Running || isOfContainer(State.Pid, container.id)) return State.Pid;
   const why = 'the processes of containers cannot be seen from here';
   throw new NeedsUsualNetwork(
-    `containers get neither networks of their own nor wrong clocks: ${why}`,
+    `containers get neither separate networks nor clock skew: ${why}`,
     'run dsp on the host of the Docker daemon; --network host leaves them in a network of Docker',
     why,
   );

@@ -38,7 +38,7 @@ function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): Runni
   const strike = async (fault: Fault): Promise<void> => {
     // Silence is evidence only if the node has answered just before.
     if ((stateOf('kill') ?? stateOf('pause')) !== undefined || (await isSilent(spec, id)))
-      throw new Error(`${id} did not answer before the ${fault}, so it was left alone`);
+      throw new Error(`${id} did not respond before the ${fault}, so it was left alone`);
     await ledger.inject(faultOf(spec, id, fault, ledger));
   };
   return {
@@ -76,11 +76,11 @@ function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedge
     noEffect: (step) =>
       step === 'apply'
         ? environmentError(
-            `${id} still answers ${where} its ${fault} command`,
-            `check commands.${fault}, and that nothing restarts the node by itself; dsp.log has the output`,
+            `${id} still responds ${where} its ${fault} command`,
+            `check commands.${fault}, and that nothing restarts the node automatically; dsp.log has the output`,
           )
         : environmentError(
-            `${id} does not answer ${where} its ${undo} command`,
+            `${id} does not respond ${where} its ${undo} command`,
             `either commands.${undo} did nothing, or the node cannot come back: see its own log, and dsp.log; commandTimeoutSeconds gives it more time`,
           ),
   };
@@ -101,7 +101,7 @@ async function answers(spec: ClusterSpec, id: NodeId): Promise<boolean> {
 async function refuseSilent(spec: ClusterSpec, id: NodeId): Promise<void> {
   if (await isSilent(spec, id))
     throw environmentError(
-      `${id} does not answer at ${roleAt(spec, id).external![id]!.endpoint}`,
+      `${id} does not respond at ${roleAt(spec, id).external![id]!.endpoint}`,
       "dsp does not start a role with addresses: check that the node runs, and that probe names its port's protocol (docs/running-clusters.md)",
     );
 }

@@ -14,7 +14,7 @@ export function refuseMissingProgram(
     const reason = existsSync(resolve(workingFolder, program))
       ? 'not an executable file'
       : 'no such program';
-    throw environmentError(`${program}: ${reason}`, 'it is the first text of `command`');
+    throw environmentError(`${program}: ${reason}`, 'check `command[0]`');
   }
   const folders = searched.split(delimiter);
   if (folders.some((folder) => isProgram(join(folder, program)))) return;

@@ -68,5 +68,7 @@ describe.runIf(isAvailable('namespaces', noHostsFile()))('under a hosts file', (
 
 test('where nothing gives a process a hosts file of its own, that is said', () => {
   vi.stubEnv('PATH', folder);
-  expect(noHostsFile()).toMatch(/^(a process cannot be given a hosts file|only Linux gives)/);
+  expect(noHostsFile()).toMatch(
+    /^(a process cannot be given a separate hosts file|only Linux gives)/,
+  );
 });

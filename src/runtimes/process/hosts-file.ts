@@ -17,9 +17,9 @@ export function underHostsFile(hostsFile: string, command: readonly string[]): r
 /** Why this does not work on this host, found out by trying it; undefined if it works. */
 export function noHostsFile(): string | undefined {
   if (process.platform !== 'linux')
-    return 'only Linux gives a process a hosts file and loopback addresses of its own';
+    return 'only Linux gives a process a separate hosts file and loopback addresses';
   const [file, ...args] = underHostsFile('/dev/null', ['true']);
   const tried = spawnSync(file!, args, { encoding: 'utf8' });
   if (tried.status === 0) return undefined;
-  return `a process cannot be given a hosts file of its own here (${namespaceFailure(tried)}); that needs unshare, and root or user namespaces`;
+  return `a process cannot be given a separate hosts file here (${namespaceFailure(tried)}); that needs unshare, and root or user namespaces`;
 }

@@ -19,7 +19,7 @@ const numbers = {
     max: 1,
   },
   'sim.losses-per-hour': {
-    description: 'how often an hour a connection breaks by itself',
+    description: 'how often an hour a connection breaks spontaneously',
     field: 'lossesPerHour',
     max: 1_000_000,
   },

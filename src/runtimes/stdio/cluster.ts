@@ -150,7 +150,7 @@ const heldMax = 100_000;
 
 const refusal = (node: NodeId, request: Body, response: Body): DspError =>
   environmentError(
-    `${node} answered ${request.type} with ${JSON.stringify(response)}: expected ${request.type}_ok`,
+    `${node} responded to ${request.type} with ${JSON.stringify(response)}: expected ${request.type}_ok`,
     protocolPage,
   );
 
@@ -161,7 +161,7 @@ function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: Clu
   const [node, start] = unready.find(([name]) => error.message.startsWith(`node ${name} `)) ?? [];
   const flush = 'end each message with a line break, and flush stdout';
   if (node === undefined || start === undefined)
-    return error.message.includes('no client could')
+    return error.message.includes('no operation succeeded on any node')
       ? environmentError(error.message, `every request needs a response to its src; ${flush}`)
       : error;
   const logs = `see ${spec.runFolder}/nodes/${node}/stderr.log`;
@@ -174,7 +174,7 @@ function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: Clu
   const { line } = messageOf('c1', node, { ...start.awaited!, msg_id: 1 });
   const quoted = type === 'init' ? ` ${line}` : ` the message ${type}`;
   return environmentError(
-    `${node} did not answer${quoted} within ${spec.readyTimeoutMs / 1000} s: expected ${type}_ok with its msg_id as in_reply_to`,
+    `${node} did not respond to${quoted} within ${spec.readyTimeoutMs / 1000} s: expected ${type}_ok with its msg_id as in_reply_to`,
     `${flush}; ${logs}`,
   );
 }

@@ -34,7 +34,7 @@ export function parseMessage(node: string, line: string): Message {
     parsed = JSON.parse(line);
   } catch {
     const hint = /^\s*\{/.test(line)
-      ? 'write each message whole, on a line of its own; threads must take turns'
+      ? 'write each message whole, on a separate line; threads must take turns'
       : 'stdout is the network: write logs to stderr';
     throw protocolError(node, line, 'a message as one JSON object', hint);
   }

@@ -2,7 +2,7 @@
 import { badRequestBody } from '../errors.ts';
 
 const kinds = {
-  text: { description: 'a text', accepts: (value: unknown) => typeof value === 'string' },
+  text: { description: 'a string', accepts: (value: unknown) => typeof value === 'string' },
   boolean: {
     description: 'true or false',
     accepts: (value: unknown) => typeof value === 'boolean',

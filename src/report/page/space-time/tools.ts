@@ -71,7 +71,7 @@ export function legend(diagram: SpaceTime, hasLeaders: boolean): HTMLElement {
     ],
     [
       faults.length > 0,
-      'fault in force',
+      'active fault',
       [svg('rect', { x: 9, y: 1, width: 10, height: 16, rx: 3, class: 'strip' })],
     ],
   ];

@@ -50,7 +50,7 @@ export async function noDisksInContainers(limits: TrialLimits = {}): Promise<str
 
 /** Why the disks of servers cannot have faults here; undefined if they can. */
 export async function noServedDisks(limits: TrialLimits = {}): Promise<string | undefined> {
-  if (process.platform !== 'linux') return 'only Linux lets a process have a disk of its own';
+  if (process.platform !== 'linux') return 'only Linux lets a process have a separate disk';
   const why = await whyNotMounted(['/dev/first'], limits);
   return why && `a disk cannot be mounted here with /dev/fuse (${why})`;
 }

@@ -35,7 +35,8 @@ export async function inBestNetwork(
   if (usesEnv(spec.system) || choice === 'host') return start('host');
   const why = whyNot(spec.topology.nodes.length);
   if (why !== undefined) {
-    if (choice === 'own') throw environmentError(`no node can have a network of its own: ${why}`);
+    if (choice === 'own')
+      throw environmentError(`cannot give each node a separate network: ${why}`);
     const started = await start('host').catch((error: unknown) => {
       throw withRemedy(error, `all nodes share ${usual} (${why})`);
     });
@@ -77,7 +78,7 @@ export const inOwnNetwork = (
   network: Network,
   { system }: Deployment,
 ): Required<Pick<Cluster, 'network' | 'explain'>> => ({
-  network: 'each node has a network of its own',
+  network: 'each node has a separate network',
   explain: (error) => withOutside(error, network, system.plannedRoles === undefined),
 });
 

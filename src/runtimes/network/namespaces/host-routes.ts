@@ -39,7 +39,7 @@ async function refuseDiversion(own: string, { hub, subnet }: NetworkAddresses): 
       ? `this host's routing rules reject ${subnet} (${stderr.trim()})`
       : `this host's routing rules send ${subnet} to ${device}`;
   throw new NeedsUsualNetwork(
-    `no node can have a network of its own: ${why}`,
+    `cannot give each node a separate network: ${why}`,
     'ip rule lists them: exempt 198.18.0.0/15 from the VPN or proxy that made them, or use --network host',
     why,
   );

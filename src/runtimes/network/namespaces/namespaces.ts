@@ -55,7 +55,8 @@ export async function openNamespaces(
     if (pids.size > nodes.length) lines.close();
   });
   await Promise.race([once(lines, 'close'), started]);
-  if (pids.size <= nodes.length) throw environmentError('the nodes got no networks of their own');
+  if (pids.size <= nodes.length)
+    throw environmentError('cannot create separate networks for the nodes');
   return { hub: pids.get(hubName)!, nodes: new Map(nodes.map((node) => [node, pids.get(node)!])) };
 }
 
