@@ -1,6 +1,6 @@
 /** echo: every response has the value of its request. */
 import type { Operation } from '../src/core/history/operation.ts';
-import type { Claim, Judgement } from './claims/claim.ts';
+import type { Claim, Judgement } from './claims/definition.ts';
 import { violation } from './claims/findings.ts';
 import { counted, share, shown } from './claims/shown.ts';
 import { atom } from './linearizability/models/values.ts';

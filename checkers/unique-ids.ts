@@ -1,8 +1,8 @@
 /** unique-ids: no id is generated twice; if operations have keys, not twice for the same key. */
+import type { Claim, Judgement } from './claims/definition.ts';
 import { addTo } from './claims/groups.ts';
 import type { Operation } from '../src/core/history/operation.ts';
 import type { Finding } from '../src/core/verdict.ts';
-import type { Claim, Judgement } from './claims/claim.ts';
 import { violation } from './claims/findings.ts';
 import { counted, share } from './claims/shown.ts';
 import { unreadable } from './claims/values.ts';

@@ -5,7 +5,7 @@
  */
 import type { Random } from '../src/core/random.ts';
 import type { Generator } from '../src/core/seams/generator.ts';
-import type { Stability } from '../src/core/seams/nemesis.ts';
+import type { Stability } from '../src/core/seams/stability.ts';
 import { nsPerSecond } from '../src/core/time.ts';
 
 export interface Cycle {

@@ -21,15 +21,11 @@ export type {
   FaultStepContext,
   NemesisDefinition,
 } from './definitions/define-nemesis.ts';
-export type { RoleDefinition, RolesDefinition, TargetNode } from './definitions/define-role.ts';
+export type { RoleDefinition, TargetNode } from './definitions/define-role.ts';
+export type { RolesDefinition } from './definitions/define-system.ts';
 export { defineSystem } from './definitions/define-system.ts';
-export type {
-  Asked,
-  Environment,
-  OwnStatus,
-  Probe,
-  SystemDefinition,
-} from './definitions/define-system.ts';
+export type { SystemDefinition } from './definitions/define-system.ts';
+export type { Asked, Environment, OwnStatus, Probe } from './definitions/define-server.ts';
 export { mysql } from './definitions/stock/mysql.ts';
 export type { MysqlOptions } from './definitions/stock/mysql.ts';
 export { postgres } from './definitions/stock/postgres.ts';

@@ -15,8 +15,8 @@ import { countErrors, mostOften } from './counts.ts';
 import { isRead, kindOf } from './kinds.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf } from './marks.ts';
+import type { Recovery, RecoveryPhase } from './recovery-phase.ts';
 import { RecoveryProgress } from './recovery-progress.ts';
-import type { Recovery, RecoveryPhase } from './recovery.ts';
 
 export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): Recovery {
   const { begin, threads, within, tried } = phase;

@@ -17,18 +17,7 @@ import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberIn, wholeNumberIn } from './marks.ts';
 import { recoveryByKind } from './recovery-by-kind.ts';
-
-export type Recovery =
-  | { readonly kind: 'not-judged'; readonly summary: string }
-  | { readonly kind: 'recovered'; readonly summary: string }
-  /** Clients were answered, but nothing proves that the system works. */
-  | { readonly kind: 'unproven'; readonly summary: string }
-  | {
-      readonly kind: 'not-recovered';
-      readonly finding: Finding;
-      /** The last failure of each client that did not recover. */
-      readonly failures: readonly Entry[];
-    };
+import type { RecoveryPhase, Recovery } from './recovery-phase.ts';
 
 export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
   const begin = marks.find(isPhase('recover'));
@@ -58,16 +47,6 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
     kind: 'recovered',
     summary: `all ${threads} clients worked again${within} after healing${answered}`,
   };
-}
-
-export interface RecoveryPhase {
-  /** The mark that began it. */
-  readonly begin: Entry;
-  readonly threads: number;
-  readonly within: string;
-  readonly tried: readonly Entry[];
-  /** The last node of each client without an `ok`, by thread; the mark may have any shape. */
-  readonly failedAt: unknown;
 }
 
 const lastOfEach = (

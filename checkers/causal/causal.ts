@@ -14,7 +14,7 @@
  * CC.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { anAtom, type GivenOptions, readOptions } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';

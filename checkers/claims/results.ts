@@ -12,7 +12,7 @@ import {
   unknown,
   valid,
 } from '../../src/core/verdict.ts';
-import type { Claim, Figures, Judgement } from './claim.ts';
+import type { Claim, Figures, Judgement } from './definition.ts';
 
 export interface JudgedObject {
   readonly key: Key | undefined;

@@ -11,7 +11,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { note, violation, withStory } from '../claims/findings.ts';
 import { aNumber, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';

@@ -17,7 +17,8 @@
  */
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { unknown, type CheckResult, type Finding } from '../../src/core/verdict.ts';
-import { claimChecker, type Claim, type Judgement } from '../claims/claim.ts';
+import { claimChecker } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { aNumber, oneOf, readOptions, type GivenOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';

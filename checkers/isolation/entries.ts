@@ -8,12 +8,11 @@
 import { dataError, type DspError } from '../../src/core/errors.ts';
 import {
   clientsIn,
-  type EntryColumns,
   entryTypes,
   indexAt,
   typeNumbers,
 } from '../../src/core/history/entry-columns.ts';
-import type { ProcessId } from '../../src/core/history/entry.ts';
+import type { ProcessId, EntryColumns } from '../../src/core/history/entry.ts';
 import {
   isList,
   itemOfList,

@@ -3,7 +3,7 @@
  * version is an array access. Plain data and functions, because they are called for each
  * micro-operation.
  */
-import type { EntryColumns } from '../../src/core/history/entry-columns.ts';
+import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
 import { larger } from '../../src/core/larger.ts';
 import { numberOf, numbering, type Numbering } from '../../src/core/numbering.ts';

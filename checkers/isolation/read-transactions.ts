@@ -1,10 +1,6 @@
 /** Converts a history to columns: its transactions, then their micro-operations. */
-import {
-  type EntryColumns,
-  type HistoryEntries,
-  indexAt,
-  typeNumbers,
-} from '../../src/core/history/entry-columns.ts';
+import { type HistoryEntries, indexAt, typeNumbers } from '../../src/core/history/entry-columns.ts';
+import type { EntryColumns } from '../../src/core/history/entry.ts';
 import {
   isList,
   itemOfList,

@@ -21,13 +21,8 @@ import type { Limits } from './engine.ts';
 import { onKey } from './headline.ts';
 import { entryOf, explainer, findingsOf, refutation } from './findings.ts';
 import type { Model } from './model.ts';
-import {
-  type ModelName,
-  modelNames,
-  type ModelOptions,
-  models,
-  startsAnywhere,
-} from './models/registry.ts';
+import type { ModelOptions } from './models/options.ts';
+import { type ModelName, modelNames, models, startsAnywhere } from './models/registry.ts';
 import { isVersioned, versionedKv } from './models/versioned-kv.ts';
 import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';

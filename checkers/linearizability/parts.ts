@@ -5,8 +5,7 @@
  * P-compositionality: a history is linearizable if and only if that of each object is (Herlihy &
  * Wing 1990, theorem 1).
  */
-import type { EntryColumns } from '../../src/core/history/entry-columns.ts';
-import type { Key } from '../../src/core/history/entry.ts';
+import type { Key, EntryColumns } from '../../src/core/history/entry.ts';
 import { type Operation, operationAt } from '../../src/core/history/operation.ts';
 import { operationsIn, pairEntries } from '../../src/core/history/paired-entries.ts';
 import type { Meter } from '../meter.ts';

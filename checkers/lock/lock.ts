@@ -22,7 +22,7 @@ import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import type { Period } from '../../src/core/period.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, oneOf, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';

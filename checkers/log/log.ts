@@ -8,7 +8,7 @@
  */
 import { grouped } from '../../src/core/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';

@@ -3,7 +3,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { counted } from '../claims/shown.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';

@@ -12,7 +12,7 @@
 import assert from 'node:assert/strict';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { judgeCausally } from '../causal/causal.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { anAtom, type GivenOptions, readOptions } from '../claims/options.ts';
 import { BudgetEnded, type Meter } from '../meter.ts';

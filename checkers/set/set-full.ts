@@ -11,7 +11,7 @@
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/numbers.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Ending } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';

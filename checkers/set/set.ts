@@ -7,7 +7,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Ending } from '../claims/ending.ts';
 import type { Meter } from '../meter.ts';
 import { violation } from '../claims/findings.ts';

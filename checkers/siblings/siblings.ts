@@ -15,7 +15,8 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import { type Claim, claimChecker, type Judgement } from '../claims/claim.ts';
+import { claimChecker } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';

@@ -9,7 +9,7 @@
 import { grouped } from '../../src/core/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/verdict.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import { note, violation } from '../claims/findings.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted, share, shownList } from '../claims/shown.ts';

@@ -7,7 +7,7 @@
  * an acknowledged write, or from another watch.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/claim.ts';
+import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import { disagreements } from './agreement.ts';

@@ -11,7 +11,7 @@ import { followsNodes } from '../core/cluster-size.ts';
 import { DspError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { seededRandom } from '../core/random.ts';
-import type { Stability } from '../core/seams/nemesis.ts';
+import type { Stability } from '../core/seams/stability.ts';
 import { settingsThatShow } from '../run/bug-settings.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { makePlan } from '../run/plan.ts';

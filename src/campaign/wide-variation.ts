@@ -13,7 +13,8 @@ import { usesEnv } from '../core/roles.ts';
 import type { CallInfo, CallTable } from '../core/seams/calls.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/load-options.ts';
-import { type Cast, castOf, makePlan } from '../run/plan.ts';
+import { castOf, makePlan } from '../run/plan.ts';
+import type { Cast } from '../run/resolved-plan.ts';
 import type { DrawnWorkload, Variation } from './variation.ts';
 
 export interface Widening {

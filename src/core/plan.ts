@@ -5,7 +5,7 @@
  */
 import type { Schedule } from './schedule.ts';
 import type { CheckerSpec } from './seams/checker.ts';
-import type { Stability } from './seams/nemesis.ts';
+import type { Stability } from './seams/stability.ts';
 import type { PlannedRole } from './topology.ts';
 
 /**

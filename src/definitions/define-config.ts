@@ -5,8 +5,7 @@
 import type { SettingsInput } from '../config/schema.ts';
 import type { ActionsDefinition } from './actions/define-actions.ts';
 import type { NemesisDefinition } from './define-nemesis.ts';
-import type { RolesDefinition } from './define-role.ts';
-import type { SystemDefinition } from './define-system.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */

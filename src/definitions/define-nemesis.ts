@@ -3,8 +3,9 @@
  * own, and calls each function once for every target.
  */
 import type { Random } from '../core/random.ts';
-import type { RolesDefinition, TargetNode } from './define-role.ts';
-import type { Awaitable, SystemDefinition } from './define-system.ts';
+import type { TargetNode } from './define-role.ts';
+import type { Awaitable } from './define-server.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 
 /** One fault, at one of its targets. */
 export interface FaultContext {

@@ -1,5 +1,4 @@
 /** A role of a system: one program with its nodes, such as a service or its database. */
-import type { ComposeSource } from '../compose/project.ts';
 import type { NodeCommandName } from '../core/seams/external.ts';
 import type {
   ContainerSettings,
@@ -8,57 +7,8 @@ import type {
   RoleNode,
   SteppedServer,
 } from '../core/seams/role.ts';
-import type { Address, NodeAddress, NodeStatus, ConnectContext } from '../core/seams/system.ts';
-import type { ProbeName } from '../links/probes-by-name.ts';
-import type {
-  Asked,
-  Awaitable,
-  Environment,
-  OwnStatus,
-  Ports,
-  Probe,
-  SystemDefinition,
-} from './define-system.ts';
-
-/**
- * An unmodified server. Requires an image, a command, or both: without a command it runs in
- * containers only. `Option` is the union of its options' names, `Port` that of the names in
- * `ports.others`.
- */
-export interface ServerDefinition<Option extends string = string, Port extends string = string> {
-  /** The image of its containers. `--image NAME=IMAGE` overrides it. */
-  readonly image?: string;
-  /** Program and arguments; by default the image's own command. */
-  readonly command?: readonly string[] | ((node: RoleNode<Option>) => readonly string[]);
-  readonly environment?: Environment | ((node: RoleNode<Option>) => Environment);
-  /** Another version, for `--nemesis upgrade`: what differs from this one. */
-  readonly next?: NextVersion<Option>;
-  /** The folder in its container that is stored on its disk [/data]. */
-  readonly dataFolder?: string;
-  /** What `--nemesis restart` sends it [SIGTERM, or the STOPSIGNAL of its image]. */
-  readonly stopSignal?: string;
-  /** How long it then has until it is killed [5]. More than 30 counts as 30. */
-  readonly stopGraceSeconds?: number;
-  /**
-   * The node is ready unless this returns false or throws. By default a node is ready when it
-   * answers `clientProbe`.
-   */
-  ready?(address: NodeAddress<Port>, asked: Asked<Option>): unknown;
-  /**
-   * The leader that the node knows, and its generation, for faults that target leaders and for the
-   * report. The cluster counts as settled when every node names the same leader.
-   */
-  status?(address: NodeAddress<Port>, asked: Asked<Option>): Awaitable<OwnStatus>;
-  /**
-   * Whether the cluster is ready for clients. By default every node must answer and name the same
-   * leader.
-   */
-  settled?(statuses: readonly NodeStatus[], nodes: number): boolean;
-  /** A request that a node answers at its first peers' port: a protocol's name, or bytes [http]. */
-  readonly probe?: ProbeName | Probe;
-  /** The same for its client port, if that uses another protocol [probe]. */
-  readonly clientProbe?: ProbeName | Probe;
-}
+import type { Address } from '../core/seams/system.ts';
+import type { Ports, ServerDefinition } from './define-server.ts';
 
 export interface RoleDefinition<
   Option extends string = string,
@@ -115,30 +65,4 @@ export interface RoleDefinition<
 export interface TargetNode extends Address {
   readonly id: string;
   readonly role: string;
-}
-
-/** What differs in another version of a server; its environment is added to the server's own. */
-export type NextVersion<Option extends string = string> = Pick<
-  ServerDefinition<Option>,
-  'image' | 'command' | 'environment'
->;
-
-/** A system of several programs, such as a service with its database. */
-export interface RolesDefinition<
-  Session extends object = object,
-  Option extends string = string,
-> extends Omit<SystemDefinition<Session, Option>, keyof ServerDefinition | 'ports' | 'connect'> {
-  /** Compose files whose services are the roles, relative to the configuration file. */
-  readonly compose?: ComposeSource;
-  /** Beside `compose`, these change single fields of its roles, or add roles. */
-  readonly roles?: Readonly<Record<string, RoleDefinition<Option>>>;
-  /**
-   * With `addresses`, keys get a prefix for each run [true]. False says that `setUp` or a job
-   * removes the data of earlier runs.
-   */
-  readonly keyPrefix?: boolean;
-  /** The roles that clients use [those with ports on which no other role depends]. */
-  readonly clients?: string | readonly string[];
-  /** Opens a client's session with one node [the session is the node's address]. */
-  connect?(address: NodeAddress, context: ConnectContext<Option>): Awaitable<Session>;
 }

@@ -2,19 +2,19 @@
  * Lets a `dsp.config.ts` define a server to test. `system.ts` converts the definition into a system
  * of the harness; there the file and the system's name are known for error messages.
  */
+import type { ComposeSource } from '../compose/project.ts';
 import type { Described } from '../core/described.ts';
 import type {
   ConnectContext,
   NodeAddress,
   NodeAddresses,
-  NodeStatus,
-  OptionValues,
   SessionFields,
   SetUpContext,
 } from '../core/seams/system.ts';
 import type { KnownCalls } from '../../workloads/registry.ts';
 import type { CalmDefinition } from './calm.ts';
-import type { RolesDefinition, ServerDefinition } from './define-role.ts';
+import type { RoleDefinition } from './define-role.ts';
+import type { Ports, Awaitable, ServerDefinition } from './define-server.ts';
 
 /**
  * An unmodified server. Requires an image, a command, or both: without a command it runs in
@@ -68,50 +68,11 @@ export interface SystemDefinition<
   setUp?(nodes: NodeAddresses<Port>, context: SetUpContext<Option>): unknown;
 }
 
-/** The ports at which a member listens; the same on every member. */
-export interface Ports<Port extends string = string> {
-  readonly client: number;
-  /** The ports that members use to reach each other [the client port]. */
-  readonly peers?: readonly number[];
-  /** Other ports that clients use, by name: `{ sentinel: 26379 }`. */
-  readonly others?: Readonly<Record<Port, number>>;
-}
-
 /** An option with a fixed set of values. */
 export type OptionChoice = { readonly values: readonly string[] } & (
   | { readonly description: string }
   | { /** @deprecated Use `description`. */ readonly says: string }
 );
-
-export type Environment = Readonly<Record<string, string>>;
-
-/** The node whose status is requested, and a signal that aborts at the timeout. */
-export interface Asked<Option extends string = string> {
-  readonly node: string;
-  readonly options: OptionValues<Option>;
-  readonly signal: AbortSignal;
-}
-
-export interface OwnStatus {
-  /** A host name of the cluster, such as `n1`. Absent while no leader is known. */
-  readonly leader?: string | undefined;
-  /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
-  readonly generation?: number;
-  /**
-   * What the node holds, such as `{ watches: { count: 3, max: 100 } }`; `max` is the limit once it
-   * gets no more requests.
-   */
-  readonly held?: NodeStatus['held'];
-}
-
-export interface Probe {
-  /** Bytes to which the node answers with at least one byte. */
-  readonly ask: string | Uint8Array;
-  /** The node sends something as soon as it accepts a connection [false]. */
-  readonly greets?: boolean;
-}
-
-export type Awaitable<T> = T | Promise<T>;
 
 /**
  * Adds types to a definition: its sessions must have the calls that it offers, and its functions
@@ -153,4 +114,24 @@ interface ForActions {
 
 interface Offering<Offered> {
   readonly offers?: readonly Offered[];
+}
+
+/** A system of several programs, such as a service with its database. */
+export interface RolesDefinition<
+  Session extends object = object,
+  Option extends string = string,
+> extends Omit<SystemDefinition<Session, Option>, keyof ServerDefinition | 'ports' | 'connect'> {
+  /** Compose files whose services are the roles, relative to the configuration file. */
+  readonly compose?: ComposeSource;
+  /** Beside `compose`, these change single fields of its roles, or add roles. */
+  readonly roles?: Readonly<Record<string, RoleDefinition<Option>>>;
+  /**
+   * With `addresses`, keys get a prefix for each run [true]. False says that `setUp` or a job
+   * removes the data of earlier runs.
+   */
+  readonly keyPrefix?: boolean;
+  /** The roles that clients use [those with ports on which no other role depends]. */
+  readonly clients?: string | readonly string[];
+  /** Opens a client's session with one node [the session is the node's address]. */
+  connect?(address: NodeAddress, context: ConnectContext<Option>): Awaitable<Session>;
 }

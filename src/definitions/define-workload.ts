@@ -9,8 +9,8 @@ import type { Generator } from '../core/seams/generator.ts';
 import type { WorkloadContext } from '../core/seams/workload.ts';
 import type { Random } from '../core/random.ts';
 import type { ActionsDefinition } from './actions/define-actions.ts';
-import type { RolesDefinition } from './define-role.ts';
-import type { Awaitable, SystemDefinition } from './define-system.ts';
+import type { Awaitable } from './define-server.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 
 /** One operation: its function, with a name chosen by the user, and its argument. */
 export interface OwnOperation {

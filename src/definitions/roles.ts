@@ -4,7 +4,8 @@ import { clientsHost } from '../core/ids.ts';
 import { nearestHint } from '../core/nearest.ts';
 import { type PlannedRole, roleNameForm, topologyOf } from '../core/topology.ts';
 import { rolesFromCompose, type ComposeRoles } from './compose-roles.ts';
-import type { RoleDefinition, RolesDefinition } from './define-role.ts';
+import type { RoleDefinition } from './define-role.ts';
+import type { RolesDefinition } from './define-system.ts';
 import { checkedRole, checkRoleFields } from './system-schema.ts';
 
 export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;

@@ -1,6 +1,7 @@
 /** Decides whether a user's nodes are ready and settled, with the functions of their definition. */
 import type { Role } from '../core/seams/role.ts';
-import type { Asked, SystemDefinition } from './define-system.ts';
+import type { Asked } from './define-server.ts';
+import type { SystemDefinition } from './define-system.ts';
 import { clientsHost, type Link, type NodeId } from '../core/ids.ts';
 import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
 import type { Address, NodeStatus, ProbeScript } from '../core/seams/system.ts';

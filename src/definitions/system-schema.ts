@@ -17,8 +17,8 @@ import {
   text,
   timeoutSeconds,
 } from './check-definition.ts';
-import type { RoleDefinition, RolesDefinition } from './define-role.ts';
-import type { SystemDefinition } from './define-system.ts';
+import type { RoleDefinition } from './define-role.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import { checkExternalRole } from './external-role.ts';
 
 const isPort = (value: unknown): boolean =>

@@ -1,6 +1,6 @@
 /** Whether the clocks of servers that run as processes can be skewed. */
 import { noClockSkew } from '../runtimes/clocks/try.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeClocks: Probe = async () => {
   const obstacle = await noClockSkew();

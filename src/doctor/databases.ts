@@ -6,7 +6,7 @@ import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { steppingTools } from '../stepping/build.ts';
 import { Conductor } from '../stepping/conductor.ts';
 import { whyUnsteppable } from '../stepping/steppable.ts';
-import type { Finding, Probe } from './doctor.ts';
+import type { Finding, Probe } from './probe.ts';
 
 const servers = ['postgres', 'redis-server', 'valkey-server', 'mariadbd'];
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, open, rm, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { trueTimeNow, nsPerMs } from '../core/time.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 const roomBytesMin = 2 ** 30;
 const syncs = 10;

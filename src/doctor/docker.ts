@@ -4,7 +4,7 @@
 import { DspError, messageOf } from '../core/errors.ts';
 import { connectDocker } from '../runtimes/docker/daemon.ts';
 import { imageId, publicImages } from '../runtimes/docker/images.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 /** Sends a request to the daemon. Docker is optional. */
 export const probeDocker: Probe = async ({ images }) => {

@@ -7,6 +7,7 @@ import { probeClocks } from './clocks.ts';
 import { probeDatabases } from './databases.ts';
 import { probeDisk } from './disk.ts';
 import { probeLoopback } from './loopback.ts';
+import type { Probe, ProbeContext, Finding } from './probe.ts';
 import { probeServedDisks } from './served-disks.ts';
 import { probeServers } from './servers.ts';
 import { probeNetworks } from './networks.ts';
@@ -15,25 +16,8 @@ import { probeDocker } from './docker.ts';
 import { probeNpm, probeToxiproxy } from './programs.ts';
 import { probeRuntimes } from './runtimes.ts';
 
-/** `warn`: something optional is missing. `fail`: dsp cannot run here. */
-export interface Finding {
-  readonly status: 'ok' | 'warn' | 'fail';
-  readonly description: string;
-  readonly remedy?: string;
-}
-
 export interface Diagnosis extends Finding {
   readonly name: string;
-}
-
-/** Checks one requirement; an error that it throws counts as `fail`. */
-export type Probe = (context: ProbeContext) => Promise<Finding>;
-
-export interface ProbeContext {
-  /** Where runs would be written. */
-  readonly outFolder: string;
-  /** Container images that replace the public ones, by name. */
-  readonly images: Readonly<Record<string, string>>;
 }
 
 const probes: Readonly<Record<string, Probe>> = {

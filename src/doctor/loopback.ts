@@ -1,6 +1,6 @@
 /** Nodes and links listen on loopback; on Linux each run takes a loopback address of its own. */
 import { createServer } from 'node:net';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeLoopback: Probe = async () => {
   await listenOnce('127.0.0.1');

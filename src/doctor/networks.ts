@@ -1,6 +1,6 @@
 /** Whether servers can have networks of their own. */
 import { noNetworks, requirements } from '../runtimes/network/namespaces/available.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeNetworks: Probe = async () => {
   const why = noNetworks();

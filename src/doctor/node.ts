@@ -1,5 +1,5 @@
 /** The version of Node that runs dsp. The launcher refuses an old one. */
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 const majorNeeded = 24;
 

@@ -2,7 +2,7 @@
  * Optional programs, and their versions.
  */
 import { execa } from 'execa';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 const timeoutMs = 5000;
 

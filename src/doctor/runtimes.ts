@@ -1,7 +1,7 @@
 /** Which faults can be injected here, by runtime. */
 import type { Capability } from '../core/seams/runtime.ts';
 import { runtimes, type RuntimeEntry } from '../runtimes/registry.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeRuntimes: Probe = async () => {
   const byFaults = Map.groupBy(Object.entries<RuntimeEntry>(runtimes), ([, runtime]) =>

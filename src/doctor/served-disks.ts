@@ -1,7 +1,7 @@
 /** Whether servers, as processes and in containers, can have disks with faults. */
 import { noDisksInContainers, noServedDisks } from '../runtimes/disks/served/no-disks.ts';
 import { noPageHolder } from '../runtimes/disks/served/page-holder.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeServedDisks: Probe = async () => {
   const why = await noServedDisks();

@@ -3,7 +3,7 @@
  * own hosts file.
  */
 import { noHostsFile } from '../runtimes/process/hosts-file.ts';
-import type { Probe } from './doctor.ts';
+import type { Probe } from './probe.ts';
 
 export const probeServers: Probe = async () => {
   const why = noHostsFile();

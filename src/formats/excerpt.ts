@@ -8,16 +8,20 @@
  */
 import type { ProcessId } from '../core/history/entry.ts';
 import { at, type Fields, isKey } from './foreign.ts';
-import type { HistoryBuilder } from './history-builder.ts';
 import type { InProgress } from './in-progress.ts';
 import type { Independent } from './independent.ts';
-import { renamed } from './rename.ts';
+import type { ProblemLog } from './problems.ts';
+import { renamed, type Renames } from './rename.ts';
 import type { Held } from './uninvoked.ts';
 
 export function placeExcerpt(
   completions: readonly Held[],
   { place }: InProgress,
-  { source, log, rename }: Pick<HistoryBuilder, 'source' | 'log' | 'rename'>,
+  {
+    source,
+    log,
+    rename,
+  }: { readonly source: string; readonly log: ProblemLog; readonly rename: Renames },
   independent: Independent,
 ): void {
   const meaning = ({ f }: Fields): string => renamed(f, rename);

@@ -12,8 +12,14 @@
  * What came first is the order of the file; `times.ts` says when its times are used.
  */
 import { DspError } from '../core/errors.ts';
-import { type EntryColumns, historyInColumns } from '../core/history/entry-columns.ts';
-import { type Entry, type History, type HistoryHeader, isClient } from '../core/history/entry.ts';
+import { historyInColumns } from '../core/history/entry-columns.ts';
+import {
+  type Entry,
+  type History,
+  type HistoryHeader,
+  isClient,
+  type EntryColumns,
+} from '../core/history/entry.ts';
 import { leftOut, none } from './admission.ts';
 import { isBareTransaction, placeBareTransactions } from './bare-transactions.ts';
 import { weakenPollsWithoutRecords } from './empty-polls.ts';

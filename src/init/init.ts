@@ -6,14 +6,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../config/load.ts';
 import { composeSystemOf } from './compose-scaffold.ts';
-import {
-  brokenRows,
-  composeRows,
-  exampleRows,
-  foundRows,
-  ownServerRows,
-  type Row,
-} from './next-steps.ts';
+import { brokenRows, composeRows, exampleRows, foundRows, ownServerRows } from './next-steps.ts';
+import type { Row } from './row.ts';
 import { survey } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';

@@ -3,13 +3,12 @@ import { fileURLToPath } from 'node:url';
 import type { ComposeSystem } from './compose-scaffold.ts';
 import { commandOf } from './examples.ts';
 import { missingPrograms } from './programs.ts';
+import type { Row } from './row.ts';
 import { actionRows, serviceSteps } from './service-rows.ts';
 import { isService } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { Survey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
-
-export type Row = readonly string[];
 
 export const brokenRows = ({ broken }: Survey): readonly Row[] =>
   broken.map(({ from, value }) => ['broken', `${from}, left out`, value]);

@@ -1,6 +1,6 @@
 /** What `dsp init` prints about a service: its actions, and what must be filled in. */
-import type { Row } from './next-steps.ts';
 import type { Api } from './openapi/api.ts';
+import type { Row } from './row.ts';
 import type { Survey } from './survey.ts';
 import { commentText } from './typescript.ts';
 

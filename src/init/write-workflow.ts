@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configFileNames } from '../config/load.ts';
 import { environmentError, messageOf } from '../core/errors.ts';
-import type { Row } from './next-steps.ts';
 import { installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
+import type { Row } from './row.ts';
 import { type CiService, jobName, workflowText } from './workflow-text.ts';
 import { alreadyExists } from './write-config.ts';
 

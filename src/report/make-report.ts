@@ -13,7 +13,7 @@ import { diagramsMax, findingsMax, findingsOf, namedEntries } from './findings.t
 import { leaderEvents, leadersOf } from './leaders.ts';
 import { marksOf } from './marks.ts';
 import { toUs } from './micros.ts';
-import type { Fact, Report, ReportFault, ReportPhase, ReportTitle, TimeRange } from './model.ts';
+import type { Fact, Report, ReportFault, ReportPhase, ReportTitle } from './model.ts';
 import { operationColumns } from './operation-columns.ts';
 import { fact, reportCheck, textOfMaybe, withMargin } from './parts.ts';
 import type { RunOnDisk } from './read-run.ts';
@@ -21,6 +21,7 @@ import type { ShownOperations } from './shown-operations.ts';
 import type { SpaceTimeSources } from './space-time/make-space-time.ts';
 import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
+import type { TimeRange } from './time-model.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;

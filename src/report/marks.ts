@@ -9,8 +9,8 @@ import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import { withRunTimes } from '../core/timestamps.ts';
 import type { Trace, Traced } from '../core/trace.ts';
 import { toUs } from './micros.ts';
-import type { Mark } from './model.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
+import type { Mark } from './time-model.ts';
 
 const marksMax = 3000;
 

@@ -13,6 +13,7 @@ import type { FindingEvidence } from './evidence-model.ts';
 import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model.ts';
 import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
+import type { TimeRange, Mark } from './time-model.ts';
 
 export interface Report {
   readonly format: 'dsp-report';
@@ -81,11 +82,6 @@ export interface ReportVerdict {
   readonly error: string | undefined;
   readonly hint: string | undefined;
   readonly interrupted: boolean;
-}
-
-export interface TimeRange {
-  readonly startUs: number;
-  readonly endUs: number;
 }
 
 export interface ReportPhase extends TimeRange {
@@ -217,16 +213,6 @@ export interface ReportFinding {
   readonly interleaving?: Interleaving | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;
-}
-
-/** One trace event of a node, or a mark of the run about one. */
-export interface Mark {
-  readonly timeUs: number;
-  readonly node: string;
-  readonly event: string;
-  readonly description: string;
-  /** The node took or lost a role: a diamond, which the legend explains by `description`. */
-  readonly role?: { readonly change: 'taken' | 'lost'; readonly description: string };
 }
 
 export interface Fact {

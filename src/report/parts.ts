@@ -1,7 +1,8 @@
 /** Shared by the reports of runs and of history files. */
 import { type CheckResult, describeVerdict } from '../core/verdict.ts';
-import type { Fact, ReportCheck, TimeRange } from './model.ts';
+import type { Fact, ReportCheck } from './model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
+import type { TimeRange } from './time-model.ts';
 
 export const textOfMaybe = (text: string | undefined) =>
   text === undefined ? undefined : textOfLine(text);

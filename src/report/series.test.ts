@@ -1,9 +1,9 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { Latencies } from './latencies.ts';
-import type { TimeRange } from './model.ts';
 import { bucketWidthUs, FunctionCounts, SeriesOverTime } from './series.ts';
 import type { ShownOperation } from './shown-operations.ts';
+import type { TimeRange } from './time-model.ts';
 
 const operation = (
   f: string,

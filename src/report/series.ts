@@ -1,9 +1,10 @@
 /** Figures over time and per function. All operations are added one by one, and not stored. */
 import { Latencies } from './latencies.ts';
 import { toUs } from './micros.ts';
-import type { FunctionFigures, Series, TimeRange } from './model.ts';
+import type { FunctionFigures, Series } from './model.ts';
 import type { ShownOperation } from './shown-operations.ts';
 import { textOfLine } from './text-table.ts';
+import type { TimeRange } from './time-model.ts';
 
 const bucketsMax = 240;
 const bucketsMin = 30;

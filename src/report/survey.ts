@@ -4,9 +4,10 @@
  */
 import { type Entry, isClient } from '../core/history/entry.ts';
 import { pairsOf } from '../core/history/operation.ts';
-import type { FunctionFigures, Series, TimeRange } from './model.ts';
+import type { FunctionFigures, Series } from './model.ts';
 import { FunctionCounts, SeriesOverTime } from './series.ts';
 import { OperationSample, type ShownOperations, toShown } from './shown-operations.ts';
+import type { TimeRange } from './time-model.ts';
 
 export interface Survey {
   readonly operations: ShownOperations;

@@ -5,7 +5,7 @@ import type { NodeId } from '../core/ids.ts';
 import { type ActionNotes, actionNotes } from './action-notes.ts';
 import { Inspector } from './inspector.ts';
 import type { Interpreter } from './interpreter.ts';
-import type { Stage } from './phases.ts';
+import type { Stage } from './stage.ts';
 
 export interface ActionsRun extends ActionNotes {
   readonly log: ActionLog;

@@ -13,7 +13,7 @@ import { firstGenerator } from './generators.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Observations } from './observations.ts';
 import { originOf } from '../core/origin.ts';
-import type { Cast } from './plan.ts';
+import type { Cast } from './resolved-plan.ts';
 
 export interface FirstOperation {
   readonly plan: Plan;

@@ -22,7 +22,7 @@ import { nothing } from '../generator/step.ts';
 import { timeLimit } from '../generator/time-limit.ts';
 import { untilOk } from '../generator/until.ts';
 import { readOnlyPhases } from './load-options.ts';
-import type { Cast } from './plan.ts';
+import type { Cast } from './resolved-plan.ts';
 
 /** Pause between a client's attempts while it waits for the system to recover. */
 const recoveryIntervalSeconds = 0.1;

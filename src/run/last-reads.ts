@@ -21,7 +21,7 @@ import { readAtEveryNode, readEverywhere, type ReadAtNodes } from './final-reads
 import type { Interpreter } from './interpreter.ts';
 import { specsOf } from './judgements.ts';
 import type { Observations } from './observations.ts';
-import type { Cast } from './plan.ts';
+import type { Cast } from './resolved-plan.ts';
 
 export interface LastReads {
   readonly plan: Plan;

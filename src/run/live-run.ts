@@ -22,10 +22,11 @@ import { hasBuiltInClients } from './definitions.ts';
 import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter.ts';
 import { linksOpen } from './open-links.ts';
-import { runPhases, type Stage } from './phases.ts';
-import type { Cast } from './plan.ts';
+import { runPhases } from './phases.ts';
+import type { Cast } from './resolved-plan.ts';
 import { setUpSystem } from './set-up-system.ts';
 import { settle, type Unsettled } from './settle.ts';
+import type { Stage } from './stage.ts';
 import { userSystem } from './user-system.ts';
 
 export interface LiveRun {

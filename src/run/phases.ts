@@ -11,69 +11,32 @@ import { notSettled } from '../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../checkers/leaks.ts';
 import { nodeExited } from '../../checkers/unexpected-exits.ts';
 import { measured } from '../../nemeses/measured.ts';
-import type { CalmBounds } from '../core/calm.ts';
 import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
-import type { Plan } from '../core/plan.ts';
 import { present } from '../core/present.ts';
 import { usesEnv } from '../core/roles.ts';
 import { rulesOf } from '../core/rules.ts';
-import type { Cluster } from '../core/seams/runtime.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import { messagesCounted } from '../core/seams/stdio.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { endingFaults } from '../generator/ending-faults.ts';
-import type { LineCounts } from '../store/node-logs.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
 import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
-import type { RunningProgram } from './client-program.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { readLastTime } from './last-reads.ts';
 import { isServed, noClientWorks } from './first-operation.ts';
 import { finalGenerator, healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
 import { heldInTheEnd } from './held.ts';
-import type { HostWatch } from './host-lateness.ts';
-import type { LoadWatch } from './load-watch.ts';
 import { type Interpretation, type Interpreter, openInterpreter } from './interpreter.ts';
-import { refuseMistakes, type NeverSettled } from './never-settled.ts';
+import { refuseMistakes } from './never-settled.ts';
 import { observations, type Observations } from './observations.ts';
-import type { Cast } from './plan.ts';
+import type { Cast } from './resolved-plan.ts';
 import { waitForQuiet } from './settle.ts';
+import type { Stage } from './stage.ts';
 import { recoveryTrials, type Trials, trialsOf } from './trials.ts';
-import type { UserCode } from './user-system.ts';
 import { setUpMark } from './versions.ts';
 import { warmUp } from './warm-up.ts';
-
-export interface Stage {
-  readonly plan: Plan;
-  readonly cast: Cast;
-  readonly cluster: Cluster;
-  readonly calm: CalmBounds;
-  /** The nodes' last statuses in the set-up, if they had not settled within the bound. */
-  readonly neverSettled?: NeverSettled;
-  /** The clock's time at the run's origin. */
-  readonly originNs: number;
-  readonly record: (entry: Entry) => void;
-  /** Ends the load; only healing follows. */
-  readonly signal: AbortSignal;
-  /** Ends everything at once. */
-  readonly stopNow: AbortSignal;
-  /** Whether nodes and time are simulated. */
-  readonly isVirtual: boolean;
-  /** Runs a user's own code; absent where all code is dsp's. */
-  readonly ofUser?: UserCode;
-  /** Measures whether the host is overloaded; absent in a simulation. */
-  readonly host?: HostWatch;
-  /** The length of the nodes' logs when they were ready; absent for simulated nodes. */
-  readonly logLines?: LineCounts;
-  /** Watches for violations while the load lasts. */
-  readonly loadWatch?: LoadWatch | undefined;
-  /** Serves the sessions, where `connect` is a program. */
-  readonly program?: RunningProgram | undefined;
-  /** Receives the interpreter as soon as it exists, to read its progress. */
-  readonly onStart: (interpreter: Interpreter) => void;
-}
 
 interface Running extends Stage {
   readonly interpreter: Interpreter;

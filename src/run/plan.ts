@@ -28,15 +28,8 @@ import { refuseForExternal } from './external/refusals.ts';
 import { suitsWorkload, whyUseless } from './families.ts';
 import { faultTargets } from './generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
+import type { Cast } from './resolved-plan.ts';
 import { fitOf, missingIn } from './session-calls.ts';
-
-/** The definitions that a plan's names refer to. */
-export interface Cast {
-  readonly system: System;
-  readonly workload: Workload;
-  readonly nemeses: readonly Nemesis[];
-  readonly runtime: RuntimeEntry;
-}
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {

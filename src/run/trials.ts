@@ -13,7 +13,7 @@ import { sequence } from '../generator/sequence.ts';
 import { nothing } from '../generator/step.ts';
 import { sleep } from '../generator/time-limit.ts';
 import { workloadContext } from './generators.ts';
-import type { Cast } from './plan.ts';
+import type { Cast } from './resolved-plan.ts';
 
 /** Returns another trial at each call, so that no two of a run write the same value. */
 export type Trials = (phase: TrialPhase) => Generator;

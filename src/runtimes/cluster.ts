@@ -3,12 +3,13 @@
  * node, and its faults of clocks and disks. What the backend opens is stopped in reverse order,
  * both after a failed start and at the end of the run.
  */
-import { type NodeId, clientsHost, type HostId } from '../core/ids.ts';
+import { clientsHost, type HostId } from '../core/ids.ts';
 import { present } from '../core/present.ts';
-import type { Clocks, Disks } from '../core/seams/host-faults.ts';
+import type { Clocks } from '../core/seams/host-faults.ts';
 import type { Cluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { HealthChecks } from './health.ts';
-import { type Launch, launchedNodes, type LaunchedNodes } from './nodes.ts';
+import { launchedNodes, type DiskInjector } from './nodes.ts';
+import type { Launch } from './running-node.ts';
 
 /** The members of a cluster that every runtime has in the same way. */
 type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
@@ -28,21 +29,6 @@ export interface Backend<Started extends Cluster = Cluster> {
   readonly cluster: Omit<Started, Common>;
   /** Awaited before the nodes of a running cluster are stopped. */
   beforeStop?(): Promise<void>;
-}
-
-export interface DiskInjector {
-  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
-  /** Whether the node's disk has a fault that may make it exit. */
-  readonly hasFaultyDisk: (node: NodeId) => boolean;
-  /**
-   * Removes everything from the disk of a dead node. False if it had written nothing there.
-   * `readyAt` is the host's date at the end of the node's last startup.
-   */
-  readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
-  /** Called when a restarted node has finished its startup. */
-  readonly onRestarted?: (node: NodeId) => void;
-  /** Ends the set-up: makes everything on all disks durable. */
-  settle?(): Promise<void>;
 }
 
 /** Resolves when all nodes are ready. `open` puts what must be stopped on the stack. */

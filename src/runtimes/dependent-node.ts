@@ -7,7 +7,7 @@
  */
 import { type Deployment, roleAt } from '../core/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
-import type { RunningNode, Launch } from './nodes.ts';
+import type { RunningNode, Launch } from './running-node.ts';
 
 const relaunchDelayMs = 500;
 

@@ -5,7 +5,7 @@ import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock } from '../core/time.ts';
-import type { RunningNode } from './nodes.ts';
+import type { RunningNode } from './running-node.ts';
 
 type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Promise<Answer>;
 

@@ -17,8 +17,8 @@ import type { NodeId } from '../core/ids.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Clocks, DiskErrors, DiskHits } from '../core/seams/host-faults.ts';
 import { hostDate } from '../core/time.ts';
-import type { DiskInjector } from './cluster.ts';
 import { HostDisk } from './disks/model/host-disk.ts';
+import type { DiskInjector } from './nodes.ts';
 
 export interface HostFaultInjector extends DiskInjector {
   readonly clocks: Clocks;

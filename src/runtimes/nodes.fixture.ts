@@ -3,7 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 import { soleRole } from '../core/topology.ts';
-import type { Launch, RunningNode } from './nodes.ts';
+import type { Launch, RunningNode } from './running-node.ts';
 
 export interface StagedNode extends RunningNode {
   readonly node: NodeId;

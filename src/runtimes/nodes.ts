@@ -10,12 +10,11 @@ import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
 import { areSettled, roleAt, usesEnv } from '../core/roles.ts';
-import type { ClusterSpec, ExitListener, Nodes, NodeState } from '../core/seams/runtime.ts';
-import type { NodeAddress } from '../core/seams/system.ts';
+import type { Disks } from '../core/seams/host-faults.ts';
+import type { ClusterSpec, ExitListener, Nodes } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
 import { serviceNodes } from '../core/topology.ts';
 import { createMutex } from '../links/mutex.ts';
-import type { DiskInjector } from './cluster.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
@@ -27,41 +26,12 @@ import {
   untilReadyOrLater,
 } from './readiness.ts';
 import { type HealthChecks, nodeHealth } from './health.ts';
+import type { RunningNode, Launch } from './running-node.ts';
 import { startInOrder } from './start-order.ts';
 import { terminate } from './terminate.ts';
 
-/** A node that has been started and may not be ready yet. */
-export interface RunningNode {
-  /** The address at which it answers the controller, without a link. */
-  readonly address: NodeAddress;
-  /** Resolves with the exit status when it has ended: `exit code 3`, `SIGKILL`. */
-  readonly ended: Promise<string>;
-  /** Looked up at each call, never cached. */
-  state(): Promise<NodeState>;
-  /** Resolves when all its processes have ended. */
-  kill(): Promise<void>;
-  /**
-   * Sends a signal to its main process only, as a container runtime does, and resolves with its
-   * name. The default is SIGTERM, or the STOPSIGNAL of its image.
-   */
-  signal(name: string | undefined): Promise<string>;
-  /** After its end: the number of processes that its main process left running, where known. */
-  orphans?(): number;
-  pause(): Promise<void>;
-  resume(): Promise<void>;
-  /** Rejects while a starting node fails its health check. */
-  checkHealth?(): Promise<void>;
-  /** Added to the time that it has to become ready. */
-  readonly startPeriodMs?: number;
-  /** What it has logged; by default read from the files of its output. */
-  output?(): string;
-}
-
 /** What starting and stopping nodes needs from their disks. */
 export type NodeDisks = Pick<DiskInjector, 'emptyDisk'> & Partial<DiskInjector>;
-
-/** Starts a stopped node on its existing disk. */
-export type Launch = (node: NodeId) => Promise<RunningNode>;
 
 export interface LaunchedNodes extends Nodes, AsyncDisposable {
   startAll(signal: AbortSignal): Promise<void>;
@@ -276,3 +246,18 @@ const outputsOf = (
   bytesMax?: number,
 ): string[] =>
   started.output === undefined ? outputsSince(folder, before, bytesMax) : [started.output()];
+
+export interface DiskInjector {
+  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
+  /** Whether the node's disk has a fault that may make it exit. */
+  readonly hasFaultyDisk: (node: NodeId) => boolean;
+  /**
+   * Removes everything from the disk of a dead node. False if it had written nothing there.
+   * `readyAt` is the host's date at the end of the node's last startup.
+   */
+  readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
+  /** Called when a restarted node has finished its startup. */
+  readonly onRestarted?: (node: NodeId) => void;
+  /** Ends the set-up: makes everything on all disks durable. */
+  settle?(): Promise<void>;
+}

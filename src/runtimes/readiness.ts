@@ -9,7 +9,7 @@ import {
   jobFailed,
   jobTimedOut,
 } from './failed-start.ts';
-import type { RunningNode } from './nodes.ts';
+import type { RunningNode } from './running-node.ts';
 
 const readyPollMs = 20;
 const dependentPollMs = 100;

@@ -3,7 +3,7 @@ import { graceSecondsMax, usualGraceSeconds } from '../core/restarts.ts';
 import type { Role } from '../core/seams/role.ts';
 import type { Terminated, Termination } from '../core/seams/runtime.ts';
 import { type Clock, nsPerSecond } from '../core/time.ts';
-import type { RunningNode } from './nodes.ts';
+import type { RunningNode } from './running-node.ts';
 
 interface Context {
   /** Replaces the role's. */

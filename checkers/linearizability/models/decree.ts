@@ -4,7 +4,7 @@
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { illegal, type Model } from '../model.ts';
-import type { ModelOptions } from './registry.ts';
+import type { ModelOptions } from './options.ts';
 import { unknownFunction } from './register.ts';
 import { atom, type Atom, describeAtom } from './values.ts';
 

@@ -6,19 +6,10 @@ import { etcd } from './etcd.ts';
 import { kv } from './kv.ts';
 import { multiRegister } from './multi-register.ts';
 import { mutex } from './mutex.ts';
+import type { ModelOptions } from './options.ts';
 import { queue } from './queue.ts';
 import { casRegister, register } from './register.ts';
 import { set } from './set.ts';
-import type { Atom } from './values.ts';
-
-/** Options of a named model. They are data, so that they can be sent to a worker. */
-export interface ModelOptions {
-  readonly initial?: Atom;
-  /** For registers: a read of null matches any value, as in Knossos. */
-  readonly nilMatchesAny?: boolean;
-  /** For a decree: a read may return null although a value is chosen. */
-  readonly staleReads?: boolean;
-}
 
 export const models = {
   register,

@@ -4,7 +4,8 @@
  * A model is asked about each kind of operation only once in a while: histories repeat the same
  * reads and writes, and the last answers are kept.
  */
-import { type EntryColumns, typeNumbers } from '../../../src/core/history/entry-columns.ts';
+import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
+import type { EntryColumns } from '../../../src/core/history/entry.ts';
 import { noValue } from '../../../src/core/history/lists.ts';
 import { operationAt } from '../../../src/core/history/operation.ts';
 import { type Numbering, numberOf } from '../../../src/core/numbering.ts';

@@ -6,8 +6,8 @@
  * position.
  */
 import { DspError } from '../../../src/core/errors.ts';
-import { type EntryColumns, typeNumbers } from '../../../src/core/history/entry-columns.ts';
-import type { Key } from '../../../src/core/history/entry.ts';
+import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
+import type { Key, EntryColumns } from '../../../src/core/history/entry.ts';
 import { type PairedEntries, pairEntries } from '../../../src/core/history/paired-entries.ts';
 import { numberOf, numbering } from '../../../src/core/numbering.ts';
 import type { Meter } from '../../meter.ts';

@@ -1,7 +1,8 @@
 /** Wrong on purpose: generation clocks with one classic mistake each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { following, type MakeFollowing } from '../leader-and-followers/following.ts';
+import { following } from '../leader-and-followers/following.ts';
 import { hasEntry } from '../leader-and-followers/log-matching.ts';
+import type { MakeFollowing } from '../leader-and-followers/member.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';
 import type { Generation } from './generation.ts';
 import { emptyBallot, readBallot, writeBallot } from './ballot-file.ts';

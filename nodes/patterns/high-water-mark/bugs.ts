@@ -1,7 +1,8 @@
 /** Wrong on purpose: each is a complete part with the mistake in its name. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Generation } from '../generation-clock/generation.ts';
-import { following, type MakeFollowing } from '../leader-and-followers/following.ts';
+import { following } from '../leader-and-followers/following.ts';
+import type { MakeFollowing } from '../leader-and-followers/member.ts';
 import { logIndex, noEntry, type LogIndex } from '../write-ahead-log/entry.ts';
 import type { Reconcile } from './conflicting-suffix.ts';
 import { heldByQuorum, highWaterMarkBy, type MakeHighWaterMark } from './high-water-mark.ts';

@@ -1,7 +1,8 @@
 /** Wrong on purpose: members that vote or lead with one classic mistake each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { electionsFrom, type MakeElections } from './elections.ts';
+import { electionsFrom } from './elections.ts';
 import { leadership, type MakeLeadership } from './leadership.ts';
+import type { MakeElections } from './member.ts';
 import {
   hasNotVotedForAnother,
   isUpToDate,

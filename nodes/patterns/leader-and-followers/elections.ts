@@ -11,42 +11,10 @@
  * Voting and starting an election change the generation or the vote, so both run in the update
  * queue.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
 import { nextGeneration } from '../generation-clock/generation.ts';
 import type { Member } from './member.ts';
-import type { VoteAnswer, VoteRequest } from './messages.ts';
+import type { Candidacy, ElectionCallbacks, Elections } from './role-interfaces.ts';
 import { sendDatagram } from './send.ts';
-
-/** The role of a member that wants to lead. */
-export interface Candidacy {
-  readonly kind: 'candidate';
-  readonly stage: 'pre-vote' | 'vote';
-  /** The members that voted for it, or would. */
-  readonly votes: Set<NodeId>;
-}
-
-/** What elections need from the member's current role. */
-export interface ElectionCallbacks {
-  /** Whether there is a leader: this member, or one whose messages arrived recently. */
-  hasLeader(): boolean;
-  becomeCandidate(candidacy: Candidacy): void;
-  becomeLeader(): void;
-  /** The member voted for another one, which now gets time to win. */
-  voted(): void;
-}
-
-export interface Elections {
-  /** Tries to become leader, because no leader's messages arrive. */
-  stand(): Promise<void>;
-  /** Counts an answer, unless it belongs to an earlier stage. */
-  receiveVoteAnswer(candidacy: Candidacy, from: NodeId, answer: VoteAnswer): Promise<void>;
-  /** Votes for the candidate or refuses, and answers when the vote is on disk. */
-  receiveVoteRequest(candidate: NodeId, request: VoteRequest): Promise<void>;
-  /** Answers whether it would vote for the candidate; changes nothing. */
-  receivePreVoteRequest(candidate: NodeId, request: VoteRequest): void;
-}
-
-export type MakeElections = typeof elections;
 
 export function elections<Command>(
   member: Member<Command>,

@@ -13,7 +13,6 @@
  * are written together, with one sync.
  */
 import { sometimes } from '../../../src/assert/index.ts';
-import type { SnapshotChunk, SnapshotReceived } from '../low-water-mark/messages.ts';
 import {
   type LogEntry,
   logIndex,
@@ -22,30 +21,9 @@ import {
   noEntry,
 } from '../write-ahead-log/entry.ts';
 import { hasEntry, mismatchHint } from './log-matching.ts';
-import type { Member } from './member.ts';
-import type { Append, Appended, Heartbeat, InGeneration, Mismatched } from './messages.ts';
-
-export interface Following<Command> {
-  /**
-   * Appends the entries to the log, and returns the answer to send to the leader once the log is on
-   * disk. Runs in the update queue.
-   */
-  receiveAppend(message: Append<Command>): Promise<Appended | Mismatched>;
-  /** Called when everything that was appended is on disk. */
-  synced(): void;
-  /** Receives a part of the leader's snapshot. Runs in the update queue. */
-  receiveSnapshotChunk(chunk: SnapshotChunk): Promise<Appended | InGeneration<SnapshotReceived>>;
-  receiveHeartbeat(message: Heartbeat): void;
-  /** Called when a new generation begins: its leader's log has not been compared yet. */
-  forgetLeader(): void;
-}
-
-export type FollowersParts<Command> = Pick<
-  Member<Command>,
-  'log' | 'committed' | 'generations' | 'reconcile' | 'installer'
->;
-
-export type MakeFollowing = typeof following;
+import type { Member, FollowersParts } from './member.ts';
+import type { Append } from './messages.ts';
+import type { Following } from './role-interfaces.ts';
 
 export function following<Command>(member: FollowersParts<Command>): Following<Command> {
   const { log, committed, generations, reconcile, installer } = member;

@@ -15,12 +15,11 @@ import { sendHeartbeats } from '../heartbeat/heartbeat.ts';
 import { failureDetector, type FailureDetector } from '../heartbeat/failure-detector.ts';
 import type { Update, UpdateQueue } from '../singular-update-queue/singular-update-queue.ts';
 import type { LogIndex } from '../write-ahead-log/entry.ts';
-import type { Candidacy, Elections } from './elections.ts';
-import type { Following } from './following.ts';
 import type { Member } from './member.ts';
 import type { Heartbeat, LogMessage } from './messages.ts';
 import type { AppendAnswer } from './replication.ts';
 import { LeaderTerm, type Read } from './leader-term.ts';
+import type { Candidacy, Elections, Following } from './role-interfaces.ts';
 import { sendDatagram } from './send.ts';
 
 /** Places in the update queue that are reserved for the protocol: far more than it ever needs. */

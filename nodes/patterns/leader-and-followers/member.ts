@@ -11,11 +11,10 @@ import type { Quorum } from '../quorum/quorum.ts';
 import type { RequestPipeline } from '../request-pipeline/request-pipeline.ts';
 import type { MakeUpdateQueue } from '../singular-update-queue/singular-update-queue.ts';
 import type { SliceLimits, WriteAheadLog } from '../write-ahead-log/write-ahead-log.ts';
-import type { MakeElections } from './elections.ts';
-import type { MakeFollowing } from './following.ts';
 import type { MakeLeadership } from './leadership.ts';
 import type { LogMessage } from './messages.ts';
 import type { AppendAnswer } from './replication.ts';
+import type { ElectionCallbacks, Elections, Following } from './role-interfaces.ts';
 import type { Voting } from './voting.ts';
 
 export interface Member<Command> {
@@ -65,3 +64,15 @@ export interface ReplicaLimits {
   readonly entriesMax: number;
   readonly queuedRequestsMax: number;
 }
+
+export type MakeElections = <Command>(
+  member: Member<Command>,
+  callbacks: ElectionCallbacks,
+) => Elections;
+
+export type FollowersParts<Command> = Pick<
+  Member<Command>,
+  'log' | 'committed' | 'generations' | 'reconcile' | 'installer'
+>;
+
+export type MakeFollowing = <Command>(member: FollowersParts<Command>) => Following<Command>;

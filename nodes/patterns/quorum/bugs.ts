@@ -1,7 +1,8 @@
 /** Wrong on purpose: quorums that may have no member in common. */
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { elections, type MakeElections } from '../leader-and-followers/elections.ts';
+import { elections } from '../leader-and-followers/elections.ts';
+import type { MakeElections } from '../leader-and-followers/member.ts';
 import { openWriteAheadLog, type OpenLog } from '../write-ahead-log/write-ahead-log.ts';
 import { quorum, quorumOf, type MakeQuorum } from './quorum.ts';
 

@@ -10,8 +10,8 @@ import {
 } from '../write-ahead-log/entry.ts';
 import { LogDamaged } from '../write-ahead-log/log-damaged.ts';
 import type { Replayed } from '../write-ahead-log/replay.ts';
+import type { SegmentEnv, SegmentOptions } from './segment-options.ts';
 import { basesAmong, segmentName, type Segment, type SegmentRules } from './segment.ts';
-import type { SegmentEnv, SegmentOptions } from './segmented-log.ts';
 
 export interface ReadLog {
   /** The position before the first entry. */

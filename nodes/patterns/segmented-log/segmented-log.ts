@@ -11,11 +11,10 @@
  * A segment is complete on disk before the next one begins, so a gap in it is damage; only the last
  * one may end in a torn write.
  */
-import type { Env } from '../../sdk/env.ts';
 import type { LogIndex, LogPosition } from '../write-ahead-log/entry.ts';
 import { encodeMark } from '../write-ahead-log/record.ts';
-import type { ReplayFile } from '../write-ahead-log/replay.ts';
 import { readSegments, type ReadLog } from './read-segments.ts';
+import type { SegmentEnv, SegmentOptions } from './segment-options.ts';
 import { correctRules, segmentName, type Segment, type SegmentRules } from './segment.ts';
 
 /** The files of a log. Calls must not overlap, except `discardTo`. */
@@ -39,19 +38,7 @@ export interface EntryRecord {
   readonly bytes: Uint8Array;
 }
 
-export interface SegmentOptions {
-  /** A segment is full when it has this many bytes. */
-  readonly bytesMax: number;
-  /** The newest snapshot: segments without any entry after it are not read. */
-  readonly snapshot: LogPosition;
-  /** Whether a write resolves only when the mark after it is durable too. */
-  readonly syncsMarks: boolean;
-  readonly replay: ReplayFile;
-}
-
 export type OpenSegments = typeof openSegments;
-
-export type SegmentEnv = Pick<Env, 'files' | 'trace' | 'log'>;
 
 /** Reads the segments; throws `LogDamaged` if they are damaged. */
 export const openSegments = (env: SegmentEnv, options: SegmentOptions) =>

@@ -11,12 +11,8 @@
  * return a promise must not overlap, except `discardTo`; the update queue ensures that.
  */
 import { noGeneration, type Generation } from '../generation-clock/generation.ts';
-import type {
-  EntryRecord,
-  OpenSegments,
-  SegmentEnv,
-  Segments,
-} from '../segmented-log/segmented-log.ts';
+import type { SegmentEnv } from '../segmented-log/segment-options.ts';
+import type { EntryRecord, OpenSegments, Segments } from '../segmented-log/segmented-log.ts';
 import { type LogEntry, logIndex, type LogIndex, type LogPosition, noEntry } from './entry.ts';
 import { encodeRecord } from './record.ts';
 import { replay, type ReplayFile } from './replay.ts';

@@ -2,7 +2,7 @@
  * The progress of many runs on one line: how many are done, how many were not valid, the rate, and
  * the remaining time.
  */
-import type { Snapshot } from '../progress/view.ts';
+import type { Snapshot } from '../progress/snapshot.ts';
 
 export interface ManyRuns extends Snapshot {
   /** Includes the earlier runs of a resumed campaign. */

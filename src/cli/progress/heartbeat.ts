@@ -3,7 +3,7 @@
  * process is not stuck.
  */
 import { say } from '../output.ts';
-import type { LineOf, ProgressView, Snapshot } from './view.ts';
+import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 const intervalSeconds = 5;
 

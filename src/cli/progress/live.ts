@@ -3,7 +3,7 @@
  */
 import { Listr, ListrLogger, ProcessOutput, type ListrDefaultRendererLogLevels } from 'listr2';
 import { terminalLine } from '../paint.ts';
-import type { LineOf, ProgressView, Snapshot } from './view.ts';
+import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 /** Rates are averaged over this time, so that they do not change too fast to read. */
 const windowSeconds = 2;

@@ -3,7 +3,7 @@
  * size of the smallest run so far.
  */
 import type { Size } from '../../shrink/scheduled-plan.ts';
-import type { Snapshot } from './view.ts';
+import type { Snapshot } from './snapshot.ts';
 
 export interface ShrinkSnapshot extends Snapshot {
   readonly pass: string;

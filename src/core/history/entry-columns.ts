@@ -17,38 +17,9 @@ import {
   isClient,
   type Key,
   type ProcessId,
+  type EntryColumns,
 } from './entry.ts';
 import { addItem, beginList, endList, type Lists, noLists, valueOf } from './lists.ts';
-
-export interface EntryColumns {
-  readonly length: number;
-  readonly processes: readonly ProcessId[];
-  readonly functions: readonly string[];
-  readonly keys: readonly Key[];
-  readonly nodes: readonly NodeId[];
-  /** Small whole numbers are stored once, maps once per occurrence. */
-  readonly values: readonly unknown[];
-  /** Values that are lists (see lists.ts). */
-  readonly lists: Readonly<Lists>;
-  /** Indexed by place, like the columns below; an array may be longer than `length`. */
-  readonly process: Int32Array;
-  /** Indexes into `entryTypes`. */
-  readonly type: Uint8Array;
-  readonly f: Int32Array;
-  /** `absent` where an entry has no key; the same holds for `node`. */
-  readonly key: Int32Array;
-  readonly node: Int32Array;
-  /** Indexes into `values`, or lists. */
-  readonly value: Int32Array;
-  /** By place; only entries with an error are in it. */
-  readonly errors: ReadonlyMap<number, string>;
-  /** The same for requests. */
-  readonly requests: ReadonlyMap<number, readonly string[]>;
-  /** Undefined where each entry's time equals its place. */
-  readonly timeNs: Float64Array | undefined;
-  /** Undefined where each entry's index equals its place, as in every file. */
-  readonly index: Int32Array | undefined;
-}
 
 /** A type's number is its position here. */
 export const entryTypes = ['invoke', 'ok', 'fail', 'info'] as const satisfies readonly EntryType[];

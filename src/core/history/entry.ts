@@ -7,7 +7,7 @@
  * later time.
  */
 import type { NodeId } from '../ids.ts';
-import type { EntryColumns } from './entry-columns.ts';
+import type { Lists } from './lists.ts';
 
 export type EntryType = 'invoke' | 'ok' | 'fail' | 'info';
 
@@ -76,3 +76,34 @@ export const isClient = (process: ProcessId): process is number => typeof proces
 export const isNemesis = (process: ProcessId): process is NemesisProcess =>
   typeof process === 'string' && process.startsWith('nemesis:');
 export const nemesisProcess = (family: string): NemesisProcess => `nemesis:${family}`;
+
+/** Entries as one array per field; `entry-columns.ts` builds and reads them. */
+export interface EntryColumns {
+  readonly length: number;
+  readonly processes: readonly ProcessId[];
+  readonly functions: readonly string[];
+  readonly keys: readonly Key[];
+  readonly nodes: readonly NodeId[];
+  /** Small whole numbers are stored once, maps once per occurrence. */
+  readonly values: readonly unknown[];
+  /** Values that are lists (see lists.ts). */
+  readonly lists: Readonly<Lists>;
+  /** Indexed by place, like the columns below; an array may be longer than `length`. */
+  readonly process: Int32Array;
+  /** Indexes into `entryTypes`. */
+  readonly type: Uint8Array;
+  readonly f: Int32Array;
+  /** `absent` where an entry has no key; the same holds for `node`. */
+  readonly key: Int32Array;
+  readonly node: Int32Array;
+  /** Indexes into `values`, or lists. */
+  readonly value: Int32Array;
+  /** By place; only entries with an error are in it. */
+  readonly errors: ReadonlyMap<number, string>;
+  /** The same for requests. */
+  readonly requests: ReadonlyMap<number, readonly string[]>;
+  /** Undefined where each entry's time equals its place. */
+  readonly timeNs: Float64Array | undefined;
+  /** Undefined where each entry's index equals its place, as in every file. */
+  readonly index: Int32Array | undefined;
+}

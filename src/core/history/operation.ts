@@ -2,14 +2,13 @@
 import {
   absent,
   eachEntry,
-  type EntryColumns,
   entryTypes,
   type HistoryEntries,
   indexAt,
   timeAt,
   valueAt,
 } from './entry-columns.ts';
-import type { Entry, Key, ProcessId } from './entry.ts';
+import type { Entry, Key, ProcessId, EntryColumns } from './entry.ts';
 
 export interface Operation {
   /** The index of its invocation in the history. */

@@ -3,7 +3,6 @@ import { dataError } from '../errors.ts';
 import {
   absent,
   clientsIn,
-  type EntryColumns,
   giveTimes,
   growingColumns,
   type HistoryEntries,
@@ -12,7 +11,7 @@ import {
   pushEntry,
   typeNumbers,
 } from './entry-columns.ts';
-import type { Entry } from './entry.ts';
+import type { Entry, EntryColumns } from './entry.ts';
 import { type Operation, operationAt } from './operation.ts';
 
 /** The history in columns. Throws a `data` error if indexes do not increase or are too large. */

@@ -2,7 +2,7 @@
  * What dsp touches and does not own: nodes that already run, and faults that a user's commands or
  * code inject. Such faults outlast the run unless they are undone, so a ledger tracks them.
  */
-import type { Address } from './system.ts';
+import type { Address } from './node.ts';
 
 /** Program and arguments; no shell reads them. */
 export type Command = readonly string[];

@@ -10,6 +10,7 @@ import type { Random } from '../random.ts';
 import type { Topology } from '../topology.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
+import type { Stability } from './stability.ts';
 import type { Address } from './system.ts';
 
 /** The outcome of injecting or healing a fault. The history records `ok`, `fail` or `info`. */
@@ -39,12 +40,6 @@ export type FaultEffect =
       /** No node has written to its data folder, and faults cannot reach files elsewhere. */
       readonly dataFolderUnused?: true;
     };
-
-/** How long faults last, and how long the cluster is left alone between them; drawn uniformly. */
-export interface Stability {
-  readonly faultSeconds: readonly [min: number, max: number];
-  readonly calmSeconds: readonly [min: number, max: number];
-}
 
 export interface NemesisContext {
   /** The nodes that it may strike. */

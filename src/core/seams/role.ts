@@ -11,7 +11,7 @@ import type {
   NodeStatus,
   OptionValues,
   ProbeScript,
-} from './system.ts';
+} from './node.ts';
 
 export type RuntimeName = 'process' | 'docker' | 'sim';
 

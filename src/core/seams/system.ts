@@ -8,26 +8,19 @@ import type { NodeId } from '../ids.ts';
 import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
 import type { Capability } from './capability.ts';
+import type { Address, NodeAddress, NodeAddresses, OptionValues, Held } from './node.ts';
 import type { Role, RuntimeName } from './role.ts';
 import type { StdioContext, StdioSettings } from './stdio.ts';
 
-export interface Address {
-  readonly host: string;
-  readonly port: number;
-}
-
-/** Where a node can be reached: its client port, and other ports that clients use. */
-export interface NodeAddress<Port extends string = string> extends Address {
-  /** Named as in `ports.others`. */
-  readonly others: { readonly [Name in Port]: Address };
-  /** For a role that defines one, such as a ready-made database. */
-  readonly url?: string;
-}
-
-/** The values of `--option`, by name; `Option` is the union of the known names. */
-export type OptionValues<Option extends string = string> = Readonly<Record<string, string>> & {
-  readonly [Name in Option]?: string;
-};
+export type {
+  Address,
+  NodeAddress,
+  NodeAddresses,
+  OptionValues,
+  NodeStatus,
+  Held,
+  ProbeScript,
+} from './node.ts';
 
 /** The configuration of one of dsp's own nodes at its start, as JSON. */
 export interface NodeConfig {
@@ -86,23 +79,6 @@ export interface LeaveCall {
   'leave-cluster'(signal: AbortSignal): Promise<void>;
 }
 
-/** A node's status. The controller requests it directly, without a link. */
-export interface NodeStatus {
-  readonly node: NodeId;
-  readonly role: 'leader' | 'follower' | 'candidate' | 'member';
-  readonly leader: NodeId | undefined;
-  readonly generation: number;
-  /** What the node holds in memory and on disk, by kind: `waiting requests`. */
-  readonly held?: Readonly<Record<string, Held>>;
-}
-
-/** How many things of one kind a node holds. */
-export interface Held {
-  readonly count: number;
-  /** The limit once the node gets no more requests. */
-  readonly max: number;
-}
-
 /** How a planted bug can be exposed, and what detects it. */
 export interface Showing {
   /** Nemeses, any of which is enough; `clock+kill` for two that are needed together. */
@@ -122,17 +98,6 @@ export interface BugInfo {
   readonly id: string;
   readonly mistake: string;
   readonly shows: Showing;
-}
-
-/**
- * How to get bytes from a node over a fresh connection. It distinguishes a silent link from a
- * server that waits for the client to speak first.
- */
-export interface ProbeScript {
-  /** The node sends something as soon as it accepts a connection. */
-  readonly greets: boolean;
-  /** Bytes to which the node answers with at least one byte. */
-  readonly ask: Uint8Array;
 }
 
 /** `Opened` is the type of its sessions, if known. */
@@ -233,11 +198,6 @@ export interface SessionProperties {
    */
   readonly pooled: boolean;
 }
-
-/** The address of every node, by the name that its peers use. */
-export type NodeAddresses<Port extends string = string> = Readonly<
-  Record<string, NodeAddress<Port>>
->;
 
 export interface SetUpContext<Option extends string = string> {
   readonly options: OptionValues<Option>;

@@ -5,8 +5,8 @@ import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Random } from '../../core/random.ts';
 import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
 import type { OptionValues } from '../../core/seams/system.ts';
-import type { RolesDefinition } from '../define-role.ts';
-import type { Awaitable, SystemDefinition } from '../define-system.ts';
+import type { Awaitable } from '../define-server.ts';
+import type { SystemDefinition, RolesDefinition } from '../define-system.ts';
 import type { Http } from './http.ts';
 import type { ServiceNodes } from './nodes.ts';
 

@@ -2,7 +2,7 @@
 import { addAbortSignal } from 'node:stream';
 import type { Address } from '../../core/seams/system.ts';
 import { formatAddress } from '../../links/addresses.ts';
-import type { Asked } from '../define-system.ts';
+import type { Asked } from '../define-server.ts';
 import { surroundingsOf } from '../status.ts';
 
 /** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */

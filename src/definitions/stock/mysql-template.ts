@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { scratchFolder } from '../../core/scratch-folder.ts';
 import { cachedTemplate } from '../../core/template-cache.ts';
-import type { Environment } from '../define-system.ts';
+import type { Environment } from '../define-server.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';

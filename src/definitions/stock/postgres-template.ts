@@ -7,7 +7,7 @@ import { asOtherUser } from '../../core/other-user.ts';
 import { scratchFolder } from '../../core/scratch-folder.ts';
 import { cachedTemplate } from '../../core/template-cache.ts';
 import { steppingTools } from '../../stepping/build.ts';
-import type { Environment } from '../define-system.ts';
+import type { Environment } from '../define-server.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
 import type { Settings, SqlOptions } from './options.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';

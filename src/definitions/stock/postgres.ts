@@ -4,7 +4,7 @@ import type { ServerNode } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import type { Asked } from '../define-system.ts';
+import type { Asked } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { initMounts } from './init-files.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';

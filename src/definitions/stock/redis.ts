@@ -6,7 +6,7 @@ import { installedPaths } from '../../core/installed.ts';
 import type { Address, OptionValues } from '../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import type { Asked } from '../define-system.ts';
+import type { Asked } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
 import { shortVersion, versionOf } from './setup.ts';

@@ -5,7 +5,7 @@ import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { shortened } from '../../core/visible-text.ts';
-import type { Environment } from '../define-system.ts';
+import type { Environment } from '../define-server.ts';
 import { nameOf } from './init-files.ts';
 
 export interface Setup {

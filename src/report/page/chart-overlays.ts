@@ -3,7 +3,8 @@
  * above them.
  */
 import type uPlot from 'uplot';
-import type { Report, TimeRange } from '../model.ts';
+import type { Report } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import type { Theme } from './theme.ts';
 import { fitted } from './timeline-draw.ts';
 

@@ -1,5 +1,6 @@
 /** The input of every part of the page: the report, its operations, and the reader's selection. */
-import type { Mark, Report } from '../model.ts';
+import type { Report } from '../model.ts';
+import type { Mark } from '../time-model.ts';
 import { duration, moment } from './format.ts';
 import { nameOf, type Operations, outcomeNames, textOf } from './operations.ts';
 import type { Filter, Store } from './state.ts';

@@ -1,6 +1,7 @@
 /** Selects the log lines that the first screen shows: those of a finding's nodes and time. */
-import type { ReportFault, ReportFinding, TimeRange } from '../model.ts';
+import type { ReportFault, ReportFinding } from '../model.ts';
 import type { LogLine } from '../node-model.ts';
+import type { TimeRange } from '../time-model.ts';
 
 /** Words with which servers commonly log a change of roles, or a loss or repair of data. */
 const notable =

@@ -1,6 +1,7 @@
 /** Selects what the small picture of a finding shows: its evidence, and faults and leaders then. */
 import { withRunTimes } from '../../core/timestamps.ts';
-import type { Report, ReportFault, ReportFinding, TimeRange } from '../model.ts';
+import type { Report, ReportFault, ReportFinding } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { contradiction, type Part, partIn, partOfTransaction } from './finding-parts.ts';
 import { counted } from './format.ts';

@@ -2,7 +2,8 @@
  * The small picture of a finding: faults, leaders and evidence on one axis of true time. Positions
  * are percentages and labels are ordinary text, so it fits any width and can be read aloud.
  */
-import type { ReportFinding, TimeRange } from '../model.ts';
+import type { ReportFinding } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { leadersMatter } from './finding-parts.ts';

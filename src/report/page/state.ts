@@ -2,7 +2,7 @@
  * The reader's selection: one value that every part of the page follows, so that a finding, a bar,
  * a row and a chart always show the same thing.
  */
-import type { TimeRange } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 
 export interface State {
   /** Index in the report's findings. */

@@ -2,7 +2,8 @@
  * Draws the timeline's background: time axis, phases, fault bands, trace events, lanes and their
  * names.
  */
-import type { Mark, Report } from '../model.ts';
+import type { Report } from '../model.ts';
+import type { Mark } from '../time-model.ts';
 import { moment, ticks } from './format.ts';
 import type { Theme } from './theme.ts';
 import type { Operations } from './operations.ts';

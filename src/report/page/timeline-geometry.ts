@@ -3,7 +3,8 @@
  * pointer handling.
  */
 import { firstWhere } from '../../core/sorted.ts';
-import type { Report, TimeRange } from '../model.ts';
+import type { Report } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import type { Operations } from './operations.ts';
 
 export const gutter = 104;

@@ -4,7 +4,7 @@
  * The plain wheel zooms only while the timeline has the focus, so that it does not interrupt
  * scrolling the page. With Ctrl, which browsers also report for a pinch, it always zooms.
  */
-import type { TimeRange } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import type { Geometry } from './timeline-geometry.ts';
 import { panned, zoomed } from './window.ts';
 

@@ -1,5 +1,5 @@
 /** Arithmetic of the timeline's window: zooming and panning within the run. */
-import type { TimeRange } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 
 /** The smallest useful window: operations are recorded in microseconds. */
 const lengthUsMin = 50;

@@ -6,7 +6,7 @@
  * for each node, an arrow for each message. Only a runtime that simulates the network knows its
  * messages; findings of other runtimes have no diagram.
  */
-import type { Mark, TimeRange } from '../model.ts';
+import type { Mark, TimeRange } from '../time-model.ts';
 
 export interface SpaceTime {
   /** The drawn range: the evidence with a margin, as far as messages are recorded. */

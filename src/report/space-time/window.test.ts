@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import type { TimeRange } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 import { evidenceWindow, nearest } from './window.ts';
 
 const range = (startUs: number, endUs: number): TimeRange => ({ startUs, endUs });

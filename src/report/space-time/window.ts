@@ -1,6 +1,6 @@
 /** Selects the period that a diagram shows, and which items to keep if there are too many. */
 import { firstWhere } from '../../core/sorted.ts';
-import type { TimeRange } from '../model.ts';
+import type { TimeRange } from '../time-model.ts';
 
 const marginUsMin = 3000;
 

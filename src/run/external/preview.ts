@@ -6,7 +6,7 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { commandLine } from '../../core/shell-quoting.ts';
 import { faultNodes, topologyOf } from '../../core/topology.ts';
-import type { Cast } from '../plan.ts';
+import type { Cast } from '../resolved-plan.ts';
 import { reachOf } from './reach.ts';
 
 /** Lines for the user; none for a run without external nodes and custom nemeses. */

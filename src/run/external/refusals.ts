@@ -4,7 +4,7 @@ import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
 import { topologyOf } from '../../core/topology.ts';
-import type { Cast } from '../plan.ts';
+import type { Cast } from '../resolved-plan.ts';
 import { previewOf } from './preview.ts';
 import { whyNoPrefix } from './key-prefix.ts';
 import { unreachable } from './reach.ts';

@@ -3,7 +3,7 @@ import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { openLedger } from '../../runtimes/external/ledger.ts';
-import type { Cast } from '../plan.ts';
+import type { Cast } from '../resolved-plan.ts';
 import { newKeyPrefix } from './key-prefix.ts';
 import { previewOf } from './preview.ts';
 

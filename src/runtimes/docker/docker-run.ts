@@ -11,7 +11,7 @@ import type { Docker } from './daemon.ts';
 import type { RunImages } from './images.ts';
 import type { Labels } from './labels.ts';
 import type { RunNetwork } from './network.ts';
-import type { RoleImage } from './role-images.ts';
+import type { RoleImage } from './role-image.ts';
 
 export interface DockerRun {
   readonly docker: Docker;

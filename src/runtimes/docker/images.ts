@@ -1,7 +1,7 @@
 /** Selects the container images of a run, and pulls them before anything starts. */
 import { environmentError } from '../../core/errors.ts';
 import { daemonSaid, type Docker, pullImage } from './daemon.ts';
-import type { RoleImage } from './role-images.ts';
+import type { RoleImage } from './role-image.ts';
 
 /** The public images that dsp uses by default, pinned. */
 export const publicImages = {

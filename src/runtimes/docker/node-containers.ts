@@ -14,7 +14,8 @@ import type { Version, Versions } from '../../core/seams/runtime.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
-import { type Launch, nodeFolder, type RunningNode } from '../nodes.ts';
+import { nodeFolder } from '../nodes.ts';
+import type { Launch, RunningNode } from '../running-node.ts';
 import {
   type ContainerSpec,
   killContainer,

@@ -1,6 +1,6 @@
 /** Finds the processes of containers among those of this host. */
 import { readFileSync } from 'node:fs';
-import { NeedsUsualNetwork } from '../network/namespaces/choice.ts';
+import { NeedsUsualNetwork } from '../network/namespaces/needs-usual-network.ts';
 import type { RunningContainer } from './container.ts';
 
 /**

@@ -5,16 +5,12 @@ import { environmentError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
 import { nameOfRole } from '../../core/roles.ts';
 import type { ImageBuild } from '../../core/seams/role.ts';
-import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Docker } from './daemon.ts';
 import { dataFolderIn } from './data-folder.ts';
 import { presentImage, volumesOf } from './images.ts';
-
-export interface RoleImage extends Readonly<Record<Version, string>> {
-  /** The mount point of each node's disk. */
-  readonly dataFolder: string;
-}
+import type { RoleImage } from './role-image.ts';
 
 /** The role's image, unless it is built. */
 export function namedImageOf(

@@ -12,7 +12,7 @@ import { addressAt, probeScripts, roleAt } from '../../core/roles.ts';
 import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { probeLink } from '../../links/probe.ts';
-import type { RunningNode } from '../nodes.ts';
+import type { RunningNode } from '../running-node.ts';
 
 const undoneBy = { kill: 'start', pause: 'resume' } as const;
 type Fault = keyof typeof undoneBy;

@@ -11,7 +11,7 @@ import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
-import type { RunningNode } from '../nodes.ts';
+import type { RunningNode } from '../running-node.ts';
 import {
   groupState,
   type GroupState,

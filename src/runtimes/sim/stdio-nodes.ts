@@ -9,7 +9,7 @@ import { echo } from '../stdio/processes.ts';
 import { asNodeCall, dataVariable, executableOf } from '../stdio/program.ts';
 import { virtualClock, type VirtualTime } from './clock/virtual-time.ts';
 import { parseCommand } from './command/command.ts';
-import type { Delivery } from './network/network.ts';
+import type { Delivery } from './network/medium.ts';
 import { bundleFor } from './nodejs/bundles.ts';
 import { enforceLimits } from './nodejs/limits.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';

@@ -12,7 +12,7 @@ import { markDisks } from '../leftovers/disks.ts';
 import { nodeFolder } from '../nodes.ts';
 import { dataFolderOf } from '../process/commands.ts';
 import { type NodeProcess, startNode } from '../process/node-process.ts';
-import type { Delivery } from '../sim/network/network.ts';
+import type { Delivery } from '../sim/network/medium.ts';
 import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
 import { stdioCluster, type StdioCluster, stdioSettingsOf } from './cluster.ts';
 import { deliveryOf } from './deliveries.ts';

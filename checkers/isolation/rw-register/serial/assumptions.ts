@@ -8,7 +8,7 @@
  */
 import { seededRandom } from '../../../../src/core/random.ts';
 import type { Demands } from './demands.ts';
-import type { Wait } from './waits.ts';
+import type { Wait } from './wait-reason.ts';
 
 export interface Assumptions {
   /** By transaction, those that are assumed to precede it. */

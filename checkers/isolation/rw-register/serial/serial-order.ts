@@ -27,7 +27,8 @@ import { assumptions, type Assumptions } from './assumptions.ts';
 import { type Demands, demandsOf, type SerialQuestion } from './demands.ts';
 import { placement, type Placement } from './placement.ts';
 import { isSerial } from './replay.ts';
-import { type Wait, waits } from './waits.ts';
+import type { Wait } from './wait-reason.ts';
+import { waits } from './waits.ts';
 
 /** Whether an order was found that also respects the order of clients or real time, by variant. */
 export function hasSerialOrder(question: SerialQuestion, variant: number, meter: Meter): boolean {

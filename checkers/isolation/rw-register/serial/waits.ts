@@ -3,15 +3,7 @@ import { lastItem, mopKinds } from '../../transactions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Demands, SerialQuestion } from './demands.ts';
 import { none, type Placement } from './placement.ts';
-
-export type Wait =
-  /** By an assumption alone. */
-  | { readonly on: number; readonly because: 'assumed' }
-  /** `on` still has to read the version of `writer`. */
-  | { readonly on: number; readonly because: 'unread'; readonly writer: number }
-  | { readonly on: number; readonly because: 'fact' }
-  /** It should have been placed earlier. */
-  | 'never';
+import type { Wait } from './wait-reason.ts';
 
 /** Returns a function of an unplaced transaction; its result is undefined if that can be placed. */
 export function waits(

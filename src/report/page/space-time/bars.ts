@@ -3,7 +3,7 @@
  * as the operations took. Concurrent operations have separate lanes; a client keeps its lane if
  * possible.
  */
-import type { TimeRange } from '../../model.ts';
+import type { TimeRange } from '../../time-model.ts';
 import type { Call } from './calls.ts';
 
 export interface CallBar {

@@ -4,7 +4,7 @@
  * clients' line and a line for each node.
  */
 import type { SpaceTime } from '../../space-time/model.ts';
-import type { TimeRange } from '../../model.ts';
+import type { TimeRange } from '../../time-model.ts';
 import type { Call } from './calls.ts';
 import { type CallBar, laneBars } from './bars.ts';
 import { elasticScale, type Scale } from './scale.ts';

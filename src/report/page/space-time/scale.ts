@@ -6,7 +6,7 @@
  * is to scale only between a minimum and a maximum height. Shortened parts are marked.
  */
 import { firstWhere } from '../../../core/sorted.ts';
-import type { TimeRange } from '../../model.ts';
+import type { TimeRange } from '../../time-model.ts';
 import { widen } from '../widen.ts';
 
 export interface Scale {

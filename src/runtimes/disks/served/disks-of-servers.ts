@@ -8,7 +8,7 @@ import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/ids.ts';
 import { usesEnv } from '../../../core/roles.ts';
 import type { ClusterSpec } from '../../../core/seams/runtime.ts';
-import type { DiskInjector } from '../../cluster.ts';
+import type { DiskInjector } from '../../nodes.ts';
 import { dataFolderOf } from '../../process/commands.ts';
 import { signalNode } from '../../supervisor/group.ts';
 import type { NodeCommand } from '../../process/node-process.ts';

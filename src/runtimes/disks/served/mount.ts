@@ -4,7 +4,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
 import { answerRequests } from './fuse/connection.ts';
-import type { Served } from './fuse/operations.ts';
+import type { Served } from './fuse/handler.ts';
 
 export interface Mount {
   /** Writes what the operating system still has in its cache to the disk, and unmounts it. */

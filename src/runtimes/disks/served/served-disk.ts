@@ -7,7 +7,7 @@ import { type Random, seededRandom } from '../../../core/random.ts';
 import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
 import type { PowerLoss } from '../../../core/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
-import type { Served } from './fuse/operations.ts';
+import type { Served } from './fuse/handler.ts';
 import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';

@@ -15,6 +15,7 @@ import { isAddressProblem } from '../../error-line.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { nodeFolder } from '../../nodes.ts';
 import { noNetworks, requirements } from './available.ts';
+import { NeedsUsualNetwork } from './needs-usual-network.ts';
 import type { Network } from './network.ts';
 
 type Start = (network: 'own' | 'host') => Promise<AddressedCluster>;
@@ -61,16 +62,6 @@ function withRemedy(error: unknown, cause: string): unknown {
   if (!(error instanceof DspError) || !isAddressProblem(error.message)) return error;
   const hint = `${cause}: listen on listenHost, or provide what separate networks need: ${requirements}`;
   return environmentError(error.message, hint, error);
-}
-
-/** An error that another network may avoid. */
-export class NeedsUsualNetwork extends DspError {
-  readonly why: string;
-
-  constructor(message: string, hint: string, why: string, cause?: unknown) {
-    super('environment', message, { hint, cause });
-    this.why = why;
-  }
 }
 
 /** The members of a cluster that say what its own network means for it. */

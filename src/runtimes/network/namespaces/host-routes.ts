@@ -8,7 +8,7 @@
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import type { NetworkAddresses } from './addresses.ts';
-import { NeedsUsualNetwork } from './choice.ts';
+import { NeedsUsualNetwork } from './needs-usual-network.ts';
 
 /** `own` is this host's interface. Throws if packets for the network would go elsewhere. */
 export async function configureHost(own: string, addresses: NetworkAddresses): Promise<void> {

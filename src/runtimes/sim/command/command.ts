@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { shellWords } from '../../../core/shell-words.ts';
 import { usageError } from '../../../core/errors.ts';
-import type { Entry } from '../nodejs/bundle.ts';
+import type { Entry } from '../nodejs/program-entry.ts';
 import { type NodeCall, nodeCallOf } from './launchers.ts';
 import { type NodeOptions, nodeOptionsOf } from './node-options.ts';
 

@@ -4,7 +4,8 @@ import { seededRandom } from '../../../core/random.ts';
 import { VirtualTime } from '../clock/virtual-time.ts';
 import { quietConditions } from '../conditions.ts';
 import { simulatedConnections } from './connection-faults.ts';
-import { type NetworkProcess, SimulatedNetwork } from './network.ts';
+import type { NetworkProcess } from './medium.ts';
+import { SimulatedNetwork } from './network.ts';
 
 const [from, to] = [nodeId(1), nodeId(2)];
 

@@ -3,7 +3,8 @@ import { nodeIds, type NodeId } from '../../../core/ids.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { VirtualTime } from '../clock/virtual-time.ts';
 import { quietConditions } from '../conditions.ts';
-import { type NetworkProcess, SimulatedNetwork } from './network.ts';
+import type { NetworkProcess } from './medium.ts';
+import { SimulatedNetwork } from './network.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
 const hourMs = 3_600_000;

@@ -8,12 +8,16 @@ import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/
 import type { Conversation } from '../../../links/replies/dropper.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
+import type { Listener, NetworkConnection, NetworkProcess, Medium } from './medium.ts';
 import { isStreamPart, release, type StreamPart } from './stream-part.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
-import type { Listener, NetworkConnection, NetworkProcess, SimulatedNetwork } from './network.ts';
+
+interface ConnectionOwner extends Medium {
+  remove(connection: SimulatedConnection): void;
+}
 
 export class SimulatedConnection {
-  readonly network: SimulatedNetwork;
+  readonly network: ConnectionOwner;
   /** Carries frames from the dialling endpoint; `backward` carries those from the other one. */
   readonly forward: SimulatedLink;
   readonly backward: SimulatedLink;
@@ -35,7 +39,7 @@ export class SimulatedConnection {
   #droppedOn: Set<SimulatedLink> | undefined;
 
   constructor(
-    network: SimulatedNetwork,
+    network: ConnectionOwner,
     from: NetworkProcess,
     to: SimulatedHostId,
     events: DialEvents,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../../core/ids.ts';
 import { Simulation } from '../simulation.ts';
-import type { NetworkProcess } from './network.ts';
+import type { NetworkProcess } from './medium.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];
 

@@ -4,7 +4,7 @@
  */
 import type { LinkFault } from '../../../core/seams/runtime.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
-import type { NetworkProcess, SimulatedNetwork } from './network.ts';
+import type { NetworkProcess, Medium } from './medium.ts';
 import type { StreamPart } from './stream-part.ts';
 
 export interface UdpAddress {
@@ -28,13 +28,13 @@ interface BoundSocket {
 }
 
 export class Datagrams {
-  readonly #network: SimulatedNetwork;
+  readonly #network: Medium;
   /** By host and port. */
   readonly #bound = new Map<string, readonly BoundSocket[]>();
   /** The bytes that each link has carried while it has had this fault. */
   readonly #carried = new Map<SimulatedLink, { readonly since: LinkFault; bytes: number }>();
 
-  constructor(network: SimulatedNetwork) {
+  constructor(network: Medium) {
     this.#network = network;
   }
 

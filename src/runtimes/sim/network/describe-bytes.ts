@@ -1,6 +1,6 @@
 /** Summarizes a part of a byte stream for the message diagram, in the words of its protocol. */
 import { requestDescriber } from '../../../links/replies/describe-request.ts';
-import type { FrameDescription } from './describe-frame.ts';
+import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
 
 /** Enough for the headers of most requests, and the beginning of their bodies. */

@@ -1,12 +1,8 @@
 /** Summarizes a frame for the message diagram of a report: its kind and its fields. */
 import type { Frame } from '../../../../nodes/sdk/network.ts';
 import { describeBytes, describePrivateBytes } from './describe-bytes.ts';
+import type { FrameDescription } from './frame-description.ts';
 import { isStreamPart } from './stream-part.ts';
-
-export interface FrameDescription {
-  readonly kind: string;
-  readonly text: string;
-}
 
 const textCharsMax = 230;
 const elementsMax = 3;

@@ -4,7 +4,7 @@ import type { Connection } from '../../../../nodes/sdk/network.ts';
 import { nodeIds, type NodeId } from '../../../core/ids.ts';
 import type { LinkFault } from '../../../core/seams/runtime.ts';
 import { Simulation } from '../simulation.ts';
-import type { Delivery } from './network.ts';
+import type { Delivery } from './medium.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];
 

@@ -11,12 +11,7 @@
 import type { Random } from '../../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { Injected } from '../../../core/simulated-record.ts';
-import type {
-  Connection,
-  ConnectionEvents,
-  DialEvents,
-  Frame,
-} from '../../../../nodes/sdk/network.ts';
+import type { DialEvents } from '../../../../nodes/sdk/network.ts';
 import type { ReplyDropper } from '../../../links/replies/dropper.ts';
 import { LateMessages } from '../../../links/replies/late-messages.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -25,39 +20,7 @@ import { ConnectionLosses } from './connection-losses.ts';
 import { SimulatedConnection } from './connection.ts';
 import { Datagrams } from './datagrams.ts';
 import { SimulatedLink, type SimulatedHostId } from './link.ts';
-
-/** A process that owns listeners and connections: a node's, a client's or the controller's. */
-export interface NetworkProcess {
-  readonly host: SimulatedHostId;
-  /** Its connections are not traffic of the system. */
-  readonly isProbe?: boolean;
-  /**
-   * Runs a callback in the process: at once, or when the process is resumed; never after its end.
-   */
-  run(callback: () => void): void;
-}
-
-export interface Listener {
-  readonly process: NetworkProcess;
-  /** Refuses connections from other hosts. */
-  readonly isLocal: boolean;
-  accept(connection: NetworkConnection, from: SimulatedHostId): ConnectionEvents;
-}
-
-export interface NetworkConnection extends Connection {
-  /** The port of the end that has opened the connection. */
-  readonly diallerPort: number;
-}
-
-/** The result of sending one frame. */
-export interface Delivery {
-  readonly from: SimulatedHostId;
-  readonly to: SimulatedHostId;
-  readonly sentMs: number;
-  /** Undefined if it was lost. */
-  readonly arrivedMs: number | undefined;
-  readonly frame: Frame;
-}
+import type { NetworkProcess, Listener, NetworkConnection, Delivery } from './medium.ts';
 
 export class SimulatedNetwork {
   readonly time: VirtualTime;

@@ -19,6 +19,7 @@ import {
 } from './bundled-modules.ts';
 import { bundler } from './bundler.ts';
 import { places } from './file-places.ts';
+import type { Entry } from './program-entry.ts';
 import { mapStackTraces } from './stack-traces.ts';
 import { type Scope, scoped } from './scoped-code.ts';
 import { nativeAddOn } from './ending.ts';
@@ -40,16 +41,6 @@ export interface Bundle {
   readonly files: readonly string[];
   /** Resolves with the exports of the program's first file, once that has been evaluated. */
   run(host: BundleHost): Promise<object>;
-}
-
-export interface Entry {
-  /** The program's first file. */
-  readonly file: string;
-  /** Modules that are evaluated before it, named as in `cwd`. */
-  readonly preloads?: readonly string[];
-  readonly cwd?: string;
-  /** More conditions for the `exports` of packages. */
-  readonly conditions?: readonly string[];
 }
 
 /** Throws a usage error that names the mistake. */

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'rolldown';
 import { isFileOfDsp } from '../../../core/origin.ts';
-import type { Entry } from './bundle.ts';
+import type { Entry } from './program-entry.ts';
 
 export const entryId = '\0dsp:program';
 const builtinPrefix = '\0dsp:node:';

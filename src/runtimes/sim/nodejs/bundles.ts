@@ -3,7 +3,8 @@
  * changed is made again.
  */
 import { statSync } from 'node:fs';
-import { type Bundle, bundleOf, type Entry } from './bundle.ts';
+import { type Bundle, bundleOf } from './bundle.ts';
+import type { Entry } from './program-entry.ts';
 
 interface Made {
   readonly bundle: Promise<Bundle>;

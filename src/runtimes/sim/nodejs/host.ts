@@ -10,8 +10,8 @@ import type { Cancel } from '../../../core/time.ts';
 import type { SimulatedDisk } from '../../disks/model/disk.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { Datagram } from '../network/datagrams.ts';
+import type { Listener, NetworkConnection } from '../network/medium.ts';
 import type { Handles } from './handles.ts';
-import type { Listener, NetworkConnection } from '../network/network.ts';
 
 export interface NodeJsHost {
   readonly id: SimulatedHostId;

@@ -11,11 +11,12 @@ import type { NodeId } from '../../../core/ids.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import type { Bundle } from './bundle.ts';
 import { withCpuTime } from './cpu-time.ts';
-import { type Handles, withHandles } from './handles.ts';
+import type { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { processOf, type ProcessSpec } from './process.ts';
 import { exitWhenIdle, signalHandler } from './signals.ts';
+import { withHandles } from './with-handles.ts';
 
 /** How to start the program of one node. */
 export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'env' | 'cwd'> {

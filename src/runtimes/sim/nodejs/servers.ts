@@ -4,7 +4,7 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import { isIP, isIPv6, type Server } from 'node:net';
-import type { Listener } from '../network/network.ts';
+import type { Listener } from '../network/medium.ts';
 import type { NodeJsHost } from './host.ts';
 import { validPort } from './socket-arguments.ts';
 import { SimulatedSocket } from './socket.ts';

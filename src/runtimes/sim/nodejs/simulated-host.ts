@@ -3,7 +3,8 @@ import { isIPv4 } from 'node:net';
 import type { NodeId } from '../../../core/ids.ts';
 import type { DspError } from '../../../core/errors.ts';
 import type { SimulatedHostId } from '../network/link.ts';
-import type { NetworkProcess, SimulatedNetwork } from '../network/network.ts';
+import type { NetworkProcess } from '../network/medium.ts';
+import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
 
 /** What a program shares with the rest of its simulation. */

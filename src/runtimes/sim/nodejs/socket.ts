@@ -5,7 +5,7 @@ import { Duplex } from 'node:stream';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
 import type { Cancel } from '../../../core/time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
-import type { NetworkConnection } from '../network/network.ts';
+import type { NetworkConnection } from '../network/medium.ts';
 import {
   isStreamPart,
   type StreamEvents,

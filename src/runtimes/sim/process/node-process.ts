@@ -8,7 +8,7 @@ import type { Channel } from '../../../assert/protocol.ts';
 import type { NodeId } from '../../../core/ids.ts';
 import type { NodeState } from '../../../core/seams/runtime.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
-import type { NetworkProcess } from '../network/network.ts';
+import type { NetworkProcess } from '../network/medium.ts';
 
 const current = new AsyncLocalStorage<NodeProcess>();
 

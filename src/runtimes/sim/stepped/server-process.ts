@@ -12,7 +12,7 @@ import { requestDescriber } from '../../../links/replies/describe-request.ts';
 import { wayOut } from '../../../stepping/build.ts';
 import type { Conductor, Request, ServerEvent } from '../../../stepping/conductor.ts';
 import type { SimulatedHostId } from '../network/link.ts';
-import type { NetworkConnection } from '../network/network.ts';
+import type { NetworkConnection } from '../network/medium.ts';
 import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
 import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';

@@ -2,13 +2,8 @@
 import { read, writevSync } from 'node:fs';
 import { DiskError } from '../../model/disk.ts';
 import { CachedPages } from './cached-pages.ts';
-import {
-  allOperations,
-  type Operation,
-  type Served,
-  withoutReply,
-  writeBytesMax,
-} from './operations.ts';
+import type { Operation, Served } from './handler.ts';
+import { allOperations, withoutReply, writeBytesMax } from './operations.ts';
 import {
   decodeRequest,
   encodeReplyHeader,

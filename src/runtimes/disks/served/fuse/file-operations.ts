@@ -3,7 +3,7 @@ import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
 import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
 import { attributesReply, decodeChanges } from './attributes.ts';
-import type { Operations, Served } from './operations.ts';
+import type { Operations, Served } from './handler.ts';
 import { isMappedWrite, OperationError, uint64, writeUint64 } from './protocol.ts';
 
 /** What `fallocate` is asked for, besides reserving space. */

@@ -1,6 +1,6 @@
 /** Reading folders. The names are those at the time of opening, or of rewinding to the start. */
 import { constants } from 'node:fs';
-import type { Operations } from './operations.ts';
+import type { Operations } from './handler.ts';
 import { uint64, writeUint64 } from './protocol.ts';
 
 const entryBytes = 24;

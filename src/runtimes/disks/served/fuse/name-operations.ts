@@ -2,7 +2,7 @@
 import { constants } from 'node:fs';
 import type { FolderInode, Inode } from '../../model/inodes.ts';
 import { entryReply } from './attributes.ts';
-import { type Operation, type Operations, type Served } from './operations.ts';
+import type { Operation, Operations, Served } from './handler.ts';
 import { OperationError, stringsAt, uint64 } from './protocol.ts';
 
 const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;

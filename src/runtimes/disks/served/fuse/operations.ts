@@ -1,28 +1,9 @@
 /** What the operations of the file system have in common, and the table of all of them. */
-import type { SyncWatch } from '../sync-watch.ts';
-import type { Volume } from '../volume.ts';
 import { fileOperations } from './file-operations.ts';
 import { folderOperations } from './folder-operations.ts';
+import type { Operations } from './handler.ts';
 import { nameOperations } from './name-operations.ts';
-import { type OperationName, type Request, uint64 } from './protocol.ts';
-
-/** What operations work on. */
-export interface Served {
-  readonly volume: Volume;
-  readonly syncWatch: SyncWatch;
-  /** The names in each open folder, by its handle. */
-  readonly openFolders: Map<number, readonly string[]>;
-  readonly nowMs: () => number;
-  /** Calls `sync` when the disk has had the time that it takes, unless the request is cancelled. */
-  readonly afterSync: (request: bigint, sync: () => void) => Promise<void> | void;
-  readonly cancel: (request: bigint) => void;
-}
-
-type Reply = Uint8Array | void;
-
-/** Returns the body of the reply, or throws an `OperationError`. */
-export type Operation = (served: Served, request: Request) => Reply | Promise<Reply>;
-export type Operations = Partial<Readonly<Record<OperationName, Operation>>>;
+import { type OperationName, uint64 } from './protocol.ts';
 
 const controlOperations = {
   init: (_, { body }) => initReply(body),

@@ -1,0 +1,43 @@
+/** What a claim defines, and what it returns for one object. `claim.ts` makes a checker of it. */
+import type { Operation } from '../../src/core/history/operation.ts';
+import type { Finding } from '../../src/core/verdict.ts';
+import type { Meter } from '../meter.ts';
+import type { Ending } from './ending.ts';
+
+export interface Claim {
+  readonly name: string;
+  readonly description: string;
+  /**
+   * The functions that it reads. Any other function is bad data, because it might explain any
+   * result.
+   */
+  readonly reads: readonly string[];
+  /** Whether each key is a separate object, or the claim spans keys. */
+  readonly objects: 'by-key' | 'together';
+  /** Checks one object; its operations are in the order of their invocations. */
+  judge(operations: readonly Operation[], meter: Meter, ending: Ending): Judgement;
+  /** One sentence that states what was checked without a violation. */
+  held(figures: Figures): string;
+  /** Notes on what a valid result could not rule out, from the figures of all objects. */
+  readonly caveats?: (figures: Figures) => readonly Finding[];
+  /**
+   * The summary of many violations, by the type of their finding: `199 of 1,033 acknowledged
+   * elements are lost`. An example is appended.
+   */
+  readonly violated?: Readonly<Record<string, (count: number, figures: Figures) => string>>;
+}
+
+/**
+ * Counters by name. They are summed over objects, except those that end in `Max`: of these the
+ * largest is kept.
+ */
+export type Figures = Readonly<Record<string, number>>;
+
+export interface Judgement {
+  readonly findings: readonly Finding[];
+  readonly figures: Figures;
+  /** Why nothing could be checked; absent if something was. */
+  readonly vacuous?: string;
+  /** An observation that may or may not be a violation: the verdict is then unknown. */
+  readonly undecided?: string;
+}

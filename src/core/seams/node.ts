@@ -1,0 +1,53 @@
+/** What systems and their roles share: the addresses, options, status and probe of a node. */
+import type { NodeId } from '../ids.ts';
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Where a node can be reached: its client port, and other ports that clients use. */
+export interface NodeAddress<Port extends string = string> extends Address {
+  /** Named as in `ports.others`. */
+  readonly others: { readonly [Name in Port]: Address };
+  /** For a role that defines one, such as a ready-made database. */
+  readonly url?: string;
+}
+
+/** The address of every node, by the name that its peers use. */
+export type NodeAddresses<Port extends string = string> = Readonly<
+  Record<string, NodeAddress<Port>>
+>;
+
+/** The values of `--option`, by name; `Option` is the union of the known names. */
+export type OptionValues<Option extends string = string> = Readonly<Record<string, string>> & {
+  readonly [Name in Option]?: string;
+};
+
+/** A node's status. The controller requests it directly, without a link. */
+export interface NodeStatus {
+  readonly node: NodeId;
+  readonly role: 'leader' | 'follower' | 'candidate' | 'member';
+  readonly leader: NodeId | undefined;
+  readonly generation: number;
+  /** What the node holds in memory and on disk, by kind: `waiting requests`. */
+  readonly held?: Readonly<Record<string, Held>>;
+}
+
+/** How many things of one kind a node holds. */
+export interface Held {
+  readonly count: number;
+  /** The limit once the node gets no more requests. */
+  readonly max: number;
+}
+
+/**
+ * How to get bytes from a node over a fresh connection. It distinguishes a silent link from a
+ * server that waits for the client to speak first.
+ */
+export interface ProbeScript {
+  /** The node sends something as soon as it accepts a connection. */
+  readonly greets: boolean;
+  /** Bytes to which the node answers with at least one byte. */
+  readonly ask: Uint8Array;
+}

@@ -1,0 +1,18 @@
+/** One check of `dsp doctor`, and its result. */
+
+/** Checks one requirement; an error that it throws counts as `fail`. */
+export type Probe = (context: ProbeContext) => Promise<Finding>;
+
+export interface ProbeContext {
+  /** Where runs would be written. */
+  readonly outFolder: string;
+  /** Container images that replace the public ones, by name. */
+  readonly images: Readonly<Record<string, string>>;
+}
+
+/** `warn`: something optional is missing. `fail`: dsp cannot run here. */
+export interface Finding {
+  readonly status: 'ok' | 'warn' | 'fail';
+  readonly description: string;
+  readonly remedy?: string;
+}

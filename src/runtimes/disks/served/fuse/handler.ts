@@ -1,0 +1,23 @@
+/** The signature of a handler of FUSE requests, and the state that handlers share. */
+import type { SyncWatch } from '../sync-watch.ts';
+import type { Volume } from '../volume.ts';
+import type { OperationName, Request } from './protocol.ts';
+
+/** Returns the body of the reply, or throws an `OperationError`. */
+export type Operation = (served: Served, request: Request) => Reply | Promise<Reply>;
+
+export type Operations = Partial<Readonly<Record<OperationName, Operation>>>;
+
+type Reply = Uint8Array | void;
+
+/** What operations work on. */
+export interface Served {
+  readonly volume: Volume;
+  readonly syncWatch: SyncWatch;
+  /** The names in each open folder, by its handle. */
+  readonly openFolders: Map<number, readonly string[]>;
+  readonly nowMs: () => number;
+  /** Calls `sync` when the disk has had the time that it takes, unless the request is cancelled. */
+  readonly afterSync: (request: bigint, sync: () => void) => Promise<void> | void;
+  readonly cancel: (request: bigint) => void;
+}

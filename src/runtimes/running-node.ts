@@ -1,0 +1,34 @@
+/** The handle that a runtime returns for each node that it starts. */
+import type { NodeId } from '../core/ids.ts';
+import type { NodeState } from '../core/seams/runtime.ts';
+import type { NodeAddress } from '../core/seams/system.ts';
+
+/** A node that has been started and may not be ready yet. */
+export interface RunningNode {
+  /** The address at which it answers the controller, without a link. */
+  readonly address: NodeAddress;
+  /** Resolves with the exit status when it has ended: `exit code 3`, `SIGKILL`. */
+  readonly ended: Promise<string>;
+  /** Looked up at each call, never cached. */
+  state(): Promise<NodeState>;
+  /** Resolves when all its processes have ended. */
+  kill(): Promise<void>;
+  /**
+   * Sends a signal to its main process only, as a container runtime does, and resolves with its
+   * name. The default is SIGTERM, or the STOPSIGNAL of its image.
+   */
+  signal(name: string | undefined): Promise<string>;
+  /** After its end: the number of processes that its main process left running, where known. */
+  orphans?(): number;
+  pause(): Promise<void>;
+  resume(): Promise<void>;
+  /** Rejects while a starting node fails its health check. */
+  checkHealth?(): Promise<void>;
+  /** Added to the time that it has to become ready. */
+  readonly startPeriodMs?: number;
+  /** What it has logged; by default read from the files of its output. */
+  output?(): string;
+}
+
+/** Starts a stopped node on its existing disk. */
+export type Launch = (node: NodeId) => Promise<RunningNode>;

@@ -1,0 +1,29 @@
+/** Counts the pending timers of a host as handles. */
+import { AsyncResource } from 'node:async_hooks';
+import { Handles } from './handles.ts';
+import type { NodeJsHost } from './host.ts';
+
+/**
+ * The host, with a count of its handles. Each pending `after` is one, and calls back in the async
+ * context of its caller, unless it has an owner with a context of its own.
+ */
+export function withHandles(host: NodeJsHost): NodeJsHost & { readonly handles: Handles } {
+  const handles = new Handles();
+  return {
+    ...host,
+    handles,
+    after(delayMs, callback, owner) {
+      const context = owner === undefined ? new AsyncResource('Call') : undefined;
+      const cancel = host.after(delayMs, () => {
+        handles.close(cancel);
+        if (context === undefined) callback();
+        else context.runInAsyncScope(callback);
+      });
+      handles.open(cancel, owner);
+      return () => {
+        handles.close(cancel);
+        cancel();
+      };
+    },
+  };
+}
