@@ -8,7 +8,7 @@ import type { TrueTimeNs } from '../src/core/time.ts';
 import { TornTrace, type Trace } from '../src/core/trace.ts';
 import { type CheckResult, invalid, unknown, valid } from '../src/core/verdict.ts';
 import type { NamedChecker } from './spec.ts';
-import { judgeTraces, type Outcome } from './trace-pass.ts';
+import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
 import { present } from '../src/core/present.ts';
 
 export { clueFinders } from '../nodes/patterns/registry.ts';
@@ -51,7 +51,7 @@ function invariantChecker(invariant: Invariant): NamedChecker {
   }
 }
 
-const judged = new WeakMap<Trace, ReadonlyMap<string, Outcome>>();
+const judged = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
 
 function toResult(checker: string, judgement: Judgement): CheckResult {
   const { kind, summary } = judgement;

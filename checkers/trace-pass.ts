@@ -6,7 +6,7 @@ import type { Invariant, Judgement, TracedRun } from '../src/core/seams/invarian
 import { TornTrace, type Trace, type Traced } from '../src/core/trace.ts';
 
 /** The judgement of an invariant, or the reason why there is none. */
-export type Outcome = Judgement | Error;
+export type InvariantOutcome = Judgement | Error;
 
 export interface TracePass {
   /** Takes the events of all nodes in the order of true time. */
@@ -19,9 +19,9 @@ export interface TracePass {
 export function judgeTraces(
   invariants: readonly Invariant[],
   run: TracedRun,
-): ReadonlyMap<string, Outcome> {
+): ReadonlyMap<string, InvariantOutcome> {
   const { trace } = run;
-  const outcomes = new Map<string, Outcome>();
+  const outcomes = new Map<string, InvariantOutcome>();
   const alone = invariants.filter((each) => each.begin === undefined);
   const together = invariants.filter((each) => each.begin !== undefined);
   const wanted = new Set(together.flatMap(({ reads }) => reads));
@@ -45,7 +45,7 @@ export function judgeTraces(
 export function openPass(
   invariants: readonly Invariant[],
   { trace, healedNs }: TracedRun,
-  decided: (invariant: Invariant, outcome: Outcome | 'alone') => void,
+  decided: (invariant: Invariant, outcome: InvariantOutcome | 'alone') => void,
 ): TracePass {
   const run = { trace: trace.remains ?? trace, healedNs };
   const byEvent = new Map<string, Set<Follower>>();
@@ -56,7 +56,7 @@ export function openPass(
     for (const name of invariant.reads)
       byEvent.set(name, (byEvent.get(name) ?? new Set()).add(follower));
   }
-  const decide = (follower: Follower, outcome: Outcome | 'alone') => {
+  const decide = (follower: Follower, outcome: InvariantOutcome | 'alone') => {
     open.delete(follower);
     for (const name of follower.invariant.reads) byEvent.get(name)!.delete(follower);
     decided(follower.invariant, outcome);
@@ -106,7 +106,7 @@ function afterError(follower: Follower, error: Error): Error | 'alone' | undefin
 function outcomeOf(
   { invariant, judge, torn }: Follower,
   event: Traced | undefined,
-): Outcome | undefined {
+): InvariantOutcome | undefined {
   try {
     const judgement = event === undefined ? judge.atEnd() : judge.onEvent(event);
     return judgement === undefined || torn === undefined || stands(judgement, invariant, torn)
@@ -118,7 +118,7 @@ function outcomeOf(
 }
 
 /** Judges an invariant in a pass of its own. */
-function judgeAlone(invariant: Invariant, { trace, healedNs }: TracedRun): Outcome {
+function judgeAlone(invariant: Invariant, { trace, healedNs }: TracedRun): InvariantOutcome {
   const judge = (events: Trace) => invariant.check(events, healedNs);
   try {
     return judge(trace);

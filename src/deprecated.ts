@@ -4,6 +4,8 @@
  */
 import type { KnownCalls } from '../workloads/registry.ts';
 import type { SessionFields } from './core/seams/system.ts';
+import type { ReportedStatus, StatusContext } from './definitions/define-server.ts';
+import type { WorkloadOperation } from './definitions/define-workload.ts';
 
 /** @deprecated Sessions may have the calls of every workload; `defineSystem` knows them by name. */
 export type SessionCalls = Pick<KnownCalls, 'get' | 'put' | 'compare-and-set'>;
@@ -13,3 +15,12 @@ export type SessionCall = keyof SessionCalls;
 
 /** @deprecated `defineSystem` infers the type of its sessions from `connect`. */
 export type OwnSession = Partial<SessionCalls> & SessionFields;
+
+/** @deprecated Use `StatusContext`. */
+export type Asked<Option extends string = string> = StatusContext<Option>;
+
+/** @deprecated Use `ReportedStatus`. */
+export type OwnStatus = ReportedStatus;
+
+/** @deprecated Use `WorkloadOperation`. */
+export type OwnOperation = WorkloadOperation;

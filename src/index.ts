@@ -25,7 +25,12 @@ export type { RoleDefinition, TargetNode } from './definitions/define-role.ts';
 export type { RolesDefinition } from './definitions/define-system.ts';
 export { defineSystem } from './definitions/define-system.ts';
 export type { SystemDefinition } from './definitions/define-system.ts';
-export type { Asked, Environment, OwnStatus, Probe } from './definitions/define-server.ts';
+export type {
+  StatusContext,
+  Environment,
+  ReportedStatus,
+  Probe,
+} from './definitions/define-server.ts';
 export { mysql } from './definitions/stock/mysql.ts';
 export type { MysqlOptions } from './definitions/stock/mysql.ts';
 export { postgres } from './definitions/stock/postgres.ts';
@@ -34,7 +39,11 @@ export { redis } from './definitions/stock/redis.ts';
 export type { RedisOptions } from './definitions/stock/redis.ts';
 export { memberLookup } from './links/member-lookup.ts';
 export { defineWorkload } from './definitions/define-workload.ts';
-export type { OwnOperation, Performed, WorkloadDefinition } from './definitions/define-workload.ts';
+export type {
+  WorkloadOperation,
+  Performed,
+  WorkloadDefinition,
+} from './definitions/define-workload.ts';
 export type {
   ActionContext,
   ActionsDefinition,
@@ -44,7 +53,14 @@ export type {
 export { HttpError } from './definitions/actions/http.ts';
 export type { Http, HttpOptions } from './definitions/actions/http.ts';
 export type { PerformedAction } from './core/history/performed-actions.ts';
-export type { OwnSession, SessionCall, SessionCalls } from './deprecated.ts';
+export type {
+  Asked,
+  OwnOperation,
+  OwnSession,
+  OwnStatus,
+  SessionCall,
+  SessionCalls,
+} from './deprecated.ts';
 export { SessionError } from './core/error-registry.ts';
 export type { SessionErrorCode } from './core/error-registry.ts';
 export type { Entry, History, HistoryHeader } from './core/history/entry.ts';

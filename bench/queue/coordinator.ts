@@ -12,7 +12,7 @@ import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { readRows } from '../../src/campaign/row-file.ts';
 import { packFolder } from '../../src/queue/archive.ts';
-import type { Answer, Batch, MadeRun } from '../../src/queue/messages.ts';
+import type { JobResult, Batch, MadeRun } from '../../src/queue/messages.ts';
 import { currentOffers, workerOptions } from '../../src/queue/offers.ts';
 import { upload } from '../../src/queue/transfer.ts';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
@@ -62,7 +62,7 @@ async function measure(name: string, args: string): Promise<Awaited<ReturnType<t
 const coordinator = measure('coordinator', `${campaign} --seeds ${rows}`);
 await until(async () => (await currentOffers(redis)).length > 0, coordinator);
 const id = (await currentOffers(redis))[0]!;
-const workers = new Worker<Batch, Answer>(
+const workers = new Worker<Batch, JobResult>(
   id,
   async ({ data }) => {
     await sleep(data.length * wallSeconds * 1000);

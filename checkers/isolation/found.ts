@@ -8,7 +8,7 @@ import { itemOfList, type Lists, sizeOfList } from '../../src/core/history/lists
 import { larger } from '../../src/core/larger.ts';
 import { itemOf, type Items } from './items.ts';
 
-export interface Found {
+export interface ReadItems {
   readonly table: Items;
   items: Int32Array;
   count: number;
@@ -17,7 +17,7 @@ export interface Found {
   positions: Int32Array;
 }
 
-export const nothingFound = (table: Items): Found => ({
+export const nothingFound = (table: Items): ReadItems => ({
   table,
   items: new Int32Array(1024),
   count: 0,
@@ -26,14 +26,14 @@ export const nothingFound = (table: Items): Found => ({
 });
 
 /** Takes a value by its number in the history, and returns the position of its item. */
-export function addValue(found: Found, key: number, value: number): number {
+export function addValue(found: ReadItems, key: number, value: number): number {
   const position = reserve(found, 1);
   found.items[position] = itemOf(found.table, key, value);
   return position;
 }
 
 /** Takes a list by its number in the history, and returns the position of its first item. */
-export function addList(found: Found, key: number, list: number): number {
+export function addList(found: ReadItems, key: number, list: number): number {
   if (key >= found.longest.length) {
     found.longest = larger(found.longest, key + 1);
     found.positions = larger(found.positions, key + 1);
@@ -57,7 +57,7 @@ export function addList(found: Found, key: number, list: number): number {
   return position;
 }
 
-function reserve(found: Found, length: number): number {
+function reserve(found: ReadItems, length: number): number {
   const { items, count } = found;
   if (count + length > items.length) {
     found.table.meter.take(4 * Math.max(items.length, length));

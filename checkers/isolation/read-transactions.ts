@@ -22,7 +22,7 @@ import {
   refuseMalformed,
   wrong,
 } from './entries.ts';
-import { addList, addValue, type Found, nothingFound } from './found.ts';
+import { addList, addValue, type ReadItems, nothingFound } from './found.ts';
 import { atomOf, itemOf, type Items, keyOf, noItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';
@@ -96,7 +96,7 @@ interface Reader {
   readonly paired: PairedTransactions;
   readonly mops: Pick<Transactions, 'mopKind' | 'mopKey' | 'mopAt' | 'mopLength'>;
   readonly table: Items;
-  readonly found: Found;
+  readonly found: ReadItems;
 }
 
 function readAllMops(reader: Reader, first: Int32Array, meter: Meter): void {

@@ -23,7 +23,7 @@ import type { BudgetEnded } from '../meter.ts';
 import { invocationOf, type Transactions } from './transactions.ts';
 
 /** Everything that was found before the end, or before the budget was spent. */
-export interface Found {
+export interface IsolationFindings {
   readonly checker: string;
   readonly level: string;
   /** See `searchedLevel`. */
@@ -53,7 +53,7 @@ export const vacuous = (checker: string, transactions: number): CheckResult => (
 });
 
 /** The verdict on the level. A search that the budget interrupted is never reported as valid. */
-export function resultOf(found: Found): CheckResult {
+export function resultOf(found: IsolationFindings): CheckResult {
   const counts = countsOf(found);
   const anomalyTypes = anomalyOrder.filter((name) => counts.has(name));
   const violates = (name: AnomalyName) => excludedBy([name]).has(found.level);
@@ -79,14 +79,14 @@ export function resultOf(found: Found): CheckResult {
   };
 }
 
-function countsOf({ anomalies, cycles }: Found): ReadonlyMap<AnomalyName, number> {
+function countsOf({ anomalies, cycles }: IsolationFindings): ReadonlyMap<AnomalyName, number> {
   const counts = new Map<AnomalyName, number>(anomalies.counts);
   for (const { name } of cycles) counts.set(name, (counts.get(name) ?? 0) + 1);
   return counts;
 }
 
 /** The first few of each anomaly; those that the level forbids first. */
-function findingsOf(found: Found, violates: (name: AnomalyName) => boolean): Finding[] {
+function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => boolean): Finding[] {
   const { txns, anomalies, cycles, words, explain } = found;
   const kindOf = (name: AnomalyName) => (violates(name) ? 'safety' : 'note');
   const ofSimple = anomalies.kept.map(({ name, transactions, description }): Finding => ({
@@ -138,7 +138,7 @@ function meaningOf(name: AnomalyName): string {
 }
 
 function summarySentence(
-  { level, searched, txns, spent, open, words }: Found,
+  { level, searched, txns, spent, open, words }: IsolationFindings,
   verdict: Verdict,
   counts: ReadonlyMap<AnomalyName, number>,
   findings: readonly Finding[],

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled, scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
-import type { Outcome } from './engine.ts';
+import type { SearchOutcome } from './engine.ts';
 import { type EngineName, engineNames, engines } from './engines.ts';
 import {
   allHistories,
@@ -29,7 +29,7 @@ function decide(
   family: Family,
   history: History,
   failedIsEvidence: boolean,
-): Outcome['kind'] {
+): SearchOutcome['kind'] {
   const model = models[family]();
   const problem = problemOf(model, candidatesOf(model, operationsOf(history), failedIsEvidence));
   const outcome = engines[engine](problem, limits);
@@ -37,7 +37,11 @@ function decide(
   return outcome.kind;
 }
 
-const expected = (family: Family, history: History, failedIsEvidence: boolean): Outcome['kind'] =>
+const expected = (
+  family: Family,
+  history: History,
+  failedIsEvidence: boolean,
+): SearchOutcome['kind'] =>
   explicable(rulesOf(family), operationsOf(history), failedIsEvidence)
     ? 'linearizable'
     : 'not-linearizable';

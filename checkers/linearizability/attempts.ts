@@ -2,13 +2,13 @@
  * Searches of weakened problems that share a limit of work. Work is counted in steps and not in
  * time, so a history gets the same counterexample on a busy machine as on an idle one.
  */
-import type { Engine, Limits, Outcome } from './engine.ts';
+import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
 import { relax, type Retention } from './relax.ts';
 
 export interface Attempts {
   /** An order in the outcome has the numbers of `problem`. */
-  search(problem: Problem, retention: Retention): Outcome;
+  search(problem: Problem, retention: Retention): SearchOutcome;
   /** Whether the work is used up, or the time of the whole check. */
   areOver(): boolean;
 }

@@ -5,7 +5,7 @@ import {
   type Budget,
   type Checker,
   defaultBudget,
-  type Found,
+  type PartialResultListener,
 } from '../../src/core/seams/checker.ts';
 import { traceOf } from '../../src/core/trace.ts';
 import { type CheckResult, describeVerdict } from '../../src/core/verdict.ts';
@@ -14,7 +14,7 @@ export const check = async (
   checker: Checker,
   history: History,
   budget: Budget = defaultBudget,
-  found?: Found,
+  found?: PartialResultListener,
 ): Promise<CheckResult> => checker.check({ history, trace: traceOf([]), nodes: [] }, budget, found);
 
 /** `valid`, `invalid (safety)`, `unknown (budget)` … */

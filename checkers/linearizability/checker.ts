@@ -10,7 +10,7 @@
 import { usageError } from '../../src/core/errors.ts';
 import { entryCount, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nearestHint } from '../../src/core/nearest.ts';
-import type { Budget, Found } from '../../src/core/seams/checker.ts';
+import type { Budget, PartialResultListener } from '../../src/core/seams/checker.ts';
 import { unfinishedNote } from '../../src/core/unfinished-check.ts';
 import type { CheckResult } from '../../src/core/verdict.ts';
 import { BudgetEnded } from '../meter.ts';
@@ -28,6 +28,7 @@ import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
 import { disputed, linear, undecided, unproven, unread, vacuous, violated } from './results.ts';
 
+/** The options of `linearizable`. */
 export interface LinearizableOptions extends ModelOptions {
   /**
    * Treats a failed compare-and-set as an observation that the value was different, as Porcupine's
@@ -80,7 +81,7 @@ function judge(
   history: HistoryEntries,
   { engine = 'dsp', failedIsEvidence = false, counterexamples = true }: LinearizableOptions,
   budget: Budget,
-  found: Found = () => undefined,
+  found: PartialResultListener = () => undefined,
 ): CheckResult {
   const limits = limitsOf(budget);
   try {

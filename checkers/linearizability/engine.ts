@@ -4,7 +4,7 @@
  */
 import type { Problem } from './problem.ts';
 
-export type Engine = (problem: Problem, limits: Limits, watch?: Watch) => Outcome;
+export type Engine = (problem: Problem, limits: Limits, watch?: Watch) => SearchOutcome;
 
 /** Checked inside the search loop. */
 export interface Limits {
@@ -14,7 +14,7 @@ export interface Limits {
   readonly deadlineMs: number;
 }
 
-export type Outcome =
+export type SearchOutcome =
   | {
       readonly kind: 'linearizable';
       /** Operations in the order in which they took effect, without optional ones that did not. */
@@ -48,13 +48,13 @@ interface Progress {
 /** Counts the steps of an engine, and checks the time and memory limits at every 64th. */
 export function stepCounter(limits: Limits, search: Progress) {
   let steps = 0;
-  const exhausted = (by: 'steps' | 'time' | 'memory'): Outcome => {
+  const exhausted = (by: 'steps' | 'time' | 'memory'): SearchOutcome => {
     return { kind: 'exhausted', by, linearized: search.linearizedMax(), steps };
   };
   return {
     spent: () => steps,
     /** Called before each step; returns the outcome if a limit is reached. */
-    spend(): Outcome | undefined {
+    spend(): SearchOutcome | undefined {
       if (++steps > limits.stepsMax) return exhausted('steps');
       if ((steps & 63) !== 0) return undefined;
       if (performance.now() > limits.deadlineMs) return exhausted('time');

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { type Entry, type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
-import { type Answer, type Asked, type Family, objects } from './objects.fixture.ts';
+import { type ObjectResponse, type Asked, type Family, objects } from './objects.fixture.ts';
 
 export interface TapeOptions {
   readonly operationsMax: number;
@@ -32,7 +32,7 @@ export function historyFromTape(
     entries.push({ ...entry, index: entries.length, timeNs: entries.length });
   let at = 0;
   const draw = (below: number): number => (tape[at++] ?? 0) % below;
-  const pending = new Map<number, Asked & { answer?: Answer }>();
+  const pending = new Map<number, Asked & { answer?: ObjectResponse }>();
   const names = Array.from({ length: options.processes }, (_, process) => process);
   const object = objects[family];
   let state: unknown = object.initial;

@@ -11,7 +11,7 @@ export interface Asked {
   readonly value: unknown;
 }
 
-export interface Answer {
+export interface ObjectResponse {
   readonly type: 'ok' | 'fail' | 'info';
   readonly value: unknown;
 }
@@ -19,7 +19,7 @@ export interface Answer {
 export interface SequentialObject {
   readonly initial: unknown;
   draw(draw: Draw, values: number): Asked;
-  happen(asked: Asked, state: unknown): readonly [Answer, unknown];
+  happen(asked: Asked, state: unknown): readonly [ObjectResponse, unknown];
   /** An answer of the right shape, correct or not; undefined if the answer has no information. */
   lie(asked: Asked, draw: Draw, values: number): unknown;
 }

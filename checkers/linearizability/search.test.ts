@@ -1,6 +1,6 @@
 /** How the budget is shared between problems, with engines that stop where the test specifies. */
 import { describe, expect, test } from 'vitest';
-import type { Engine, Outcome } from './engine.ts';
+import type { Engine, SearchOutcome } from './engine.ts';
 import { operationsOf, historyFrom } from './histories.fixture.ts';
 import { register } from './models/register.ts';
 import { candidatesOf, type Problem, problemOf } from './problem.ts';
@@ -19,9 +19,9 @@ const never = {
 const past = { ...never, deadlineMs: 0 };
 
 const order = Int32Array.of(0);
-const found: Outcome = { kind: 'linearizable', order, steps: 1 };
-const violation: Outcome = { kind: 'not-linearizable', furthestEvent: 1, steps: 1 };
-const exhausted = (by: 'steps' | 'time' | 'memory'): Outcome => ({
+const found: SearchOutcome = { kind: 'linearizable', order, steps: 1 };
+const violation: SearchOutcome = { kind: 'not-linearizable', furthestEvent: 1, steps: 1 };
+const exhausted = (by: 'steps' | 'time' | 'memory'): SearchOutcome => ({
   kind: 'exhausted',
   by,
   linearized: 0,
@@ -30,7 +30,7 @@ const exhausted = (by: 'steps' | 'time' | 'memory'): Outcome => ({
 
 /** Returns the answer for each problem, and records how many steps it was given. */
 const engine = (
-  answers: ReadonlyMap<Problem, (stepsMax: number) => Outcome>,
+  answers: ReadonlyMap<Problem, (stepsMax: number) => SearchOutcome>,
   asked: [number, number][] = [],
 ): Engine => {
   const places = [...answers.keys()];
@@ -112,7 +112,7 @@ describe('searching many problems', () => {
   });
 
   test('an order that is none, once checked, is refuted and decides nothing', () => {
-    const empty: Outcome = { kind: 'linearizable', order: new Int32Array(), steps: 1 };
+    const empty: SearchOutcome = { kind: 'linearizable', order: new Int32Array(), steps: 1 };
     const answers = new Map([
       [a, () => empty],
       [b, () => found],

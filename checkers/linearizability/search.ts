@@ -4,7 +4,7 @@
  * on until all are decided or the budget is spent. A violation counts
  * even if other problems stay undecided.
  */
-import type { Engine, Limits, Outcome } from './engine.ts';
+import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
 import { isWitness } from './witness.ts';
 
@@ -29,7 +29,7 @@ export interface Violation {
 /** The index of a problem that was not decided, and the limit that stopped it. */
 export interface Undecided {
   readonly place: number;
-  readonly outcome: Outcome & { kind: 'exhausted' };
+  readonly outcome: SearchOutcome & { kind: 'exhausted' };
 }
 
 export interface SearchBudget extends Omit<Limits, 'stepsMax'> {

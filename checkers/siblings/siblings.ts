@@ -24,7 +24,7 @@ import { describeAtom } from '../linearizability/models/values.ts';
 import type { NamedChecker } from '../spec.ts';
 import { agreedReads, type AgreedReads } from './agreed.ts';
 import {
-  type Answer,
+  type SiblingsResponse,
   historyOfKey,
   type KeyHistory,
   replacedBy,
@@ -81,7 +81,7 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
   return { findings, figures, ...(last === undefined ? { undecided } : {}) };
 }
 
-const unwrittenIn = ({ operation, unwritten }: Answer): Finding[] =>
+const unwrittenIn = ({ operation, unwritten }: SiblingsResponse): Finding[] =>
   unwritten.map((value) =>
     violation('unwritten-value', `${describeAtom(value)} was read, but had not been written`, [
       operation,
@@ -89,7 +89,7 @@ const unwrittenIn = ({ operation, unwritten }: Answer): Finding[] =>
   );
 
 /** Values that were read together with a value that had replaced them. */
-function replacedIn({ operation, writes }: Answer, meter: Meter): Finding[] {
+function replacedIn({ operation, writes }: SiblingsResponse, meter: Meter): Finding[] {
   if (writes.length < 2) return [];
   const oldest = Math.min(...writes.map((write) => write.operation.invokeIndex));
   const replaced = replacedBy(writes, meter, oldest);
@@ -120,7 +120,7 @@ const replacedFinding = (read: Operation, write: Write, by: Write): Finding =>
 function inTheEnd(
   { writes, answers }: KeyHistory,
   acknowledged: readonly Write[],
-  last: Answer,
+  last: SiblingsResponse,
   meter: Meter,
 ): Finding[] {
   const replaced = replacedBy(acknowledged, meter);
@@ -144,7 +144,7 @@ function inTheEnd(
 }
 
 /** Its evidence ends with the writes that were kept instead. */
-const lostFinding = (last: Answer, { operation, value }: Write): Finding =>
+const lostFinding = (last: SiblingsResponse, { operation, value }: Write): Finding =>
   violation(
     'lost-value',
     `${describeAtom(value!)}, written by client ${operation.process}, is missing at the end, and no write that could have replaced it is visible`,

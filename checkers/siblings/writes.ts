@@ -16,7 +16,7 @@ export interface Write {
   replaces: readonly Write[];
 }
 
-export interface Answer {
+export interface SiblingsResponse {
   readonly operation: Operation;
   readonly writes: readonly Write[];
   /** Values that had not been written by then. */
@@ -26,7 +26,7 @@ export interface Answer {
 export interface KeyHistory {
   /** In the order of their invocations. */
   readonly writes: readonly Write[];
-  readonly answers: readonly Answer[];
+  readonly answers: readonly SiblingsResponse[];
   /** A value that was written twice, if any: a read of it does not identify the write. */
   readonly ambiguous: Atom | undefined;
 }
@@ -51,7 +51,7 @@ export function historyOfKey(operations: readonly Operation[]): KeyHistory {
       .map((read) => [read, answerOf(read, byValue)]),
   );
   const byOperation = new Map(writes.map((write) => [write.operation, write]));
-  const lastAnswers = new Map<Operation['process'], Answer>();
+  const lastAnswers = new Map<Operation['process'], SiblingsResponse>();
   for (const operation of operations) {
     const answer = answers.get(operation);
     if (answer !== undefined) lastAnswers.set(operation.process, answer);
@@ -65,7 +65,7 @@ export function historyOfKey(operations: readonly Operation[]): KeyHistory {
 
 const mayHaveWritten = ({ f, outcome }: Operation): boolean => f !== 'read' && outcome !== 'fail';
 
-function answerOf(operation: Operation, byValue: ReadonlyMap<unknown, Write>): Answer {
+function answerOf(operation: Operation, byValue: ReadonlyMap<unknown, Write>): SiblingsResponse {
   const values = [...new Set(listAnswered(operation).map(atom))];
   const writes = values.flatMap((value) => {
     const write = byValue.get(value);

@@ -19,12 +19,12 @@ export interface ClientEnv {
 }
 
 /** A node's answer to the request of the same id. */
-export interface Answer extends Frame {
+export interface ResponseFrame extends Frame {
   readonly id: number;
 }
 
 interface Pending {
-  readonly receive: (answer: Answer) => void;
+  readonly receive: (answer: ResponseFrame) => void;
   readonly failed: (error: SessionError) => void;
 }
 
@@ -70,7 +70,7 @@ export class NodeConnection {
   }
 
   /** Sends a request and resolves with its answer. After `signal` aborts, the answer is ignored. */
-  request(id: number, request: Frame, signal: AbortSignal): Promise<Answer> {
+  request(id: number, request: Frame, signal: AbortSignal): Promise<ResponseFrame> {
     return new Promise((resolve, reject) => {
       if (signal.aborted || !this.isOpen || !this.#connection.send(request)) {
         reject(new SessionError('not-sent', this.#closed));
@@ -99,7 +99,7 @@ export class NodeConnection {
       this.#welcome = frame as Welcome;
       this.#onWelcome?.();
     } else if ('id' in frame && typeof frame.id === 'number') {
-      this.#pending.get(frame.id)?.receive(frame as Answer);
+      this.#pending.get(frame.id)?.receive(frame as ResponseFrame);
     }
   }
 

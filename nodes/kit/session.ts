@@ -9,7 +9,7 @@ import {
   SessionError,
   type SessionErrorCode,
 } from '../../src/core/error-registry.ts';
-import { NodeConnection, type Answer, type ClientEnv } from './node-connection.ts';
+import { NodeConnection, type ResponseFrame, type ClientEnv } from './node-connection.ts';
 import type { Call, RequestFrame } from './requests.ts';
 import { neverRetried, withRetries, type Retries } from './retries.ts';
 
@@ -73,7 +73,7 @@ export async function openRequestSession<C extends Call>(
   };
 }
 
-function valueOf(answer: Answer): unknown {
+function valueOf(answer: ResponseFrame): unknown {
   const { ok, value, code } = answer as unknown as Readonly<Record<string, unknown>>;
   if (ok === true) return value;
   if (isSessionErrorCode(code)) throw refusal(code);

@@ -21,7 +21,7 @@ export interface Question {
   readonly at?: number | undefined;
 }
 
-export interface Answer {
+export interface ReadReply {
   readonly kind: 'read-answer';
   readonly question: string;
   /** One per key, or the reason why there are none. */
@@ -88,7 +88,7 @@ export type TransactionMessage =
   | ToParticipant<readonly Step[]>
   | ToCoordinator<readonly Seen[]>
   | Question
-  | Answer;
+  | ReadReply;
 
 export type PeerMessage = TransactionMessage | ScanQuestion | ScanAnswer | HandOver | HandedOver;
 

@@ -10,7 +10,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
-import type { Answer, Question, Seen } from './messages.ts';
+import type { ReadReply, Question, Seen } from './messages.ts';
 import type { Values } from './values.ts';
 
 export interface Owner {
@@ -24,7 +24,7 @@ export interface Owner {
 export function answerQuestion(
   { locks, values, keptFrom }: Owner,
   { question, keys, at = Infinity }: Question,
-  answer: (answer: Answer) => void,
+  answer: (answer: ReadReply) => void,
 ): void {
   locks.acquire(question, keys, () => {
     locks.release(question);
@@ -36,14 +36,14 @@ export function answerQuestion(
 export interface Reading {
   /** Reads keys of one owner; rejects with a SessionError if there is no answer in time. */
   ask(owner: NodeId, keys: readonly string[], at?: number): Promise<readonly Seen[]>;
-  receive(answer: Answer): void;
+  receive(answer: ReadReply): void;
 }
 
 export interface ReadingOptions {
   /** Returns an id that no question of this or another node has had. */
   readonly nextId: () => string;
   /** Questions that wait for their answers. */
-  readonly waiting: RequestWaitingList<string, Answer['seen']>;
+  readonly waiting: RequestWaitingList<string, ReadReply['seen']>;
   /** False if nothing was sent. */
   readonly send: (to: NodeId, question: Question) => boolean;
 }

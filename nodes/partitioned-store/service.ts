@@ -4,7 +4,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import type { Serve } from '../kit/request-server.ts';
 import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';
 import type { HybridClock, ReceiveClientTime } from '../patterns/hybrid-clock/hybrid-clock.ts';
-import type { Coordinator, Outcome } from '../patterns/two-phase-commit/two-phase-commit.ts';
+import type { Coordinator, CommitOutcome } from '../patterns/two-phase-commit/two-phase-commit.ts';
 import type { Scanned, Seen, StoreCall, TransactionResult } from './messages.ts';
 import type { Reading } from './reading.ts';
 import type { Scanning } from './scanning.ts';
@@ -43,7 +43,7 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     }
     if (coordinator.size >= transactionsMax) throw new SessionError('too-many-waiting');
     await waits.begin();
-    const { promise, resolve } = Promise.withResolvers<Outcome<readonly Seen[]>>();
+    const { promise, resolve } = Promise.withResolvers<CommitOutcome<readonly Seen[]>>();
     coordinator.run(work, resolve);
     const outcome = await promise;
     if (outcome.kind !== 'committed')

@@ -7,7 +7,7 @@ import { requestWaitingList } from '../patterns/request-waiting-list/request-wai
 import { makeLocks, type Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Coordinator } from '../patterns/two-phase-commit/two-phase-commit.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Answer, Seen, TransactionMessage } from './messages.ts';
+import type { ReadReply, Seen, TransactionMessage } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 import type { Partitions } from './partitions.ts';
@@ -45,7 +45,7 @@ export function transactionRoles(
   const keptFrom = (): number => clock.now - options['history-ms'] * timesPerMs;
   let ids = 0;
   const nextId = (): string => `${env.node}.${incarnation}.${++ids}`;
-  const waiting = requestWaitingList<string, Answer['seen']>(env, {
+  const waiting = requestWaitingList<string, ReadReply['seen']>(env, {
     expiryMs: options['prepare-timeout-ms'],
     sizeMax: options['transactions-max'],
     done: [],

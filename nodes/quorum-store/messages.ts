@@ -9,7 +9,7 @@ export type Question =
   | { readonly kind: 'ask'; readonly name: string }
   | { readonly kind: 'merge'; readonly name: string; readonly state: unknown };
 
-export interface Answer {
+export interface ReplicaReply {
   readonly kind: 'answer';
   /** The time of the question, which identifies it on the asking node. */
   readonly to: number;
@@ -25,7 +25,7 @@ export type Comparison =
   | { readonly kind: 'state'; readonly name: string; readonly state: unknown };
 
 /** Each message has its sender's Lamport time. */
-export type PeerMessage = (Question | Answer | Comparison) & { readonly time: number };
+export type PeerMessage = (Question | ReplicaReply | Comparison) & { readonly time: number };
 
 export type StoreCall =
   /** Answered with the result that the key's versions derive from their state. */

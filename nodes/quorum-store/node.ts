@@ -18,7 +18,7 @@ import { singleSocketChannel } from '../patterns/single-socket-channel/single-so
 import type { Env } from '../sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../sdk/program.ts';
 import { antiEntropy } from './anti-entropy.ts';
-import { readCall, type Answer, type Comparison, type PeerMessage } from './messages.ts';
+import { readCall, type ReplicaReply, type Comparison, type PeerMessage } from './messages.ts';
 import { readOptions, type Options } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { openReplica } from './replica.ts';
@@ -44,7 +44,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const versionsOf = versionsWith(parts.versionVectors(env));
   const replica = await openReplica(env, options, versionsOf, failed);
   const clock = tracedClock(env, await parts.openLamportClock(env));
-  const waiting = requestWaitingList<number, readonly Answer[]>(env, {
+  const waiting = requestWaitingList<number, readonly ReplicaReply[]>(env, {
     expiryMs: options['quorum-timeout-ms'],
     sizeMax: options['waiting-requests-max'],
     done: [],

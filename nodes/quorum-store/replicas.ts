@@ -16,10 +16,10 @@ import { ask } from '../kit/ask.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import type { Replicas } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
-import type { Answer, PeerMessage, Question } from './messages.ts';
+import type { ReplicaReply, PeerMessage, Question } from './messages.ts';
 
 export interface AskedReplicas extends Replicas<unknown> {
-  receive(by: NodeId, answer: Answer): void;
+  receive(by: NodeId, answer: ReplicaReply): void;
   /** Called for a new connection to the member: messages sent on the previous one may be lost. */
   connected(to: NodeId): void;
 }
@@ -28,7 +28,7 @@ export interface ReplicasOptions {
   readonly members: readonly NodeId[];
   readonly clock: LamportClock;
   /** Open questions, by their times. */
-  readonly waiting: RequestWaitingList<number, readonly Answer[]>;
+  readonly waiting: RequestWaitingList<number, readonly ReplicaReply[]>;
   /** Sends to a member, which may be this node; the message may get lost. */
   readonly send: (to: NodeId, message: PeerMessage) => void;
 }
@@ -36,7 +36,7 @@ export interface ReplicasOptions {
 interface Open {
   readonly message: PeerMessage;
   readonly enough: number;
-  readonly answers: Map<NodeId, Answer>;
+  readonly answers: Map<NodeId, ReplicaReply>;
 }
 
 export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions): AskedReplicas {
@@ -46,7 +46,7 @@ export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions
     asked: Question,
     enough: number,
     unanswered: SessionErrorCode,
-  ): Promise<readonly Answer[]> => {
+  ): Promise<readonly ReplicaReply[]> => {
     const time = clock.tick();
     const message = { ...asked, time };
     const answers = await ask(waiting, time, () => {

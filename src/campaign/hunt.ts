@@ -3,7 +3,7 @@
  * reports a finding that identifies the bug.
  */
 import { replayCommand } from '../run/replay.ts';
-import type { BriefVerdict, Outcome, Task } from '../workers/task.ts';
+import type { BriefVerdict, TaskOutcome, Task } from '../workers/task.ts';
 import type { Worker } from '../workers/worker.ts';
 import { isVirtual } from './runtime.ts';
 import { plansOfHunt, type Hunt } from './selftest.ts';
@@ -72,7 +72,7 @@ export async function hunt(
   return { ...found, foundOtherwise: [...otherwise] };
 }
 
-const wasStopped = (outcome: Outcome): boolean =>
+const wasStopped = (outcome: TaskOutcome): boolean =>
   outcome.how === 'stopped' || (outcome.how === 'judged' && outcome.verdict.interrupted);
 
 function namesIn({ verdict, checks, findings }: BriefVerdict): string[] {

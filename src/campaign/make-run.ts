@@ -11,7 +11,7 @@ import { messageOf } from '../core/errors.ts';
 import { verdictWords } from '../gate/judged-run.ts';
 import { writeGateFiles } from '../gate/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
-import type { Judged, Outcome, Task } from '../workers/task.ts';
+import type { Judged, TaskOutcome, Task } from '../workers/task.ts';
 import type { Worker } from '../workers/worker.ts';
 import { isVirtual } from './runtime.ts';
 import { type Campaign, easedRun, type PlannedRun } from './campaign.ts';
@@ -81,7 +81,7 @@ async function makeOnce(
 /** Writes the report and keeps the run's folder, or removes the folder, as `--keep` says. */
 async function kept(
   row: Row | undefined,
-  outcome: Outcome,
+  outcome: TaskOutcome,
   { folder, keep, onNote }: MakeRunOptions,
 ): Promise<Row | undefined> {
   if (outcome.how !== 'judged' || outcome.folder === undefined) return row;

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { campaignOf } from '../../test/support/campaign.ts';
 import { invalidRun, judgedRun } from '../../test/support/judged-run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import type { Outcome } from '../workers/task.ts';
+import type { TaskOutcome } from '../workers/task.ts';
 import { plannedRuns } from './campaign.ts';
 import { rowOf } from './row.ts';
 
 const [run] = plannedRuns(campaignOf({ first: '7' }));
-const judged = (verdict: VerdictFile): Outcome => ({
+const judged = (verdict: VerdictFile): TaskOutcome => ({
   how: 'judged',
   verdict,
   cpuSeconds: 0.25,

@@ -5,7 +5,7 @@ import type { FileCoverage } from '../coverage/run-coverage.ts';
 import { verdictWords } from '../gate/judged-run.ts';
 import { replayCommand } from '../run/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
-import type { BriefVerdict, Outcome } from '../workers/task.ts';
+import type { BriefVerdict, TaskOutcome } from '../workers/task.ts';
 import { easedRun, plannedRun, type Campaign, type PlannedRun } from './campaign.ts';
 import { failureKindsOf, type FailureKind } from './fingerprint.ts';
 
@@ -46,7 +46,7 @@ export interface Row extends Pick<
  * Undefined for a run that was stopped early, unless its recorded history is invalid: a violation
  * is always reported.
  */
-export function rowOf({ cell, plan }: PlannedRun, outcome: Outcome): Row | undefined {
+export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | undefined {
   const base = {
     cell: cell.name,
     seed: plan.seed,

@@ -11,7 +11,7 @@ import type { Plan } from '../core/plan.ts';
 import type { BugInfo, System } from '../core/seams/system.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { possibleUnder, settingsThatShow } from '../run/bug-settings.ts';
-import { castOf, makePlan, withUsualOptions } from '../run/plan.ts';
+import { resolvePlan, makePlan, withUsualOptions } from '../run/plan.ts';
 import type { Campaign, Cell } from './campaign.ts';
 import { allNemeses, cellsOf } from './cells.ts';
 import { runSecondsMaxOf } from './runtime.ts';
@@ -94,7 +94,7 @@ function refuseUnknownBugs({ bugs }: Settings, definitions: Definitions): void {
 
 function canRun(system: System, settings: Settings, definitions: Definitions): boolean {
   const plan: Plan = { format: 'dsp-plan', version: 1, ...settings, system: system.name };
-  const { runtime } = castOf(plan, definitions);
+  const { runtime } = resolvePlan(plan, definitions);
   return system.bugs.length > 0 && runtime.refuses(system, plan) === undefined;
 }
 

@@ -13,8 +13,8 @@ import { usesEnv } from '../core/roles.ts';
 import type { CallInfo, CallTable } from '../core/seams/calls.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/load-options.ts';
-import { castOf, makePlan } from '../run/plan.ts';
-import type { Cast } from '../run/resolved-plan.ts';
+import { resolvePlan, makePlan } from '../run/plan.ts';
+import type { ResolvedPlan } from '../run/resolved-plan.ts';
 import type { DrawnWorkload, Variation } from './variation.ts';
 
 export interface Widening {
@@ -44,7 +44,7 @@ export function wideVariation(
   { place, workloadIs, mayBeBrief, pairs, usualOptions }: Widening,
   definitions: Definitions,
 ): Variation {
-  const { system } = castOf(plan, definitions);
+  const { system } = resolvePlan(plan, definitions);
   const rare = Object.entries(system.rarePaths ?? {});
   const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
   const ofFamilies = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
@@ -105,7 +105,7 @@ function planWith(
   const options = { ...Object.fromEntries(ofSystem), ...plan.options };
   try {
     const made = makePlan({ ...(settings satisfies Settings), workload, options }, definitions);
-    if (missesDisks(castOf(made, definitions))) return undefined;
+    if (missesDisks(resolvePlan(made, definitions))) return undefined;
     return { ...made, options: { ...added, ...plan.options } };
   } catch (thrown) {
     if (thrown instanceof DspError) return undefined;
@@ -114,14 +114,14 @@ function planWith(
 }
 
 /** Under a workload that only reads, faults of disks hit nothing, and the run proves nothing. */
-function missesDisks({ workload, nemeses }: Cast): boolean {
+function missesDisks({ workload, nemeses }: ResolvedPlan): boolean {
   const calls = Object.values<CallInfo>(workload.calls as CallTable<Record<string, unknown>>);
   const onlyReads = calls.length > 0 && calls.every(({ readOnly }) => readOnly === true);
   return onlyReads && nemeses.some(({ needs }) => needs.some((need) => need.startsWith('disks.')));
 }
 
 function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
-  const cast = castOf(plan, definitions);
+  const cast = resolvePlan(plan, definitions);
   const { valueBytesMax } = cast.system;
   const values = {
     ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),
@@ -138,7 +138,11 @@ function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
   return { workload, options, checks: checks!, load: Object.fromEntries(load), undrawn };
 }
 
-function changesChecks(plan: Plan, { system, workload }: Cast, drawn: Plan['options']): boolean {
+function changesChecks(
+  plan: Plan,
+  { system, workload }: ResolvedPlan,
+  drawn: Plan['options'],
+): boolean {
   const options = { ...drawn, ...plan.options };
   const checks = workload.checks({ ...system.promises?.(options), ...options });
   return !isDeepStrictEqual(checks, plan.checks);

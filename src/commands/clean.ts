@@ -61,15 +61,15 @@ export class Clean extends DspCommand {
 /** Without a daemon there is nothing to remove; one that refuses access is reported. */
 async function leftInDocker(): Promise<readonly Leftover[]> {
   const { connectDocker } = await import('../runtimes/docker/daemon.ts');
-  const { abandonedThings, removeThings } = await import('../runtimes/docker/leftovers.ts');
+  const { abandonedResources, removeResources } = await import('../runtimes/docker/leftovers.ts');
   const { label } = await import('../runtimes/docker/labels.ts');
   try {
-    const things = await abandonedThings(await connectDocker());
+    const things = await abandonedResources(await connectDocker());
     const folders = Map.groupBy(things, ({ labels }) => labels[label.folder] ?? 'a run');
     return [...folders].map(([folder, ofRun]) => ({
       folder,
       what: ofRun.map(({ kind, name }) => `${kind} ${name}`).join(', '),
-      remove: () => removeThings(ofRun),
+      remove: () => removeResources(ofRun),
     }));
   } catch (thrown) {
     say(`Docker was skipped: ${messageOf(thrown)}`);

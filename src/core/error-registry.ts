@@ -135,6 +135,7 @@ export const errorRegistry = {
   },
 } as const satisfies Record<string, ErrorInfo>;
 
+/** The code of a `SessionError`. It decides whether the operation may have taken effect. */
 export type SessionErrorCode = keyof typeof errorRegistry;
 
 /** Whether the code is in the registry. A code from a node may be any string. */

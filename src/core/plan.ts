@@ -25,6 +25,7 @@ export interface Given {
 export const networkChoices = ['auto', 'own', 'host'] as const;
 export type NetworkChoice = (typeof networkChoices)[number];
 
+/** The settings and the seed of one run, as its `plan.json` records them. */
 export interface Plan {
   readonly format: 'dsp-plan';
   readonly version: 1;

@@ -26,6 +26,7 @@ export type UnknownReason =
   | 'disputed'
   | 'check-failed';
 
+/** Valid, invalid with the kind of violation, or unknown with the reason. */
 export type Verdict =
   | { readonly verdict: 'valid' }
   | { readonly verdict: 'invalid'; readonly kind: InvalidKind }
@@ -125,6 +126,7 @@ export interface Clue {
   }[];
 }
 
+/** What one checker returns: its verdict, and the findings that support it. */
 export interface CheckResult {
   readonly checker: string;
   readonly verdict: Verdict;

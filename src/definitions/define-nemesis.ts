@@ -18,6 +18,7 @@ export interface FaultContext {
   readonly random: Random;
 }
 
+/** What the steps of a custom nemesis receive. */
 export interface FaultStepContext extends FaultContext {
   /**
    * Runs a program without a shell, and writes its output to the run's log. Resolves with its
@@ -36,6 +37,7 @@ export type FaultStep =
   | { readonly command: (context: FaultContext) => readonly string[] }
   | ((context: FaultStepContext) => unknown);
 
+/** A custom fault: how to start it and how to stop it. See `defineNemesis`. */
 export interface NemesisDefinition {
   readonly description?: string;
   /** The only system that it runs on [any]. */

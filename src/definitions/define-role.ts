@@ -10,6 +10,7 @@ import type {
 import type { Address } from '../core/seams/system.ts';
 import type { Ports, ServerDefinition } from './define-server.ts';
 
+/** One program of a system and its nodes, such as a service, a worker or a database. */
 export interface RoleDefinition<
   Option extends string = string,
   Port extends string = string,

@@ -12,16 +12,18 @@ export interface Ports<Port extends string = string> {
   readonly others?: Readonly<Record<Port, number>>;
 }
 
+/** Environment variables, by name. */
 export type Environment = Readonly<Record<string, string>>;
 
 /** The node whose status is requested, and a signal that aborts at the timeout. */
-export interface Asked<Option extends string = string> {
+export interface StatusContext<Option extends string = string> {
   readonly node: string;
   readonly options: OptionValues<Option>;
   readonly signal: AbortSignal;
 }
 
-export interface OwnStatus {
+/** What `status` returns: one node's view of the cluster. */
+export interface ReportedStatus {
   /** A host name of the cluster, such as `n1`. Absent while no leader is known. */
   readonly leader?: string | undefined;
   /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
@@ -33,6 +35,7 @@ export interface OwnStatus {
   readonly held?: NodeStatus['held'];
 }
 
+/** A request that makes a node respond, so that dsp can test whether a link carries traffic. */
 export interface Probe {
   /** Bytes to which the node answers with at least one byte. */
   readonly ask: string | Uint8Array;
@@ -65,12 +68,12 @@ export interface ServerDefinition<Option extends string = string, Port extends s
    * The node is ready unless this returns false or throws. By default a node is ready when it
    * answers `clientProbe`.
    */
-  ready?(address: NodeAddress<Port>, asked: Asked<Option>): unknown;
+  ready?(address: NodeAddress<Port>, context: StatusContext<Option>): unknown;
   /**
    * The leader that the node knows, and its generation, for faults that target leaders and for the
    * report. The cluster counts as settled when every node names the same leader.
    */
-  status?(address: NodeAddress<Port>, asked: Asked<Option>): Awaitable<OwnStatus>;
+  status?(address: NodeAddress<Port>, context: StatusContext<Option>): Awaitable<ReportedStatus>;
   /**
    * Whether the cluster is ready for clients. By default every node must answer and name the same
    * leader.

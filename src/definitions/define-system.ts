@@ -59,7 +59,7 @@ export interface SystemDefinition<
    * Opens a client's session with one node, through the link at the address. `nodes` in the second
    * argument has the addresses of all nodes, for a client that finds the leader itself.
    */
-  connect(address: NodeAddress<Port>, told: ConnectContext<Option, Port>): Awaitable<Session>;
+  connect(address: NodeAddress<Port>, context: ConnectContext<Option, Port>): Awaitable<Session>;
   /**
    * Called once, when all members are ready and before the cluster has to settle, for example to
    * form a replica set or to create a topic or a schema. `nodes` has the addresses for clients, by

@@ -13,7 +13,7 @@ import type { Awaitable } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 
 /** One operation: its function, with a name chosen by the user, and its argument. */
-export interface OwnOperation {
+export interface WorkloadOperation {
   readonly f: string;
   readonly value: unknown;
 }
@@ -22,11 +22,12 @@ export interface OwnOperation {
  * An operation as `perform` receives it: with one of the run's keys, unless the workload is not
  * keyed.
  */
-export type Performed<Operation extends OwnOperation> = Operation & { readonly key: string };
+export type Performed<Operation extends WorkloadOperation> = Operation & { readonly key: string };
 
+/** A custom workload: how operations are drawn, performed and checked. See `defineWorkload`. */
 export interface WorkloadDefinition<
   Session extends object = object,
-  Operation extends OwnOperation = OwnOperation,
+  Operation extends WorkloadOperation = WorkloadOperation,
 > extends Described {
   /**
    * The only system that it runs on, which also gives `perform` the type of its sessions. By
@@ -73,7 +74,7 @@ export interface WorkloadDefinition<
 export function defineWorkload<Session extends object, Name extends string, K extends Key = number>(
   definition: ActionsDefinition<Session, Name, K>,
 ): ActionsDefinition;
-export function defineWorkload<Session extends object, const Operation extends OwnOperation>(
+export function defineWorkload<Session extends object, const Operation extends WorkloadOperation>(
   definition: WorkloadDefinition<Session, Operation>,
 ): WorkloadDefinition;
 export function defineWorkload(definition: object): object {

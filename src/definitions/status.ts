@@ -1,6 +1,6 @@
 /** Decides whether a user's nodes are ready and settled, with the functions of their definition. */
 import type { Role } from '../core/seams/role.ts';
-import type { Asked } from './define-server.ts';
+import type { StatusContext } from './define-server.ts';
 import type { SystemDefinition } from './define-system.ts';
 import { clientsHost, type Link, type NodeId } from '../core/ids.ts';
 import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
@@ -12,10 +12,10 @@ type Told = {
   readonly [Name in 'ready' | 'status' | 'settled']?: SystemDefinition[Name] | undefined;
 };
 
-const surroundingsByQuestion = new WeakMap<Asked, Surroundings>();
+const surroundingsByQuestion = new WeakMap<StatusContext, Surroundings>();
 
 /** For the `ready` of dsp's own roles. A user's code gets simulated sockets by its imports. */
-export const surroundingsOf = (asked: Asked): Surroundings =>
+export const surroundingsOf = (asked: StatusContext): Surroundings =>
   surroundingsByQuestion.get(asked) ?? realSurroundings;
 
 /** Rejects while the node is not ready, and when it has not answered in time. */
@@ -27,7 +27,7 @@ export const statusOf =
   ): Role['status'] =>
   (address, timeoutMs, node, options) => {
     const signal = surroundings.timeout(timeoutMs);
-    const asked: Asked = { node, options, signal };
+    const asked: StatusContext = { node, options, signal };
     surroundingsByQuestion.set(asked, surroundings);
     const answer = async (): Promise<NodeStatus> => {
       if (ready !== undefined) {

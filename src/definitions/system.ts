@@ -41,9 +41,9 @@ export function systemFrom(
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
-    async connect(address, told) {
+    async connect(address, context) {
       const session: unknown = definition.connect
-        ? await definition.connect(address, told)
+        ? await definition.connect(address, context)
         : { ...address };
       if (typeof session === 'object' && session !== null) return session;
       throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
@@ -138,14 +138,15 @@ function roleFrom(
 function versionFrom(place: string, { image, command, environment }: NextVersion): Program {
   return present({
     image,
-    command: command && told(command, isCommand, `${place}.command must return a list of strings`),
+    command:
+      command && validated(command, isCommand, `${place}.command must return a list of strings`),
     environment:
-      environment && told(environment, isTexts, `${place}.environment must return strings`),
+      environment && validated(environment, isTexts, `${place}.environment must return strings`),
   });
 }
 
 /** Turns a value or a function of the node into a function whose result is checked. */
-function told<T>(
+function validated<T>(
   given: T | ((node: RoleNode) => T),
   test: (value: unknown) => value is T,
   otherwise: string,

@@ -7,7 +7,7 @@ import type { Key } from '../core/history/entry.ts';
 import { type Random, seededRandom } from '../core/random.ts';
 import type { TrialPhase, Workload } from '../core/seams/workload.ts';
 import { inOrder } from '../generator/operations.ts';
-import type { OwnOperation, WorkloadDefinition } from './define-workload.ts';
+import type { WorkloadOperation, WorkloadDefinition } from './define-workload.ts';
 
 /** Enough to find a kind that makes up 2 % of the operations. */
 const drawsMax = 400;
@@ -56,8 +56,8 @@ function oneOfEach(
   kinds: readonly string[],
   random: Random,
   first: number,
-): readonly OwnOperation[] {
-  const found = new Map<string, OwnOperation>();
+): readonly WorkloadOperation[] {
+  const found = new Map<string, WorkloadOperation>();
   const used = new Set<number>();
   for (let draw = 0; draw < drawsMax && !kinds.every((kind) => found.has(kind)); draw++) {
     const n = first + (draw % numbersPerTrial);

@@ -33,6 +33,7 @@ import { renameFunctions, type Renames } from './rename.ts';
 import { settleTimes, timeReader } from './times.ts';
 import { type Held, uninvokedOf } from './uninvoked.ts';
 
+/** A history from a file, with the file's problems and the line of each entry. */
 export interface ReadHistory extends History {
   readonly columns: EntryColumns;
   readonly problems: Problems;

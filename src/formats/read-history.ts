@@ -20,6 +20,7 @@ import { type FormatName, formatNames, formats } from './registry.ts';
 import type { Renames } from './rename.ts';
 import { DamagedArchive, unpacked } from './unpack.ts';
 
+/** The format of a history file; `auto` detects it. */
 export type FormatChoice = FormatName | 'auto';
 
 export const formatChoices: readonly FormatChoice[] = ['auto', ...formatNames];
@@ -30,6 +31,7 @@ export function formatChoice(name: string): FormatChoice {
   throw usageError(`--format: ${name} is not known`, nearestHint(name, formatChoices));
 }
 
+/** The options of `readHistoryFile`. */
 export interface ReadOptions {
   /** Throws the first problem instead of noting it. */
   readonly strict?: boolean;

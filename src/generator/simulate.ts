@@ -26,14 +26,14 @@ export interface Simulation {
    * The response to the n-th operation; by default `ok` with the invocation's value, after 1 to 20
    * ms.
    */
-  readonly answer?: (operation: OperationSpec, random: Random, n: number) => Answer;
+  readonly answer?: (operation: OperationSpec, random: Random, n: number) => SimulatedResponse;
   /** The maximum number of operations; by default 10,000. */
   readonly operationsMax?: number;
   /** The time after which no operation begins; by default an hour. */
   readonly secondsMax?: number;
 }
 
-export interface Answer {
+export interface SimulatedResponse {
   readonly latencyNs: number;
   readonly completion: Completion;
 }
@@ -175,7 +175,7 @@ function takeEarliest(
   return open.splice(place, 1)[0];
 }
 
-const defaultAnswer = ({ value }: OperationSpec, random: Random): Answer => ({
+const defaultAnswer = ({ value }: OperationSpec, random: Random): SimulatedResponse => ({
   latencyNs: random.integer(nsPerMs, 20 * nsPerMs),
   completion: ok(value),
 });

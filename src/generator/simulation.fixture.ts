@@ -6,7 +6,7 @@ import { fail, info, ok } from '../core/seams/client.ts';
 import type { Generator, OperationSpec, Step } from '../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond } from '../core/time.ts';
 import { constant, fromFunction } from './operations.ts';
-import { type Answer, simulate, type Simulated, type Simulation } from './simulate.ts';
+import { type SimulatedResponse, simulate, type Simulated, type Simulation } from './simulate.ts';
 
 export const random = seededRandom('generator-tests');
 
@@ -32,7 +32,7 @@ export const functions = (simulated: Simulated): string =>
 export const secondsOf = (entry: Entry): number => entry.timeNs / nsPerSecond;
 
 /** Random outcomes after 0 to 100 ms, often several at the same moment. */
-export function moodyAnswer(operation: OperationSpec, random: Random): Answer {
+export function moodyAnswer(operation: OperationSpec, random: Random): SimulatedResponse {
   const latencyNs = random.pick([0, 1, random.integer(0, 100 * nsPerMs)]);
   const completion = random.pick([ok(operation.value), ok(1), fail('refused'), info('timeout')]);
   return { latencyNs, completion };

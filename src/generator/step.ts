@@ -10,6 +10,7 @@ import type { Generator, GeneratorContext, OperationSpec, Step } from '../core/s
 
 export const done: Step = { kind: 'done' };
 
+/** A generator without operations. */
 export const nothing: Generator = { step: () => done, update: () => nothing };
 
 /** Emits the operation and continues with `next`. */

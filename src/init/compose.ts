@@ -8,7 +8,7 @@ import { listeningOf } from '../compose/listening.ts';
 import { composeFileNames, readProject, type Project } from '../compose/project.ts';
 import type { Service } from '../compose/service.ts';
 import { DspError } from '../core/errors.ts';
-import type { Found } from './findings.ts';
+import type { Sourced } from './findings.ts';
 import { isInfrastructure, isTool, serverOfImage, type StockServer } from './stock-servers.ts';
 
 export interface ComposeSurvey {
@@ -17,7 +17,7 @@ export interface ComposeSurvey {
   /** Admin consoles and the like, on which nothing depends. */
   readonly tools: readonly string[];
   /** The databases and brokers among the roles. */
-  readonly stock: readonly Found<StockServer>[];
+  readonly stock: readonly Sourced<StockServer>[];
 }
 
 export interface ComposeRole {
@@ -39,7 +39,7 @@ export interface ComposeRole {
 export function surveyCompose(
   folder: string,
   name: string,
-): { readonly compose?: ComposeSurvey; readonly problem?: Found<string> } {
+): { readonly compose?: ComposeSurvey; readonly problem?: Sourced<string> } {
   const file = composeFileNames.find((each) => existsSync(join(folder, each)));
   if (file === undefined) return {};
   try {

@@ -3,7 +3,7 @@
  * line that cannot be read is passed over. No other value is taken: many are secrets.
  */
 import { join } from 'node:path';
-import { type Found, portOf } from './findings.ts';
+import { type Sourced, portOf } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
 
 /** A fresh checkout has only a sample. */
@@ -11,8 +11,8 @@ const files = ['.env', '.env.local', '.env.development', '.env.example', '.env.s
 
 /** Of the first file that sets `PORT`. A value that is not a port is a `problem`. */
 export function portInEnvFiles(folder: string): {
-  readonly port?: Found<number>;
-  readonly problem?: Found<string>;
+  readonly port?: Sourced<number>;
+  readonly problem?: Sourced<string>;
 } {
   for (const from of files) {
     const text = portText(readProjectFile(join(folder, from)) ?? '');

@@ -4,21 +4,21 @@
  */
 
 /** A value and where it stands: `package.json (start)`. */
-export interface Found<T> {
+export interface Sourced<T> {
   readonly value: T;
   readonly from: string;
 }
 
 export interface Findings {
-  readonly name?: Found<string>;
+  readonly name?: Sourced<string>;
   /** Program and arguments. */
-  readonly command?: Found<readonly string[]>;
+  readonly command?: Sourced<readonly string[]>;
   /** The file that the command starts, if it is one of Node.js. */
-  readonly program?: Found<string>;
-  readonly image?: Found<string>;
+  readonly program?: Sourced<string>;
+  readonly image?: Sourced<string>;
   /** The client's port first. */
-  readonly ports?: Found<readonly number[]>;
-  readonly dataFolder?: Found<string>;
+  readonly ports?: Sourced<readonly number[]>;
+  readonly dataFolder?: Sourced<string>;
 }
 
 /** The findings of several files: for each field, the first file that says something. */

@@ -2,7 +2,7 @@
  * The text of a new `dsp.config.ts` for a cluster: what was found stands in it with its source,
  * what was not is marked FILL IN.
  */
-import type { Found } from './findings.ts';
+import type { Sourced } from './findings.ts';
 import type { Survey } from './survey.ts';
 import { quoted } from './typescript.ts';
 
@@ -67,7 +67,7 @@ export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
   },
 `;
 
-const imageLines = (image: Found<string> | undefined): string =>
+const imageLines = (image: Sourced<string> | undefined): string =>
   image === undefined ? '' : `  ${source(image)}\n  image: ${quoted(image.value)},\n`;
 
 const commandLines = (inContainersOnly: boolean): string =>
@@ -86,5 +86,5 @@ const environmentLines = `  // FILL IN: how a member gets its name, its address 
 
 export const fillIn = (what: string): string => `// FILL IN: ${what}.`;
 
-export const source = ({ from }: Found<unknown>): string =>
+export const source = ({ from }: Sourced<unknown>): string =>
   `// From ${from.replaceAll(/\s+/g, ' ')}`;

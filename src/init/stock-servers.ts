@@ -2,7 +2,7 @@
  * Databases and brokers for which the package has an example, and how to recognise them: by the
  * image of a Compose service, or by the driver that a package.json lists.
  */
-import type { Found } from './findings.ts';
+import type { Sourced } from './findings.ts';
 
 export interface StockServer {
   readonly title: string;
@@ -77,7 +77,7 @@ export function serverOfImage(image: string): StockServer | undefined {
 }
 
 /** Those whose drivers a package depends on, in the order above. */
-export const serversOfDrivers = (packages: readonly string[]): readonly Found<StockServer>[] =>
+export const serversOfDrivers = (packages: readonly string[]): readonly Sourced<StockServer>[] =>
   stockServers.flatMap((server) => {
     const driver = server.drivers.find((each) => packages.includes(each));
     return driver === undefined ? [] : [{ value: server, from: `package.json (${driver})` }];

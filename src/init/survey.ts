@@ -7,7 +7,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { likeliest, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings } from './dockerfile.ts';
 import { portInEnvFiles } from './env-file.ts';
-import { firstOf, type Findings, type Found } from './findings.ts';
+import { firstOf, type Findings, type Sourced } from './findings.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
 import {
   dependenciesIn,
@@ -27,11 +27,11 @@ export interface Survey {
   /** What its OpenAPI file describes. */
   readonly api: Api | undefined;
   /** `PORT` in its `.env`. */
-  readonly envPort: Found<number> | undefined;
+  readonly envPort: Sourced<number> | undefined;
   /** Why files could not be parsed. */
-  readonly broken: readonly Found<string>[];
+  readonly broken: readonly Sourced<string>[];
   /** Databases and brokers that are used here, each once. */
-  readonly stock: readonly Found<StockServer>[];
+  readonly stock: readonly Sourced<StockServer>[];
   /** The packages that package.json lists. */
   readonly dependencies: readonly string[];
   /** A `.ts` in this folder is an ES module. */
@@ -72,7 +72,7 @@ export function survey(folder: string, taken: readonly string[], openapi?: strin
       problem,
       envProblem,
       described.problem,
-    ].filter((each): each is Found<string> => each?.value !== undefined),
+    ].filter((each): each is Sourced<string> => each?.value !== undefined),
     stock: onceEach([...(compose?.stock ?? []), ...serversOfDrivers(dependencies)]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
@@ -82,7 +82,7 @@ export function survey(folder: string, taken: readonly string[], openapi?: strin
   };
 }
 
-const onceEach = (all: readonly Found<StockServer>[]): readonly Found<StockServer>[] =>
+const onceEach = (all: readonly Sourced<StockServer>[]): readonly Sourced<StockServer>[] =>
   all.filter(({ value }, at) => all.findIndex((each) => each.value === value) === at);
 
 /** As Node looks for packages and their kind. */

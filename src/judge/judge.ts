@@ -8,7 +8,7 @@
  * process. They do the same when a check crashes the process.
  */
 import { harnessError } from '../core/errors.ts';
-import type { Found } from '../core/seams/checker.ts';
+import type { PartialResultListener } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/verdict.ts';
 import { nameOf } from '../definitions/own-spec.ts';
 import { noProblems } from '../formats/problems.ts';
@@ -25,7 +25,7 @@ export interface Judge extends AsyncDisposable {
    * Only one request at a time. Rejects with a `DspError` for unreadable sources and unknown names.
    * `onViolation` is called when a check is certain of one, before it explains it.
    */
-  judge(request: JudgeRequest, onViolation?: Found): Promise<Judgement>;
+  judge(request: JudgeRequest, onViolation?: PartialResultListener): Promise<Judgement>;
 }
 
 export interface JudgeLimits {

@@ -1,7 +1,7 @@
 /** Runs checkers over one input, in this process, one after the other. */
 import { userPlaceIn } from '../config/user-place.ts';
 import { dataError, messageOf } from '../core/errors.ts';
-import type { Budget, CheckInput, Checker, Found } from '../core/seams/checker.ts';
+import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
 import { unfinishedNote } from '../core/unfinished-check.ts';
 import { type CheckResult, unknown, type UnknownReason } from '../core/verdict.ts';
 import { timerMsMax } from './child.ts';
@@ -21,7 +21,7 @@ export async function runChecks(
   input: CheckInput,
   budget: Budget,
   onResult: (check: FinishedCheck) => void | Promise<void>,
-  onFound: Found = () => undefined,
+  onFound: PartialResultListener = () => undefined,
 ): Promise<void> {
   for (const checker of checkers) {
     const beganMs = performance.now();
@@ -39,7 +39,7 @@ async function checkWithin(
   checker: Checker,
   input: CheckInput,
   budget: Budget,
-  onFound: Found,
+  onFound: PartialResultListener,
 ): Promise<Omit<FinishedCheck, 'checkMs'>> {
   let soFar: CheckResult | undefined;
   const late = Promise.withResolvers<void>();

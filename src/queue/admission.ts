@@ -4,7 +4,7 @@ import { withNemeses } from '../campaign/variation.ts';
 import { usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { definitionsFor } from '../run/definitions.ts';
-import { castOf, checkPlan } from '../run/plan.ts';
+import { resolvePlan, checkPlan } from '../run/plan.ts';
 import { planSchema } from '../store/plan-schema.ts';
 import { checked, object, parseJson, text } from '../store/read-json.ts';
 import { buildOfDsp } from './build.ts';
@@ -46,7 +46,7 @@ function refuseOther(own: Offer['files'], wanted: Offer['files'], kind: string):
 async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
   const definitions = await definitionsFor(plan, process.cwd());
   const { system } = checkPlan(plan, definitions);
-  for (const nemeses of variation.nemeses ?? []) castOf({ ...plan, nemeses }, definitions);
+  for (const nemeses of variation.nemeses ?? []) resolvePlan({ ...plan, nemeses }, definitions);
   for (const nodes of [plan.nodes, ...(variation.nodes ?? [])]) {
     const concurrency = nodes * (variation.clientsPerNode ?? 1);
     checked({ ...plan, nodes, concurrency }, planSchema, 'the campaign');

@@ -43,7 +43,7 @@ export interface MadeRun {
 }
 
 /** The result of a job. Runs of the batch that it lacks are queued again. */
-export interface Answer {
+export interface JobResult {
   readonly worker: string;
   readonly made: readonly MadeRun[];
 }

@@ -6,7 +6,7 @@ import { openWorkerFor } from '../campaign/local-runs.ts';
 import { workersFor } from '../campaign/runtime.ts';
 import type { Worker } from '../workers/worker.ts';
 import { makeBatch, type BatchOptions } from './make-batch.ts';
-import { checkedBatch, type Answer, type MadeRun, type Offer } from './messages.ts';
+import { checkedBatch, type JobResult, type MadeRun, type Offer } from './messages.ts';
 import { isOffered, sendNote, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';
 import { upload } from './transfer.ts';
@@ -46,7 +46,7 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
     },
   };
   let runs = 0;
-  const answer = async (data: unknown, worker: Worker): Promise<Answer> => {
+  const answer = async (data: unknown, worker: Worker): Promise<JobResult> => {
     const batch = checkedBatch(data, campaign);
     const made: MadeRun[] = [];
     try {

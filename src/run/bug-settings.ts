@@ -2,7 +2,7 @@
 import { patternNamed } from '../../nodes/patterns/registry.ts';
 import type { CompleteConfig } from '../config/schema.ts';
 import type { PlantedBug } from '../core/seams/pattern.ts';
-import type { Showing } from '../core/seams/system.ts';
+import type { BugTrigger } from '../core/seams/system.ts';
 import { familiesOf } from './families.ts';
 
 export type BugSettings = Pick<CompleteConfig, 'system' | 'workload' | 'nemesis' | 'option'> &
@@ -45,7 +45,10 @@ function settingsOfBug(id: string, runtime: string): readonly BugSettings[] {
  * The nemeses that expose the bug, one or several together, without those that the runtime does not
  * support.
  */
-export function possibleUnder({ under }: Showing, runtime: string): readonly (readonly string[])[] {
+export function possibleUnder(
+  { under }: BugTrigger,
+  runtime: string,
+): readonly (readonly string[])[] {
   const families = familiesOf(runtime, 'program');
   return under
     .map((together) => together.split('+'))

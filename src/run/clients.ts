@@ -12,7 +12,7 @@ import type { Cluster } from '../core/seams/runtime.ts';
 import { clientNodes } from '../core/topology.ts';
 import type { ErrorSink } from '../core/user-code.ts';
 import { duplicatesOf } from './duplicates.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
 
@@ -44,7 +44,7 @@ export interface Clients {
  */
 export function clientsOf(
   cluster: Cluster,
-  { system, workload }: Pick<Cast, 'system' | 'workload'>,
+  { system, workload }: Pick<ResolvedPlan, 'system' | 'workload'>,
   { seed, options }: Pick<Plan, 'seed' | 'options'>,
   sink?: ErrorSink,
   note: NoteMark = () => {},

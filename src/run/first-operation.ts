@@ -13,11 +13,11 @@ import { firstGenerator } from './generators.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Observations } from './observations.ts';
 import { originOf } from '../core/origin.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 
 export interface FirstOperation {
   readonly plan: Plan;
-  readonly cast: Cast;
+  readonly cast: ResolvedPlan;
   readonly clients: Clients;
   readonly interpreter: Interpreter;
   readonly seen: Observations;

@@ -22,7 +22,7 @@ import { nothing } from '../generator/step.ts';
 import { timeLimit } from '../generator/time-limit.ts';
 import { untilOk } from '../generator/until.ts';
 import { readOnlyPhases } from './load-options.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 
 /** Pause between a client's attempts while it waits for the system to recover. */
 const recoveryIntervalSeconds = 0.1;
@@ -36,13 +36,13 @@ const firstThread = 1_005_000;
  * The plan's schedule, or clients at the plan's rate and each nemesis at its own intervals. Ends at
  * the time limit.
  */
-export function loadGenerator(plan: Plan, cast: Cast): Generator {
+export function loadGenerator(plan: Plan, cast: ResolvedPlan): Generator {
   const load =
     plan.schedule === undefined ? drawnLoad(plan, cast) : scheduled(plan.schedule.operations);
   return timeLimit(plan.timeLimitSeconds, load);
 }
 
-function drawnLoad(plan: Plan, cast: Cast): Generator {
+function drawnLoad(plan: Plan, cast: ResolvedPlan): Generator {
   const random = seededRandom(plan.seed);
   const all = cast.workload.generator(workloadContext(plan, cast, 'load'));
   const operations =
@@ -80,7 +80,7 @@ export const healGenerator = (nemeses: readonly Nemesis[]): Generator =>
   any(...nemeses.map(({ family }) => onNemesis(family, once({ f: 'stop', value: null }))));
 
 /** Rules 1: each client until its first `ok`, within the bound. */
-export function recoveryGenerator(plan: Plan, cast: Cast): Generator {
+export function recoveryGenerator(plan: Plan, cast: ResolvedPlan): Generator {
   const context = workloadContext(plan, cast, 'recover');
   const attempts = ownWork({
     begin: (thread) =>
@@ -97,7 +97,7 @@ export function recoveryGenerator(plan: Plan, cast: Cast): Generator {
  * recovering clients, but writes none of their values, because values are derived from the thread's
  * number.
  */
-export const firstGenerator = (plan: Plan, cast: Cast, seconds: number): Generator =>
+export const firstGenerator = (plan: Plan, cast: ResolvedPlan, seconds: number): Generator =>
   timeLimit(
     seconds,
     onThreads(
@@ -113,7 +113,7 @@ export const firstGenerator = (plan: Plan, cast: Cast, seconds: number): Generat
   );
 
 /** The workload's final reads of these keys. */
-export const finalGenerator = (plan: Plan, cast: Cast, keys: readonly Key[]): Generator =>
+export const finalGenerator = (plan: Plan, cast: ResolvedPlan, keys: readonly Key[]): Generator =>
   timeLimit(
     finalReadsSecondsMax,
     onClients(cast.workload.finalReads(workloadContext(plan, cast, 'final'), keys)),
@@ -121,7 +121,7 @@ export const finalGenerator = (plan: Plan, cast: Cast, keys: readonly Key[]): Ge
 
 export const workloadContext = (
   plan: Plan,
-  { system, workload }: Cast,
+  { system, workload }: ResolvedPlan,
   phase: string,
 ): WorkloadContext => ({
   random: seededRandom(plan.seed).fork(`workload/${phase}`),

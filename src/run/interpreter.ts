@@ -18,7 +18,7 @@ import { type ClientSource, ClientThread } from './interpreter/client-thread.ts'
 import { defaultLimits, type InterpreterLimits } from './interpreter/limits.ts';
 import { type ApplyNemesis, NemesisThread } from './interpreter/nemesis-thread.ts';
 import { type Call, OpenCalls } from './interpreter/open-calls.ts';
-import type { Outcome, Performer } from './interpreter/performer.ts';
+import type { RecordedCompletion, Performer } from './interpreter/performer.ts';
 import { type Progress, ProgressCounter } from './interpreter/progress.ts';
 import { Recorder } from './interpreter/recorder.ts';
 
@@ -213,7 +213,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#calls.begin({ thread, process, operation, performer, beganNs });
   }
 
-  #ended(call: Call, outcome: Outcome): void {
+  #ended(call: Call, outcome: RecordedCompletion): void {
     const { thread, process, operation, performer, beganNs } = call;
     try {
       const restNs = performer.ended(outcome, this.#recorder.nowNs() - beganNs);
@@ -231,7 +231,7 @@ class EventDrivenInterpreter implements Interpreter {
     process: ProcessId,
     operation: OperationSpec,
     type: EntryType,
-    rest: Pick<Outcome, 'value' | 'error' | 'node' | 'requests'>,
+    rest: Pick<RecordedCompletion, 'value' | 'error' | 'node' | 'requests'>,
   ): void {
     const entry = this.#recorder.record(process, operation, type, rest);
     const run = this.#run!;

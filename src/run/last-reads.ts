@@ -21,11 +21,11 @@ import { readAtEveryNode, readEverywhere, type ReadAtNodes } from './final-reads
 import type { Interpreter } from './interpreter.ts';
 import { specsOf } from './judgements.ts';
 import type { Observations } from './observations.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 
 export interface LastReads {
   readonly plan: Plan;
-  readonly cast: Cast;
+  readonly cast: ResolvedPlan;
   readonly cluster: Cluster;
   readonly calm: CalmBounds;
   readonly interpreter: Interpreter;
@@ -40,7 +40,7 @@ export interface LastReads {
  * Any clients read first, then every node is read on new sessions. For a run that is judged by
  * convergence, clients instead read every node until the nodes agree.
  */
-export async function readLastTime(reads: LastReads): Promise<void> {
+export async function runFinalReads(reads: LastReads): Promise<void> {
   const { plan, cast, cluster, interpreter, clients, seen, finalReads, signal } = reads;
   const { pooled } = cast.system.sessions;
   const renew = () => {

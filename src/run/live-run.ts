@@ -23,7 +23,7 @@ import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter.ts';
 import { linksOpen } from './open-links.ts';
 import { runPhases } from './phases.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import { setUpSystem } from './set-up-system.ts';
 import { settle, type Unsettled } from './settle.ts';
 import type { Stage } from './stage.ts';
@@ -62,7 +62,7 @@ export const historyHeader = (runtime: Runtime): HistoryHeader => ({
  */
 export async function liveRun(
   plan: Plan,
-  cast: Cast,
+  cast: ResolvedPlan,
   runtime: Runtime,
   { originNs, runFolder, keepDisks, coverage, record, say, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
@@ -122,7 +122,7 @@ export async function liveRun(
   program?.failed.throwIfAborted();
 }
 
-const needsOf = ({ nemeses }: Cast, calm: CalmBounds): Capability[] => [
+const needsOf = ({ nemeses }: ResolvedPlan, calm: CalmBounds): Capability[] => [
   ...nemeses.flatMap((nemesis) => nemesis.needs),
   ...(calm.idleMessagesPerSecondMax === undefined ? [] : (['links.count'] as const)),
 ];

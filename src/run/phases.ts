@@ -24,14 +24,14 @@ import { type ActionsRun, actionsRun } from './actions-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
 import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
 import { type Clients, clientsOf } from './clients.ts';
-import { readLastTime } from './last-reads.ts';
+import { runFinalReads } from './last-reads.ts';
 import { isServed, noClientWorks } from './first-operation.ts';
 import { finalGenerator, healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
 import { heldInTheEnd } from './held.ts';
 import { type Interpretation, type Interpreter, openInterpreter } from './interpreter.ts';
 import { refuseMistakes } from './never-settled.ts';
 import { observations, type Observations } from './observations.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import { waitForQuiet } from './settle.ts';
 import type { Stage } from './stage.ts';
 import { recoveryTrials, type Trials, trialsOf } from './trials.ts';
@@ -118,7 +118,7 @@ async function loadAndAfter(run: Running): Promise<void> {
     // Final reads of a cluster that has not settled would prove nothing: its state may still
     // change.
     if (!signal.aborted && (await becomesQuiet(run, deadlineNs))) {
-      await readLastTime({ ...run, finalReads: (keys) => finalGenerator(plan, cast, keys) });
+      await runFinalReads({ ...run, finalReads: (keys) => finalGenerator(plan, cast, keys) });
       await run.actions?.inspector.afterHealing();
       await noteHeld(run);
       await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
@@ -152,7 +152,7 @@ function phase(
 }
 
 function faultsAsked({ plan, cluster, calm, cast: { nemeses, system } }: Running): object {
-  const families = (which: Cast['nemeses']) => which.map(({ family }) => family);
+  const families = (which: ResolvedPlan['nemeses']) => which.map(({ family }) => family);
   const stallSecondsMax = system.stallSecondsMax?.(plan.options);
   return {
     nemeses: families(nemeses),
@@ -239,7 +239,7 @@ function interpreterOptions(
     classify,
     applyNemesis: async (
       family: string,
-      operation: Parameters<Cast['nemeses'][number]['apply']>[0],
+      operation: Parameters<ResolvedPlan['nemeses'][number]['apply']>[0],
     ) => {
       const nemesis = families.get(family)!;
       return operation.f === 'start'

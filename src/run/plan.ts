@@ -28,12 +28,12 @@ import { refuseForExternal } from './external/refusals.ts';
 import { suitsWorkload, whyUseless } from './families.ts';
 import { faultTargets } from './generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import { fitOf, missingIn } from './session-calls.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const named = castOf(settings, definitions).system;
+  const named = resolvePlan(settings, definitions).system;
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
@@ -55,8 +55,8 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
  * Looks up all names of a plan, which may come from another machine or version; throws like
  * `makePlan` if it cannot run here.
  */
-export function checkPlan(plan: Plan, definitions: Definitions): Cast {
-  const cast = castOf(plan, definitions);
+export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
+  const cast = resolvePlan(plan, definitions);
   refuseNewerRules(plan);
   refuseOtherRoles(plan, cast.system);
   refuseTooFewNodes(plan, cast.system);
@@ -76,7 +76,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): Cast {
 type Named = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
-export function castOf(plan: Named, definitions: Definitions): Cast {
+export function resolvePlan(plan: Named, definitions: Definitions): ResolvedPlan {
   const system = lookUp('--system', plan.system, definitions.systems);
   return {
     system,
@@ -94,12 +94,12 @@ export function withUsualOptions(
   usual: Plan['options'],
   definitions: Definitions,
 ): Record<string, string> {
-  const known = optionNames(castOf(plan, definitions));
+  const known = optionNames(resolvePlan(plan, definitions));
   const read = Object.entries(usual).filter(([name]) => known.includes(name));
   return { ...Object.fromEntries(read), ...plan.options };
 }
 
-const optionNames = ({ system, workload, nemeses, runtime }: Cast): readonly string[] =>
+const optionNames = ({ system, workload, nemeses, runtime }: ResolvedPlan): readonly string[] =>
   [system, workload, ...nemeses, runtime]
     .flatMap(({ options }) => Object.keys(options))
     .concat(loadOptionNames(workload, system));
@@ -193,7 +193,7 @@ function refuseForeignBugs(plan: Plan, system: System, definitions: Definitions)
   }
 }
 
-function refuseMissingCalls({ system, workload }: Cast, { workloads }: Definitions): void {
+function refuseMissingCalls({ system, workload }: ResolvedPlan, { workloads }: Definitions): void {
   if (workload.system !== undefined && workload.system !== system.name)
     throw usageError(
       `--workload: ${workload.name} is for the system ${workload.system}, not for ${system.name}`,
@@ -219,7 +219,7 @@ function missingCalls({ calls, substitute }: Workload, { offers }: System): stri
     : `${missing(calls)} (or ${missing(substitute.calls)})`;
 }
 
-function refuseUselessNemeses({ system, workload, nemeses }: Cast): void {
+function refuseUselessNemeses({ system, workload, nemeses }: ResolvedPlan): void {
   for (const nemesis of nemeses) {
     if (!suitsWorkload(nemesis, workload))
       throw usageError(
@@ -231,7 +231,7 @@ function refuseUselessNemeses({ system, workload, nemeses }: Cast): void {
   }
 }
 
-function refuseMissingCapabilities(plan: Plan, cast: Cast): void {
+function refuseMissingCapabilities(plan: Plan, cast: ResolvedPlan): void {
   for (const nemesis of cast.nemeses) {
     const missing = missingCapabilities(cast.runtime, cast.system, nemesis.needs);
     if (missing.length === 0) continue;
@@ -255,7 +255,7 @@ function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): stri
  * which also serves runs with other nemeses and workloads. The system and each nemesis check the
  * values.
  */
-function refuseBadOptions(plan: Plan, cast: Cast, definitions: Definitions): void {
+function refuseBadOptions(plan: Plan, cast: ResolvedPlan, definitions: Definitions): void {
   const { system, workload, nemeses } = cast;
   const { settings = [], options: standing = Object.keys(plan.options) } = plan.given ?? {};
   const ofOthers = [definitions.workloads, allNemesesOf(definitions)]

@@ -5,7 +5,7 @@ import type { Workload } from '../core/seams/workload.ts';
 import type { RuntimeEntry } from '../runtimes/registry.ts';
 
 /** The definitions that a plan's names refer to. */
-export interface Cast {
+export interface ResolvedPlan {
   readonly system: System;
   readonly workload: Workload;
   readonly nemeses: readonly Nemesis[];

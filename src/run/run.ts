@@ -28,7 +28,7 @@ import { budgetOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './load-watch.ts';
-import { castOf } from './plan.ts';
+import { resolvePlan } from './plan.ts';
 import { withCalls } from './record-calls.ts';
 import { keepDeliveries, recordMessages } from './record-messages.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
@@ -138,7 +138,7 @@ async function liveOnce(
   log: RunLog,
   hooks: Hooks,
 ): Promise<void> {
-  const runtime = castOf(plan, options.definitions).runtime.make(plan, hooks.onDelivery);
+  const runtime = resolvePlan(plan, options.definitions).runtime.make(plan, hooks.onDelivery);
   const header = historyHeader(runtime);
   using _ = traceEnds(folder, plan);
   await using writer = openHistoryWriter(join(folder, runFiles.history), header);
@@ -146,7 +146,7 @@ async function liveOnce(
   await using watch = watchRun(runtime, header.originNs, options.onProgress);
   const say = (line: string) => log.say(line);
   await using program = await startClientProgram(plan, runtime, { ...options, folder, say });
-  const cast = castOf(plan, await definitionsIn(runtime, plan, options.definitions));
+  const cast = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   await liveRun(plan, cast, runtime, {
     originNs: header.originNs,
     runFolder: folder,

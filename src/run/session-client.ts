@@ -10,10 +10,11 @@ import { asUserCode, type ErrorSink } from '../core/user-code.ts';
 import { withKeyPrefix } from './external/key-prefix.ts';
 import { withLargeValues } from './large-values.ts';
 import { valueBytes } from './load-options.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import { checkedCalls, fitOf } from './session-calls.ts';
 
-interface Parties extends Pick<Cast, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options'> {
+interface Parties
+  extends Pick<ResolvedPlan, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options'> {
   readonly cluster: Cluster;
   readonly sink: ErrorSink | undefined;
   readonly note: NoteMark;

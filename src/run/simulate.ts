@@ -21,7 +21,7 @@ import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { simulationRefusal } from './client-program.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
-import { castOf } from './plan.ts';
+import { resolvePlan } from './plan.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
 import { verdictFrom, type RunVerdict } from './verdict-from.ts';
 import { withFailure } from './with-failure.ts';
@@ -56,7 +56,7 @@ export async function simulate(
   const header = historyHeader(runtime);
   useClock?.(() => runtime.clock.now() - header.originNs);
   const entries: Entry[] = [];
-  const cast = castOf(plan, await definitionsIn(runtime, plan, definitions));
+  const cast = resolvePlan(plan, await definitionsIn(runtime, plan, definitions));
   const live = () =>
     liveRun(plan, cast, runtime, {
       originNs: header.originNs,

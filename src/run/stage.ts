@@ -9,12 +9,12 @@ import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { LoadWatch } from './load-watch.ts';
 import type { NeverSettled } from './never-settled.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 import type { UserCode } from './user-system.ts';
 
 export interface Stage {
   readonly plan: Plan;
-  readonly cast: Cast;
+  readonly cast: ResolvedPlan;
   readonly cluster: Cluster;
   readonly calm: CalmBounds;
   /** The nodes' last statuses in the set-up, if they had not settled within the bound. */

@@ -13,7 +13,7 @@ import { sequence } from '../generator/sequence.ts';
 import { nothing } from '../generator/step.ts';
 import { sleep } from '../generator/time-limit.ts';
 import { workloadContext } from './generators.ts';
-import type { Cast } from './resolved-plan.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
 
 /** Returns another trial at each call, so that no two of a run write the same value. */
 export type Trials = (phase: TrialPhase) => Generator;
@@ -22,7 +22,7 @@ export type Trials = (phase: TrialPhase) => Generator;
 const firstNumber = 1_000_000;
 const pauseSeconds = 0.1;
 
-export function trialsOf(plan: Plan, cast: Cast): Trials {
+export function trialsOf(plan: Plan, cast: ResolvedPlan): Trials {
   const { workload } = cast;
   let count = 0;
   return (phase) => {
@@ -42,7 +42,11 @@ export function trialsOf(plan: Plan, cast: Cast): Trials {
  * state outside itself: whether a client is done depends on what the others have shown.
  */
 export function recoveryTrials(
-  { plan, cast, trials }: { readonly plan: Plan; readonly cast: Cast; readonly trials: Trials },
+  {
+    plan,
+    cast,
+    trials,
+  }: { readonly plan: Plan; readonly cast: ResolvedPlan; readonly trials: Trials },
   progress: RecoveryProgress,
   clock: Clock,
 ): Generator {

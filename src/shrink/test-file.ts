@@ -10,7 +10,7 @@ import { visibleLine } from '../core/visible-text.ts';
 import { storyOf } from '../gate/story.ts';
 import { planText } from '../store/plan-text.ts';
 
-export interface Found {
+export interface ShrunkFailure {
   readonly plan: Plan;
   /** The history of the failed run, followed by its finding and summary. */
   readonly entries: readonly Entry[];
@@ -21,7 +21,7 @@ export interface Found {
   readonly trials: number;
 }
 
-export function testFile(found: Found): string {
+export function testFile(found: ShrunkFailure): string {
   const { plan, finding, summary, replay, trials } = found;
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
   const chance = plan.runtime === 'sim' ? '' : chanceLines(plan.runtime);

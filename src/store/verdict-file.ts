@@ -5,6 +5,7 @@
 import type { Goal } from '../core/assertions.ts';
 import type { CheckResult, Finding } from '../core/verdict.ts';
 
+/** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
   readonly format: 'dsp-verdict';
   readonly version: 1;

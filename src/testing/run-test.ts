@@ -14,6 +14,7 @@ export interface RunTestOptions extends SettingsInput {
   readonly signal?: AbortSignal;
 }
 
+/** The result of `runTest`. */
 export interface TestRun extends Omit<BriefVerdict, 'verdict' | 'error' | 'errorCode'> {
   readonly verdict: 'valid' | 'invalid' | 'unknown';
   /** The run's folder, with its history, logs and `report.html`. */

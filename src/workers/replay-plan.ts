@@ -5,6 +5,7 @@ import { planSchema } from '../store/plan-schema.ts';
 import { checked } from '../store/read-json.ts';
 import type { BriefVerdict } from './task.ts';
 
+/** The result of `replayPlan`. */
 export type PlayedPlan = BriefVerdict;
 
 /**

@@ -26,7 +26,7 @@ export interface Task {
   readonly secondsMax: number;
 }
 
-export type Outcome = Judged | Unjudged;
+export type TaskOutcome = Judged | Unjudged;
 
 export interface Judged {
   readonly how: 'judged';

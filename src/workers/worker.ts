@@ -8,7 +8,7 @@
  */
 import { harnessError } from '../core/errors.ts';
 import { type Child, startChild, timerMsMax } from '../judge/child.ts';
-import type { FromWorker, Judged, Outcome, Task, ToWorker, Unjudged } from './task.ts';
+import type { FromWorker, Judged, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
 
 export interface Worker extends AsyncDisposable {
   /**
@@ -16,7 +16,7 @@ export interface Worker extends AsyncDisposable {
    * simulated run is abandoned at once; any other run heals and ends, and its recorded history is
    * judged.
    */
-  run(task: Task, signal?: AbortSignal): Promise<Outcome>;
+  run(task: Task, signal?: AbortSignal): Promise<TaskOutcome>;
 }
 
 export interface WorkerOptions {
@@ -33,13 +33,13 @@ export interface WorkerOptions {
 export function openWorker(options: WorkerOptions): Worker {
   let started: WorkerProcess | undefined;
   let disposed = false;
-  let busy: { readonly task: Task; readonly outcome: Promise<Outcome> } | undefined;
+  let busy: { readonly task: Task; readonly outcome: Promise<TaskOutcome> } | undefined;
   const end = async () => {
     const ending = started;
     started = undefined;
     await ending?.end();
   };
-  const work = async (task: Task, signal: AbortSignal | undefined): Promise<Outcome> => {
+  const work = async (task: Task, signal: AbortSignal | undefined): Promise<TaskOutcome> => {
     const beganMs = performance.now();
     // A process that ended between two tasks has not affected any run.
     if (started?.process.connected === false) await end();

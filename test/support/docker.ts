@@ -4,7 +4,7 @@ import { fromText } from '../../src/config/fields.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import { connectDocker, type Docker } from '../../src/runtimes/docker/daemon.ts';
 import { label } from '../../src/runtimes/docker/labels.ts';
-import { thingsOf } from '../../src/runtimes/docker/leftovers.ts';
+import { resourcesOf } from '../../src/runtimes/docker/leftovers.ts';
 import { isAvailable } from './needs.ts';
 
 /** The daemon, or undefined, loudly, where there is none. */
@@ -24,6 +24,6 @@ export const imagesForTests: Readonly<Record<string, string>> = configSchema.sha
 
 /** What there is in Docker of runs whose results are below the folder. */
 export const leftInDocker = async (docker: Docker, folder: string): Promise<string[]> =>
-  (await thingsOf(docker))
+  (await resourcesOf(docker))
     .filter(({ labels }) => labels[label.folder]?.startsWith(folder) === true)
     .map(({ kind, name }) => `${kind} ${name}`);

@@ -8,7 +8,7 @@
  * Only put c can have made revision 3. Put b is never tried, because no revision is left for it.
  */
 import { addTo } from '../../claims/groups.ts';
-import { type Limits, type Outcome, stepCounter } from '../engine.ts';
+import { type Limits, type SearchOutcome, stepCounter } from '../engine.ts';
 import { type EtcdCall, isWatched } from '../models/etcd-calls.ts';
 import { isEtcd, type Store, storeAfter } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
@@ -32,7 +32,7 @@ export function searchByRevisions(
   problem: Problem,
   limits: Limits,
   onDeadEnd?: (deadEnd: DeadEnd) => void,
-): Outcome | undefined {
+): SearchOutcome | undefined {
   if (!isEtcd(problem.model)) return undefined;
   const contradiction = contradictionIn(problem);
   if (contradiction !== undefined)

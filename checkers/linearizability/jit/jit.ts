@@ -25,7 +25,7 @@
  * No configuration was recorded, and no order tried twice.
  */
 import { configurations } from '../configurations.ts';
-import { type Engine, type Outcome, stepCounter } from '../engine.ts';
+import { type Engine, type SearchOutcome, stepCounter } from '../engine.ts';
 import type { Problem } from '../problem.ts';
 import { firstClash } from '../zones.ts';
 import { candidatesOf, orders } from './candidates.ts';
@@ -57,7 +57,7 @@ export const jit: Engine = (problem, limits) => {
   };
 };
 
-const linear = (order: Int32Array, steps: number): Outcome => ({
+const linear = (order: Int32Array, steps: number): SearchOutcome => ({
   kind: 'linearizable',
   order,
   steps,

@@ -11,12 +11,12 @@
  * never has a later deadline. So it is best to pair both in that order, and no other pairing needs
  * to be tried.
  */
-import type { Outcome } from '../engine.ts';
+import type { SearchOutcome } from '../engine.ts';
 import type { Problem } from '../problem.ts';
 import { type QueueHistory, queueHistoryOf, type Span } from './elements.ts';
 
 /** Undefined if the problem is not of this kind. `core.ts` locates a violation. */
-export function decideQueue(problem: Problem): Outcome | undefined {
+export function decideQueue(problem: Problem): SearchOutcome | undefined {
   const history = queueHistoryOf(problem);
   if (history === undefined) return undefined;
   const order = orderOf(history);

@@ -28,13 +28,13 @@ import type {
 
 export interface Coordinator<Work, Result> {
   /** Runs one transaction; `done` is called once, unless the node exits first. */
-  run(work: ReadonlyMap<NodeId, Work>, done: (outcome: Outcome<Result>) => void): void;
+  run(work: ReadonlyMap<NodeId, Work>, done: (outcome: CommitOutcome<Result>) => void): void;
   receive(participant: NodeId, message: ToCoordinator<Result>): void;
   /** The number of transactions that some participant has not finished. */
   readonly size: number;
 }
 
-export type Outcome<Result> =
+export type CommitOutcome<Result> =
   | {
       readonly kind: 'committed';
       readonly at: number;
@@ -70,7 +70,7 @@ interface Running<Work, Result> {
   readonly unasked: NodeId[];
   readonly results: Map<NodeId, Result>;
   readonly cancelTimeout: Cancel;
-  readonly done: (outcome: Outcome<Result>) => void;
+  readonly done: (outcome: CommitOutcome<Result>) => void;
 }
 
 export function coordinator<Work, Result>(

@@ -16,6 +16,7 @@ export type ProcessId = number | NemesisProcess | typeof phaseProcess;
 export type NemesisProcess = `nemesis:${string}`;
 export const phaseProcess = 'phase' as const;
 
+/** One event of a history: the invocation or the completion of an operation. */
 export interface Entry {
   /** Place in the history, from 0, without gaps. */
   readonly index: number;

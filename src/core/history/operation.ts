@@ -10,6 +10,7 @@ import {
 } from './entry-columns.ts';
 import type { Entry, Key, ProcessId, EntryColumns } from './entry.ts';
 
+/** An invocation paired with its completion. */
 export interface Operation {
   /** The index of its invocation in the history. */
   readonly invokeIndex: number;

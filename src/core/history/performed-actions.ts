@@ -2,6 +2,7 @@
 import type { Writable } from '../writable.ts';
 import { type Entry, isClient, type Key } from './entry.ts';
 
+/** An action that a client has started, with its outcome so far. */
 export interface PerformedAction<Name extends string = string, K extends Key = Key> {
   readonly action: Name;
   readonly key: K;

@@ -13,6 +13,7 @@ export interface Budget {
 
 export const defaultBudget: Budget = { timeMsMax: 60_000, memoryBytesMax: 2 ** 32 };
 
+/** What a checker judges: a history, and the traces and logs of its nodes. */
 export interface CheckInput {
   readonly history: History;
   /** Empty for the history of another tool. */
@@ -44,7 +45,11 @@ export interface OwnChecker extends Described {
    * Passes a violation to `found` as soon as it is certain, before explaining it: the violation
    * stands even if the explanation runs out of memory or time.
    */
-  check(input: CheckInput, budget: Budget, found?: Found): CheckResult | Promise<CheckResult>;
+  check(
+    input: CheckInput,
+    budget: Budget,
+    found?: PartialResultListener,
+  ): CheckResult | Promise<CheckResult>;
 }
 
 export interface Checker extends OwnChecker {
@@ -52,7 +57,7 @@ export interface Checker extends OwnChecker {
 }
 
 /** Receives the result as it would be if the check ended now. */
-export type Found = (soFar: CheckResult) => void;
+export type PartialResultListener = (soFar: CheckResult) => void;
 
 /**
  * A checker as plain data: its registered name and its options. A worker process or a later `dsp

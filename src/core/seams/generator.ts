@@ -50,6 +50,7 @@ export type Step =
   | { readonly kind: 'pending'; readonly untilNs?: number; readonly next: Generator }
   | { readonly kind: 'done' };
 
+/** An immutable source of operations, which decides what is invoked next and when. */
 export interface Generator {
   step(context: GeneratorContext): Step;
   /**

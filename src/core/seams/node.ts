@@ -1,6 +1,7 @@
 /** What systems and their roles share: the addresses, options, status and probe of a node. */
 import type { NodeId } from '../ids.ts';
 
+/** A host and a port. */
 export interface Address {
   readonly host: string;
   readonly port: number;

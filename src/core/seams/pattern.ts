@@ -5,7 +5,7 @@
 import type { EventLabels } from '../trace.ts';
 import type { ClueFinder } from './clue.ts';
 import type { Invariant } from './invariant.ts';
-import type { Showing } from './system.ts';
+import type { BugTrigger } from './system.ts';
 
 export interface Pattern {
   /** One sentence for `dsp list`. */
@@ -37,7 +37,7 @@ export type PlantedBugs<Part> = Readonly<Record<string, PlantedBug<Part>>>;
 export interface PlantedBug<Part> {
   /** What the part does wrong: a clause that continues "it …". */
   readonly mistake: string;
-  readonly shows: Showing;
+  readonly shows: BugTrigger;
   /** Called in place of the correct part, with the same arguments. */
   readonly part: Part;
 }

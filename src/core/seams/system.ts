@@ -80,7 +80,7 @@ export interface LeaveCall {
 }
 
 /** How a planted bug can be exposed, and what detects it. */
-export interface Showing {
+export interface BugTrigger {
   /** Nemeses, any of which is enough; `clock+kill` for two that are needed together. */
   readonly under: readonly string[];
   /** Findings or checkers, any of which is enough. */
@@ -97,7 +97,7 @@ export interface BugInfo {
   /** `pattern/name`. */
   readonly id: string;
   readonly mistake: string;
-  readonly shows: Showing;
+  readonly shows: BugTrigger;
 }
 
 /** `Opened` is the type of its sessions, if known. */
@@ -166,7 +166,7 @@ export interface System<Opened extends Session = Session> {
    */
   stallSecondsMax?(options: Readonly<Record<string, string>>): number | undefined;
   /** Opens a client's session through the given link address. */
-  connect(address: NodeAddress, told: ConnectContext): Promise<Opened>;
+  connect(address: NodeAddress, context: ConnectContext): Promise<Opened>;
   /**
    * Called once, when all nodes of a new cluster are ready and before it has to settle, for example
    * to form a replica set. The addresses are those of the clients' links, by the nodes' names.
@@ -199,6 +199,7 @@ export interface SessionProperties {
   readonly pooled: boolean;
 }
 
+/** What a system's `setUp` receives besides the addresses of the nodes. */
 export interface SetUpContext<Option extends string = string> {
   readonly options: OptionValues<Option>;
   /** Aborts when the run is interrupted, a node ends, or the set-up times out. */

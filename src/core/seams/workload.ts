@@ -9,6 +9,7 @@ import type { Generator, OperationSpec } from './generator.ts';
 import type { Inspection } from './inspection.ts';
 import type { NodeAddresses, Session } from './system.ts';
 
+/** What a workload receives to build its generator. */
 export interface WorkloadContext {
   readonly random: Random;
   /** How many client threads there are. */

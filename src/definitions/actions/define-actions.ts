@@ -22,6 +22,7 @@ export interface ServiceContext {
   readonly signal: AbortSignal;
 }
 
+/** What an action receives each time that a client performs it. */
 export interface ActionContext<
   Session extends object = object,
   K extends Key = number,
@@ -36,6 +37,7 @@ export interface ActionContext<
   readonly random: Random;
 }
 
+/** What an invariant of a service receives. */
 export interface CheckContext<
   Name extends string = string,
   K extends Key = number,
@@ -56,6 +58,7 @@ export type ServiceInvariant<Name extends string = string, K extends Key = numbe
   | Functions<object, Name, K>['check']
   | { readonly during?: boolean; readonly check: Functions<object, Name, K>['check'] };
 
+/** A workload for a service: the actions of its clients, and the invariants that must hold. */
 export interface ActionsDefinition<
   Session extends object = object,
   Name extends string = string,

@@ -8,6 +8,7 @@ import type { Address } from '../../core/seams/system.ts';
 import { shortened } from '../../core/visible-text.ts';
 import { encodeBody, parseBody } from './http-body.ts';
 
+/** The options of one request of `http`. */
 export interface HttpOptions {
   readonly headers?: Readonly<Record<string, string | number>>;
 }
@@ -24,6 +25,7 @@ export interface Http {
   patch<Body = Json>(path: string, body?: unknown, options?: HttpOptions): Promise<Body>;
 }
 
+/** What `http` throws when a request fails. */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
   /** Undefined if no complete response arrived. */

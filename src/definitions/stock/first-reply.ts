@@ -2,7 +2,7 @@
 import { addAbortSignal } from 'node:stream';
 import type { Address } from '../../core/seams/system.ts';
 import { formatAddress } from '../../links/addresses.ts';
-import type { Asked } from '../define-server.ts';
+import type { StatusContext } from '../define-server.ts';
 import { surroundingsOf } from '../status.ts';
 
 /** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */
@@ -10,7 +10,7 @@ export function firstReply(
   { host, port }: Address,
   request: Uint8Array | string,
   isComplete: (reply: string) => boolean,
-  asked: Asked,
+  asked: StatusContext,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = surroundingsOf(asked).connect({ host, port }).setEncoding('latin1');

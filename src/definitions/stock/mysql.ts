@@ -16,6 +16,7 @@ import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
+/** The options of the ready-made role `mysql`. */
 export interface MysqlOptions extends SqlOptions {
   /** An account besides root, with all privileges on `database`. It needs a `password`. */
   readonly user?: string | undefined;

@@ -4,7 +4,7 @@ import type { ServerNode } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import type { Asked } from '../define-server.ts';
+import type { StatusContext } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { initMounts } from './init-files.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
@@ -19,6 +19,7 @@ import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
 
+/** The options of the ready-made role `postgres`. */
 export interface PostgresOptions extends SqlOptions {
   /** The superuser [postgres]. */
   readonly user?: string | undefined;
@@ -106,7 +107,7 @@ exec "$@" -D db`;
 async function acceptsSessions(
   address: Address,
   { user, database }: Account,
-  asked: Asked,
+  asked: StatusContext,
 ): Promise<void> {
   const message = Buffer.from(`\0\0\0\0\0\x03\0\0user\0${user}\0database\0${database}\0\0`);
   message.writeInt32BE(message.length);

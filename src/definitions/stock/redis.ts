@@ -6,12 +6,13 @@ import { installedPaths } from '../../core/installed.ts';
 import type { Address, OptionValues } from '../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import type { Asked } from '../define-server.ts';
+import type { StatusContext } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
 import { shortVersion, versionOf } from './setup.ts';
 import { urlOf } from './url.ts';
 
+/** The options of the ready-made role `redis`. */
 export interface RedisOptions extends StockOptions {
   /** Arguments of `redis-server`, such as a configuration file. `settings` override them. */
   readonly arguments?: readonly string[] | undefined;
@@ -114,7 +115,7 @@ function findRedis(image = ''): string {
 async function hasLoaded(
   address: Address,
   password: string | undefined,
-  asked: Asked,
+  asked: StatusContext,
 ): Promise<void> {
   const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
   const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;

@@ -16,7 +16,7 @@ export interface Setup {
   readonly workingFolder?: string;
 }
 
-export interface Outcome {
+export interface ProgramResult {
   readonly ok: boolean;
   /** The end of its stdout and stderr. */
   readonly output: string;
@@ -27,7 +27,7 @@ export async function runTool(
   command: readonly string[],
   setup: Setup,
   input: Uint8Array | string = '',
-): Promise<Outcome> {
+): Promise<ProgramResult> {
   setup.signal.throwIfAborted();
   const { child, ended } = start(command, setup);
   const kill = (): void => {
@@ -136,7 +136,7 @@ function start(command: readonly string[], { environment, path = [], workingFold
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', keep);
   child.stdin.on('error', () => {}); // A client stops reading at the first error in its input.
   child.on('error', (error) => keep(error.message));
-  const ended = new Promise<Outcome>((resolve) =>
+  const ended = new Promise<ProgramResult>((resolve) =>
     child.on('close', (code) => resolve({ ok: code === 0, output })),
   );
   return { child, ended };

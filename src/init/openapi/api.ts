@@ -2,7 +2,7 @@
 import { relative, resolve } from 'node:path';
 import { at } from '../../compose/values.ts';
 import { DspError, usageError } from '../../core/errors.ts';
-import type { Found } from '../findings.ts';
+import type { Sourced } from '../findings.ts';
 import { type Action, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';
@@ -32,11 +32,11 @@ export function surveyApi(
   folder: string,
   named: string | undefined,
   preferred = '',
-): { readonly api?: Api; readonly problem?: Found<string> } {
+): { readonly api?: Api; readonly problem?: Sourced<string> } {
   if (named !== undefined) return { api: at(`--openapi ${named}`, () => readApi(named, folder)) };
   const isPreferred = (file: string): number => Number(file.split('/').includes(preferred));
   const files = apiFilesIn(folder).toSorted((a, b) => isPreferred(b) - isPreferred(a));
-  let problem: Found<string> | undefined;
+  let problem: Sourced<string> | undefined;
   for (const file of files.slice(0, triedMax)) {
     try {
       return { api: readApi(resolve(folder, file), folder), ...(problem && { problem }) };

@@ -42,7 +42,7 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
     strikes ??= withOwners(strikesIn(input), all);
     const { type, entries } = finding;
     if (!firsts.has(type)) firsts.set(type, entries[0]);
-    const { story, steps } = told(
+    const { story, steps } = storyOfFinding(
       finding,
       actions,
       strikes,
@@ -67,7 +67,7 @@ const nameOf = (id: number, performed: readonly PerformedAction[]): string =>
   `${performed.find((each) => each.id === id)?.action ?? 'action'} ${id}`;
 
 /** The terminal shows three sentences, so there are no more. */
-function told(
+function storyOfFinding(
   finding: Finding,
   actions: readonly Action[],
   strikes: readonly Strike[],

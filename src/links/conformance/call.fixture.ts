@@ -2,7 +2,7 @@
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-export interface Answer {
+export interface ApiResponse {
   readonly status: number;
   /**
    * Without `date` and the request's id, which differ each time; `identified` is whether there is
@@ -21,7 +21,10 @@ export interface Call {
 }
 
 /** Sends the request unchanged, on a separate connection. */
-export function call(apiUrl: string, { method, path, body, userAgent }: Call): Promise<Answer> {
+export function call(
+  apiUrl: string,
+  { method, path, body, userAgent }: Call,
+): Promise<ApiResponse> {
   return new Promise((resolve, reject) => {
     const outgoing = request(new URL(apiUrl), {
       path,

@@ -4,7 +4,7 @@
  */
 import { fc, test } from '@fast-check/vitest';
 import { beforeAll, describe, expect } from 'vitest';
-import { type Answer, call } from './call.fixture.ts';
+import { type ApiResponse, call } from './call.fixture.ts';
 import { realIsCurrent } from './current.fixture.ts';
 import { realServer, useServer } from '../servers.fixture.ts';
 
@@ -64,8 +64,12 @@ describe.runIf(realServer !== undefined)('both servers', () => {
   const real = useServer(realServer ?? { name: 'real', choice: 'auto' });
 
   /** Both answers, without the ports that the system chose. */
-  async function both(method: string, path: string, body: string): Promise<[Answer, Answer]> {
-    const one = async ({ apiUrl }: { readonly apiUrl: string }): Promise<Answer> => {
+  async function both(
+    method: string,
+    path: string,
+    body: string,
+  ): Promise<[ApiResponse, ApiResponse]> {
+    const one = async ({ apiUrl }: { readonly apiUrl: string }): Promise<ApiResponse> => {
       const answer = await call(apiUrl, { method, path, body });
       const hidden = answer.body
         .replaceAll(/"listen":"127\.0\.0\.1:\d+"/g, '"listen":"chosen"')

@@ -1,6 +1,6 @@
 /** The HTTP API: statuses, headers and bodies equal those of the real server. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type Answer, type Call, call } from './call.fixture.ts';
+import { type ApiResponse, type Call, call } from './call.fixture.ts';
 import { badBodies, refusals } from './refusals.fixture.ts';
 import { servers, useServer } from '../servers.fixture.ts';
 
@@ -28,7 +28,7 @@ const shown = `{"name":"standing","listen":"127.0.0.1:0","upstream":"127.0.0.1:1
 
 describe.each(servers)('the HTTP API of the $name server', (server) => {
   const api = useServer(server);
-  const ask = (method: string, path: string, body = ''): Promise<Answer> =>
+  const ask = (method: string, path: string, body = ''): Promise<ApiResponse> =>
     call(api.running.apiUrl, { method, path, body });
 
   beforeAll(async () => {

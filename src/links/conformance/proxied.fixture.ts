@@ -1,7 +1,7 @@
 /** A proxy for one test, its upstream, and connections through it. */
 import { parseAddress } from '../addresses.ts';
 import type { ToxicSettings } from '../toxics.ts';
-import { type Answer, call } from './call.fixture.ts';
+import { type ApiResponse, call } from './call.fixture.ts';
 import { connectTo, openUpstream, type Peer, type Upstream } from '../peers.fixture.ts';
 
 export type Direction = 'upstream' | 'downstream';
@@ -15,7 +15,7 @@ export interface Proxied extends AsyncDisposable {
   /** Connects to the proxy, even without an upstream. */
   connectClient(): Promise<Peer>;
   /** A call about this proxy; `path` follows its name. Fails on any status but 2xx. */
-  change(method: string, path: string, body?: object): Promise<Answer>;
+  change(method: string, path: string, body?: object): Promise<ApiResponse>;
   addToxic(toxic: ToxicSettings & ToxicPlace): Promise<void>;
   updateToxic(name: string, change: object): Promise<void>;
   removeToxic(name: string): Promise<void>;
@@ -49,7 +49,7 @@ export async function proxied(apiUrl: string, name = `proxy ${++count}`): Promis
   });
   const { listen } = JSON.parse(made.body) as { listen: string };
 
-  async function succeed(method: string, path: string, body?: object): Promise<Answer> {
+  async function succeed(method: string, path: string, body?: object): Promise<ApiResponse> {
     const answer = await call(apiUrl, { method, path, body: JSON.stringify(body) ?? '' });
     if (answer.status < 300) return answer;
     throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);

@@ -3,7 +3,7 @@
  * `connections.test.ts`.
  */
 import { describe, expect, test } from 'vitest';
-import { type Answer, call } from './call.fixture.ts';
+import { type ApiResponse, call } from './call.fixture.ts';
 import { openUpstream } from '../peers.fixture.ts';
 import { servers, useServer } from '../servers.fixture.ts';
 
@@ -17,7 +17,7 @@ interface Shown {
 
 describe.each(servers)('proxies of the $name server', (server) => {
   const api = useServer(server);
-  const ask = (method: string, path: string, body: object | string = ''): Promise<Answer> =>
+  const ask = (method: string, path: string, body: object | string = ''): Promise<ApiResponse> =>
     call(api.running.apiUrl, {
       method,
       path,
@@ -219,7 +219,7 @@ describe.each(servers)('proxies of the $name server', (server) => {
 
 describe.each(servers)('reset of the $name server', (server) => {
   const api = useServer(server);
-  const ask = (method: string, path: string, body: object = {}): Promise<Answer> =>
+  const ask = (method: string, path: string, body: object = {}): Promise<ApiResponse> =>
     call(api.running.apiUrl, { method, path, body: JSON.stringify(body) });
   const make = (name: string, listen = '127.0.0.1:0') =>
     ask('POST', '/proxies', { name, listen, upstream: '127.0.0.1:1', enabled: false });

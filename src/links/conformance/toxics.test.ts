@@ -3,7 +3,7 @@
  * for each.
  */
 import { describe, expect, test } from 'vitest';
-import { type Answer, call } from './call.fixture.ts';
+import { type ApiResponse, call } from './call.fixture.ts';
 import { servers, useServer } from '../servers.fixture.ts';
 
 describe.each(servers)('toxics of the $name server', (server) => {
@@ -12,7 +12,7 @@ describe.each(servers)('toxics of the $name server', (server) => {
 
   /** Calls about the toxics of a new proxy. */
   async function freshProxy(): Promise<
-    (method: string, path: string, body?: string) => Promise<Answer>
+    (method: string, path: string, body?: string) => Promise<ApiResponse>
   > {
     const name = `fresh-${++proxies}`;
     const { apiUrl } = api.running;

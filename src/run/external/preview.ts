@@ -6,11 +6,11 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { commandLine } from '../../core/shell-quoting.ts';
 import { faultNodes, topologyOf } from '../../core/topology.ts';
-import type { Cast } from '../resolved-plan.ts';
+import type { ResolvedPlan } from '../resolved-plan.ts';
 import { reachOf } from './reach.ts';
 
 /** Lines for the user; none for a run without external nodes and custom nemeses. */
-export function previewOf(plan: Plan, cast: Pick<Cast, 'system' | 'nemeses'>): string[] {
+export function previewOf(plan: Plan, cast: Pick<ResolvedPlan, 'system' | 'nemeses'>): string[] {
   const { system, nemeses } = cast;
   if (!hasExternalRoles(system) && !nemeses.some(({ custom }) => custom)) return [];
   const topology = topologyOf(plan);

@@ -1,7 +1,7 @@
 /** The preview of many runs: one for each system, with the nemeses of all its runs. */
 import type { Plan } from '../../core/plan.ts';
 import { type Definitions, hasCustomNemeses } from '../definitions.ts';
-import { castOf } from '../plan.ts';
+import { resolvePlan } from '../plan.ts';
 import { previewOf } from './preview.ts';
 
 /** Known without the configuration. */
@@ -11,5 +11,5 @@ export const hasPreview = (plan: Plan): boolean =>
 export const previewsOf = (plans: readonly Plan[], definitions: Definitions): string[] =>
   [...Map.groupBy(plans.filter(hasPreview), ({ system }) => system).values()].flatMap((own) => {
     const plan = { ...own[0]!, nemeses: own.flatMap(({ nemeses }) => nemeses) };
-    return previewOf(plan, castOf(plan, definitions));
+    return previewOf(plan, resolvePlan(plan, definitions));
   });

@@ -4,12 +4,12 @@ import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
 import { topologyOf } from '../../core/topology.ts';
-import type { Cast } from '../resolved-plan.ts';
+import type { ResolvedPlan } from '../resolved-plan.ts';
 import { previewOf } from './preview.ts';
 import { whyNoPrefix } from './key-prefix.ts';
 import { unreachable } from './reach.ts';
 
-export function refuseForExternal(plan: Plan, cast: Cast): void {
+export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
   const { system, workload, nemeses, runtime } = cast;
   const custom = nemeses.find((nemesis) => nemesis.custom !== undefined);
   if (custom !== undefined && runtime.isVirtual)
@@ -39,7 +39,7 @@ export function refuseForExternal(plan: Plan, cast: Cast): void {
 }
 
 /** Options that aim at the links between external nodes would otherwise hit less than they say. */
-function refusePeerLinks(plan: Plan, { system }: Cast): void {
+function refusePeerLinks(plan: Plan, { system }: ResolvedPlan): void {
   const { roles } = topologyOf(plan);
   const external = roles.filter((role) => role.external);
   const refuse = (option: string): never => {

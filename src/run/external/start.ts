@@ -3,13 +3,13 @@ import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles } from '../../core/roles.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { openLedger } from '../../runtimes/external/ledger.ts';
-import type { Cast } from '../resolved-plan.ts';
+import type { ResolvedPlan } from '../resolved-plan.ts';
 import { newKeyPrefix } from './key-prefix.ts';
 import { previewOf } from './preview.ts';
 
 interface Start {
   readonly plan: Plan;
-  readonly cast: Cast;
+  readonly cast: ResolvedPlan;
   readonly runtime: Runtime;
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;

@@ -13,7 +13,7 @@ import { type Client, type Completion, fail } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { InterpreterLimits } from './limits.ts';
-import type { Abandonment, Outcome, Performer } from './performer.ts';
+import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
 
 export interface ClientSource {
   /**
@@ -66,7 +66,11 @@ export class ClientThread implements Performer {
     return true;
   }
 
-  perform(operation: OperationSpec, process: ProcessId, signal: AbortSignal): Promise<Outcome> {
+  perform(
+    operation: OperationSpec,
+    process: ProcessId,
+    signal: AbortSignal,
+  ): Promise<RecordedCompletion> {
     const client = this.#client;
     if (client !== undefined && client.isOpen?.() !== false)
       return this.#invoke(client, operation, signal);
@@ -74,14 +78,14 @@ export class ClientThread implements Performer {
     return this.#openAndInvoke(operation, process as number, signal);
   }
 
-  abandon({ value }: OperationSpec, why: Abandonment): Outcome {
+  abandon({ value }: OperationSpec, why: Abandonment): RecordedCompletion {
     const sent = this.#opening === undefined;
     this.#opening = undefined;
     const requests = this.#client?.requests?.();
     return { type: sent ? 'info' : 'fail', value, error: why, node: this.node, requests };
   }
 
-  ended({ type }: Outcome, tookNs: number): number {
+  ended({ type }: RecordedCompletion, tookNs: number): number {
     if (type === 'info' || this.#spoiled) this.#drop();
     const failedAtOnce = this.#hasThrown && tookNs < atOnceNs;
     const isInVain = type !== 'ok' && (this.#client === undefined || failedAtOnce);
@@ -102,7 +106,7 @@ export class ClientThread implements Performer {
     operation: OperationSpec,
     process: number,
     signal: AbortSignal,
-  ): Promise<Outcome> {
+  ): Promise<RecordedCompletion> {
     this.#opening = signal;
     let client: Client;
     try {
@@ -122,7 +126,11 @@ export class ClientThread implements Performer {
     return this.#invoke(client, operation, signal);
   }
 
-  async #invoke(client: Client, operation: OperationSpec, signal: AbortSignal): Promise<Outcome> {
+  async #invoke(
+    client: Client,
+    operation: OperationSpec,
+    signal: AbortSignal,
+  ): Promise<RecordedCompletion> {
     let completion: Completion;
     let thrown = false;
     try {
@@ -172,7 +180,7 @@ function outcomeOf(
   { value }: OperationSpec,
   completion: Completion,
   client: Client | undefined,
-): Outcome {
+): RecordedCompletion {
   const node = client?.node;
   const requests = client?.requests?.();
   return completion.type === 'ok'

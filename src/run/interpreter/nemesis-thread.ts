@@ -5,7 +5,7 @@
 import { messageOf } from '../../core/errors.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
-import type { Abandonment, Outcome, Performer } from './performer.ts';
+import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
 
 /** Applies an operation of a nemesis to the cluster. */
@@ -27,7 +27,11 @@ export class NemesisThread implements Performer {
     this.#apply = apply;
   }
 
-  async perform(operation: OperationSpec, _: ProcessId, signal: AbortSignal): Promise<Outcome> {
+  async perform(
+    operation: OperationSpec,
+    _: ProcessId,
+    signal: AbortSignal,
+  ): Promise<RecordedCompletion> {
     try {
       return outcomeOf(operation, await this.#apply(this.#family, operation, signal));
     } catch (thrown) {
@@ -36,7 +40,7 @@ export class NemesisThread implements Performer {
     }
   }
 
-  abandon({ value }: OperationSpec, why: Abandonment): Outcome {
+  abandon({ value }: OperationSpec, why: Abandonment): RecordedCompletion {
     return { type: 'info', value, error: why, node: undefined };
   }
 
@@ -51,7 +55,10 @@ export class NemesisThread implements Performer {
  * Installed is `ok`, skipped is `fail`, indeterminate is `info`; the evidence is added to the
  * operation's value.
  */
-function outcomeOf({ value }: OperationSpec, { outcome, evidence, effect }: FaultReport): Outcome {
+function outcomeOf(
+  { value }: OperationSpec,
+  { outcome, evidence, effect }: FaultReport,
+): RecordedCompletion {
   const reported = { ...withEvidence(value, evidence), ...(effect !== undefined && { effect }) };
   switch (outcome) {
     case 'installed':

@@ -9,7 +9,7 @@ import type { ProcessId } from '../../core/history/entry.ts';
 import type { OperationSpec, ThreadId } from '../../core/seams/generator.ts';
 import type { Clock } from '../../core/time.ts';
 import { Alarm } from './alarm.ts';
-import type { Abandonment, Outcome, Performer } from './performer.ts';
+import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
 
 export interface Call {
   readonly thread: ThreadId;
@@ -22,7 +22,7 @@ export interface Call {
 export interface OpenCallsOptions {
   readonly clock: Clock;
   readonly abandonedMax: number;
-  readonly ended: (call: Call, outcome: Outcome) => void;
+  readonly ended: (call: Call, outcome: RecordedCompletion) => void;
   /** Called for a defect of the harness, or when too many calls never return. */
   readonly failed: (error: unknown) => void;
 }
@@ -72,7 +72,7 @@ export class OpenCalls {
     this.#deadline.cancel();
   }
 
-  #answered(open: OpenCall, outcome: Outcome | undefined, defect?: unknown): void {
+  #answered(open: OpenCall, outcome: RecordedCompletion | undefined, defect?: unknown): void {
     if (!this.#open.delete(open)) this.#abandoned -= 1;
     else if (outcome === undefined) this.#options.failed(defect);
     else this.#options.ended(open.call, outcome);

@@ -11,7 +11,7 @@ import type { ProcessId } from '../../core/history/entry.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 
 /** A completion as it is recorded. */
-export interface Outcome {
+export interface RecordedCompletion {
   readonly type: 'ok' | 'fail' | 'info';
   readonly value: unknown;
   readonly error: string | undefined;
@@ -28,13 +28,17 @@ export interface Performer {
   /** Called before each operation: whether the operation needs a new process. */
   endsProcess?(): boolean;
   /** Rejects only for a defect of the harness. */
-  perform(operation: OperationSpec, process: ProcessId, signal: AbortSignal): Promise<Outcome>;
+  perform(
+    operation: OperationSpec,
+    process: ProcessId,
+    signal: AbortSignal,
+  ): Promise<RecordedCompletion>;
   /** The outcome to record for an operation that is abandoned at this time. */
-  abandon(operation: OperationSpec, why: Abandonment): Outcome;
+  abandon(operation: OperationSpec, why: Abandonment): RecordedCompletion;
   /**
    * Called with every recorded outcome and its duration. Returns how long the thread must pause.
    */
-  ended(outcome: Outcome, tookNs: number): number;
+  ended(outcome: RecordedCompletion, tookNs: number): number;
   /** Called after the pause, and again and again while it is false: the thread stays paused. */
   isReady?(): boolean;
   close(): Promise<void>;

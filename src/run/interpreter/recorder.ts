@@ -11,7 +11,7 @@ import {
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { Clock } from '../../core/time.ts';
 import type { Writable } from '../../core/writable.ts';
-import type { Outcome } from './performer.ts';
+import type { RecordedCompletion } from './performer.ts';
 
 export class Recorder {
   readonly #clock: Clock;
@@ -63,4 +63,4 @@ export class Recorder {
   }
 }
 
-type Rest = Pick<Outcome, 'value' | 'error' | 'node' | 'requests'>;
+type Rest = Pick<RecordedCompletion, 'value' | 'error' | 'node' | 'requests'>;

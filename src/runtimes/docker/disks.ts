@@ -3,7 +3,7 @@ import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { daemonSaid } from './daemon.ts';
 import { startContainer } from './container.ts';
-import { type DockerRun, nameOf, servantSpec } from './docker-run.ts';
+import { type DockerRun, nameOf, sidecarSpec } from './docker-run.ts';
 import { label } from './labels.ts';
 
 /** The name of the node's volume. */
@@ -38,7 +38,7 @@ export async function createDisks(run: DockerRun): Promise<void> {
 export async function emptyDiskOf(run: DockerRun, node: NodeId, since: Date): Promise<boolean> {
   const folder = '/disk';
   const { container, ended } = await startContainer(run.docker, {
-    ...servantSpec(run, `empty-${node}`),
+    ...sidecarSpec(run, `empty-${node}`),
     image: run.images.node,
     network: 'none',
     command: ['sh', '-c', emptyScript, folder, `@${since.getTime() / 1000}`],

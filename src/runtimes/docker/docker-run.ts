@@ -34,7 +34,7 @@ export const runFile = ({ runFolder }: ClusterSpec, ...path: readonly string[]):
   resolve(join(runFolder, ...path));
 
 /** Settings that all containers have which serve a run and are not under test. */
-export const servantSpec = (
+export const sidecarSpec = (
   { runId, labels, spec }: DockerRun,
   what: string,
 ): Pick<ContainerSpec, 'name' | 'role' | 'labels' | 'output'> => {

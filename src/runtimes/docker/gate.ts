@@ -25,7 +25,7 @@ import {
   nameOf,
   publishedAt,
   runFile,
-  servantSpec,
+  sidecarSpec,
 } from './docker-run.ts';
 import { linkAddresses } from './network.ts';
 import { pathInImage } from './node-image.ts';
@@ -64,7 +64,7 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
     clientPortFirst + published.indexOf(`${node}:${port}`);
   const log = runFile(spec, 'toxiproxy.log');
   const toxiproxy = await startContainer(docker, {
-    ...servantSpec(run, 'toxiproxy'),
+    ...sidecarSpec(run, 'toxiproxy'),
     image: images.toxiproxy,
     network: network.name,
     environment: { LOG_LEVEL: 'debug' },
@@ -115,7 +115,7 @@ async function takeAddresses(
   if (addresses.length === 0) return;
   const script = `printf 'address add %s/32 dev eth0\\n' "$@" | ip -batch -`;
   const helper = await startContainer(run.docker, {
-    ...servantSpec(run, 'address-helper'),
+    ...sidecarSpec(run, 'address-helper'),
     image: run.images.node,
     network: `container:${container.id}`,
     command: ['sh', '-c', script, 'sh', ...addresses],
@@ -146,7 +146,7 @@ async function startAgent(
   const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;
   const config: AgentConfig = { host: everyAddress, port: agentPort, faulty };
   const agent = await startContainer(run.docker, {
-    ...servantSpec(run, 'agent'),
+    ...sidecarSpec(run, 'agent'),
     image: run.images.node,
     network: `container:${container.id}`,
     command: ['node', pathInImage(program), JSON.stringify(config)],

@@ -7,7 +7,7 @@ import { type Docker, isGone } from './daemon.ts';
 import { isAbandoned, label, type Labels } from './labels.ts';
 
 /** One container, network or volume. */
-export interface Thing {
+export interface DockerResource {
   readonly kind: 'container' | 'network' | 'volume';
   readonly name: string;
   readonly labels: Labels;
@@ -15,7 +15,10 @@ export interface Thing {
 }
 
 /** All objects of the run, or of all runs: containers, then networks, then volumes. */
-export async function thingsOf(docker: Docker, runId?: string): Promise<readonly Thing[]> {
+export async function resourcesOf(
+  docker: Docker,
+  runId?: string,
+): Promise<readonly DockerResource[]> {
   const wanted = runId === undefined ? label.run : `${label.run}=${runId}`;
   const filters = { label: [wanted] };
   const [containers, networks, volumes] = await Promise.all([
@@ -24,19 +27,19 @@ export async function thingsOf(docker: Docker, runId?: string): Promise<readonly
     docker.listVolumes({ filters }),
   ]);
   return [
-    ...containers.map(({ Id, Names, Labels }): Thing => ({
+    ...containers.map(({ Id, Names, Labels }): DockerResource => ({
       kind: 'container',
       name: (Names[0] ?? Id).replace(/^\//, ''),
       labels: Labels,
       remove: () => docker.getContainer(Id).remove({ force: true, v: true }),
     })),
-    ...networks.map(({ Id, Name, Labels }): Thing => ({
+    ...networks.map(({ Id, Name, Labels }): DockerResource => ({
       kind: 'network',
       name: Name,
       labels: Labels ?? {},
       remove: () => docker.getNetwork(Id).remove(),
     })),
-    ...volumes.Volumes.map(({ Name, Labels, Mountpoint }): Thing => ({
+    ...volumes.Volumes.map(({ Name, Labels, Mountpoint }): DockerResource => ({
       kind: 'volume',
       name: Name,
       labels: Labels ?? {},
@@ -49,13 +52,13 @@ export async function thingsOf(docker: Docker, runId?: string): Promise<readonly
   ];
 }
 
-export const abandonedThings = async (docker: Docker): Promise<readonly Thing[]> =>
-  (await thingsOf(docker)).filter(({ labels }) => isAbandoned(labels));
+export const abandonedResources = async (docker: Docker): Promise<readonly DockerResource[]> =>
+  (await resourcesOf(docker)).filter(({ labels }) => isAbandoned(labels));
 
-const kinds: readonly Thing['kind'][] = ['container', 'network', 'volume'];
+const kinds: readonly DockerResource['kind'][] = ['container', 'network', 'volume'];
 
 /** Removes them, one kind after the other. Ignores those that no longer exist. */
-export async function removeThings(things: readonly Thing[]): Promise<void> {
+export async function removeResources(things: readonly DockerResource[]): Promise<void> {
   for (const kind of kinds) {
     const removals = things.filter((thing) => thing.kind === kind).map((thing) => thing.remove());
     for (const outcome of await Promise.allSettled(removals)) {
@@ -68,10 +71,10 @@ export async function removeThings(things: readonly Thing[]): Promise<void> {
  * Removes all objects of the run, and repeats the search until it finds none: an object that is
  * already being removed may take a while to disappear.
  */
-export async function removeThingsOf(docker: Docker, runId: string): Promise<void> {
+export async function removeResourcesOf(docker: Docker, runId: string): Promise<void> {
   for (;;) {
-    const things = await thingsOf(docker, runId);
+    const things = await resourcesOf(docker, runId);
     if (things.length === 0) return;
-    await removeThings(things);
+    await removeResources(things);
   }
 }

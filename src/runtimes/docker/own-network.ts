@@ -11,7 +11,7 @@ import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { Connected } from './connected.ts';
 import { type RunningContainer, startContainer } from './container.ts';
-import { type DockerRun, nameOf, servantSpec, hostEntries } from './docker-run.ts';
+import { type DockerRun, nameOf, sidecarSpec, hostEntries } from './docker-run.ts';
 import { pidOf } from './pid.ts';
 
 export async function connectDirectly(
@@ -66,7 +66,7 @@ const startKeeper = (
   addresses: NetworkAddresses,
 ): Promise<RunningContainer> =>
   startContainer(run.docker, {
-    ...servantSpec(run, `network of ${node}`),
+    ...sidecarSpec(run, `network of ${node}`),
     name: nameOf(run.runId, `${node}-network`),
     image: run.images.node,
     command: ['sleep', 'infinity'],

@@ -71,8 +71,8 @@ export async function removeRun(run: RunRecord): Promise<void> {
   if (run.runtime === 'docker') {
     // Imported here because loading it takes longer than a run of processes needs to start.
     const { connectDocker } = await import('../docker/daemon.ts');
-    const { removeThingsOf } = await import('../docker/leftovers.ts');
-    await removeThingsOf(await connectDocker(), run.runId);
+    const { removeResourcesOf } = await import('../docker/leftovers.ts');
+    await removeResourcesOf(await connectDocker(), run.runId);
   }
   removeRecord(run);
 }
