@@ -10,7 +10,7 @@ import { patterns } from '../nodes/patterns/registry.ts';
 import type { CallInfo, CallTable } from '../src/core/seams/calls.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Pattern } from '../src/core/seams/pattern.ts';
-import type { Showing } from '../src/core/seams/system.ts';
+import type { BugTrigger } from '../src/core/seams/system.ts';
 import { nodeEvents, type EventLabels } from '../src/core/trace.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities.ts';
@@ -100,7 +100,7 @@ const eventRows = (tracedBy: string, events: EventLabels): readonly Row[] =>
   ]);
 
 /** What a bug needs beside its pattern's workload and the default options. */
-const runWith = (shows: Showing, options: Pattern['options']): readonly string[] => [
+const runWith = (shows: BugTrigger, options: Pattern['options']): readonly string[] => [
   ...(shows.workload === undefined ? [] : [`--workload ${shows.workload}`]),
   ...(shows.faultSeconds === undefined ? [] : [`--fault-seconds ${shows.faultSeconds.join('-')}`]),
   ...Object.entries({ ...options, ...shows.options }).map((option) => option.join('=')),

@@ -12,7 +12,7 @@ export interface NeverSettled extends Unsettled {
   readonly boundSeconds: number;
 }
 
-const hint = 'status, ready and settled of the system: docs/your-own-system.md, Readiness';
+const hint = 'status, ready and settled of the system: docs/readiness.md';
 
 /**
  * Throws an environment error if the result can only be caused by the user's code that requests the

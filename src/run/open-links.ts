@@ -40,7 +40,7 @@ export async function linksOpen(
   if (pair !== undefined)
     throw environmentError(
       `${pair.join(' and ')} are connected directly, bypassing their links, so no partition would separate them`,
-      'a server must tell its peers its name (id), not its address: docs/your-own-system.md, Names',
+      'a server must tell its peers its name (id), not its address: docs/networks.md',
     );
 }
 
@@ -54,7 +54,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     const more = silent.length > namedMax ? ` and ${silent.length - namedMax} more` : '';
     return environmentError(
       `no probe of ${silent.slice(0, namedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
-      'probe and ports.peers of the system say what makes a node speak, and where: docs/your-own-system.md',
+      'probe and ports.peers of the system say what makes a node speak, and where: docs/probes.md',
     );
   };
 }
@@ -76,13 +76,13 @@ async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<
   if (ofPeers !== undefined)
     return environmentError(
       `no ${node} listens at port ${ofPeers}, which is one of ports.peers: a partition would cut nothing there`,
-      'ports.peers names the ports at which members reach each other: docs/your-own-system.md',
+      'ports.peers names the ports at which members reach each other: docs/networks.md',
     );
   const ofClients = await closedEverywhere(links, from([clientsHost]));
   if (ofClients === undefined) return undefined;
   return environmentError(
     `no ${node} listens at port ${ofClients}, which is one of ports.others`,
-    'ports.others names more ports that clients use: docs/your-own-system.md',
+    'ports.others names more ports that clients use: docs/clients.md',
   );
 }
 

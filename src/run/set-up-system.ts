@@ -25,7 +25,7 @@ export async function setUpSystem(
       isLate
         ? `setUp of ${system.name} did not end within ${readyTimeoutMs} ms`
         : `"${rootCauseOf(thrown)}" was thrown by setUp of ${system.name}`,
-      isLate ? '--ready-timeout-ms gives it more time' : 'see docs/your-own-system.md, Set-up',
+      isLate ? '--ready-timeout-ms gives it more time' : 'see docs/readiness.md',
       thrown,
     );
   } finally {

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
+import type { ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { hostClock } from '../../core/time.ts';
 import { visibleLine } from '../../core/visible-text.ts';
 import { type Backend, startCluster } from '../cluster.ts';
@@ -36,7 +36,7 @@ function openBackend(
   spec: ClusterSpec,
   onDelivery: OnDelivery,
   resources: AsyncDisposableStack,
-): Backend<Cluster> {
+): Backend {
   const { runFolder, topology } = spec;
   const settings = stdioSettingsOf(spec);
   const command = executableOf(settings.command);
