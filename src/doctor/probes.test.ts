@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runtimes } from '../runtimes/registry.ts';
 import { probeDisk } from './disk.ts';
-import type { Probe } from './doctor.ts';
 import { probeNode } from './node.ts';
+import type { Probe } from './probe.ts';
 import { probeNpm, probeToxiproxy } from './programs.ts';
 import { probeRuntimes } from './runtimes.ts';
 
