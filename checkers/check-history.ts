@@ -12,7 +12,7 @@ export type RecordedEntry = Omit<Entry, 'index' | 'timeNs'> & Partial<Pick<Entry
 
 /**
  * The verdict on a history, or on entries in the order in which they were recorded: an invocation
- * before its operation is sent, a completion after its answer has arrived. Entries without
+ * before its operation is sent, a completion after its result has arrived. Entries without
  * timestamps are a nanosecond apart. Throws a `data` error for a history that is not well formed,
  * or that the checker cannot read.
  */

@@ -1,5 +1,5 @@
 /**
- * clock: makes nodes' clocks wrong, in a mode drawn for each fault; the host's own clock is never
+ * clock: skews the clocks of nodes, in a mode drawn for each fault; the host's own clock is never
  * changed.
  *
  * Code that relies on wall clocks breaks under `offset` and `strobe`; code that expects durations
@@ -25,7 +25,7 @@ import { choice } from './options.ts';
 
 export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   family: 'clock',
-  description: `makes nodes' clocks wrong (modes: ${clockModes.join(', ')}; ${clockBounds})`,
+  description: `skews the clocks of nodes (modes: ${clockModes.join(', ')}; ${clockBounds})`,
   needs: ['clocks.offset', 'clocks.drift', 'clocks.strobe'],
   options: { 'clock.mode': `the modes to draw from: ${clockModes.join(', ')}` },
   drawFaults(options) {

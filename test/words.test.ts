@@ -54,9 +54,6 @@ const recorded: readonly RegExp[] = [
   /^no quorum has answered for an election timeout$/,
   /^the node answered _$/,
   /^the write was answered without its revision$/,
-  /^died at its start: /,
-  /^did not answer within _ ms of its start: /,
-  /did not answer the probe$/,
 ];
 
 /** The string literals with several words, in the product's code. `_` stands for a substitution. */

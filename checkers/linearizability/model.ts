@@ -10,7 +10,7 @@
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
-/** Returned by `step` if the object could not have given the recorded answer in that state. */
+/** Returned by `step` if the object could not have given the recorded result in that state. */
 export const illegal: unique symbol = Symbol('illegal');
 
 /**

@@ -32,7 +32,7 @@ describe('a node is ready', () => {
   test('not when the port is open and nobody is behind it', async () => {
     const address = await listening((socket) => socket.destroy());
     await expect(statusOf({}, script)(address, 5000, n1, {})).rejects.toThrow(
-      /did not answer|refused/,
+      /did not respond|refused/,
     );
   });
 

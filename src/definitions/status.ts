@@ -73,11 +73,11 @@ async function answers(
   const { forward, unconnected } = await probeLink(link, address, script, timeoutMs, surroundings);
   if (forward === 'open') return;
   const where = formatAddress(address);
-  if (forward === 'silent') throw new Error(`${where} did not answer the probe`);
+  if (forward === 'silent') throw new Error(`${where} did not respond to the probe`);
   throw new Error(
     unconnected
       ? `the connection to ${where} was refused`
-      : `${where} closed the connection and did not answer the probe`,
+      : `${where} closed the connection and did not respond to the probe`,
   );
 }
 

@@ -10,7 +10,8 @@ const ourProgram = { ...server, system: replicatedLog };
 test('a server that nobody reaches is told where to listen', () => {
   const refused = new Error('connect ECONNREFUSED 127.128.0.1:80');
   expect(didNotAnswer(server, 5, new TypeError('fetch failed', { cause: refused }))).toMatchObject({
-    message: 'node n1 did not answer within 5 ms of its start: connect ECONNREFUSED 127.128.0.1:80',
+    message:
+      'node n1 did not respond within 5 ms of its start: connect ECONNREFUSED 127.128.0.1:80',
     hint: expect.stringMatching(/^it must listen on the address .*listenHost/),
   });
 });
@@ -21,8 +22,8 @@ test('one that answers something else is told what it is asked', () => {
 
 test('a port that accepts the probe and does not reply may use TLS; a closed port does not', () => {
   const hintFor = (cause: string) => didNotAnswer(server, 5, new Error(cause)).hint;
-  expect(hintFor('n1:443 did not answer the probe')).toContain("probe: 'tls'");
-  expect(hintFor('n1:443 closed the connection and did not answer the probe')).toMatch(
+  expect(hintFor('n1:443 did not respond to the probe')).toContain("probe: 'tls'");
+  expect(hintFor('n1:443 closed the connection and did not respond to the probe')).toMatch(
     /probe: 'tls'.*listenHost/,
   );
   expect(hintFor('the connection to n1:443 was refused')).not.toContain('tls');
@@ -32,7 +33,7 @@ test('our own programs need neither advice, and a server none that failed for an
   expect(didNotAnswer(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
   expect(diedAtStart(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');
   expect(diedAtStart(server, 'exit code 3', 'no disk today')).toMatchObject({
-    message: 'node n1 died at its start: exit code 3, saying "no disk today"',
+    message: 'node n1 exited during startup: exit code 3, after logging "no disk today"',
     hint: 'see n1/stderr.log',
   });
 });

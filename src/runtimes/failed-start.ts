@@ -20,11 +20,11 @@ export function diedAtStart(
   how: string,
   errorLine: string | undefined,
 ): DspError {
-  const quoted = errorLine === undefined ? '' : `, saying "${errorLine}"`;
+  const quoted = errorLine === undefined ? '' : `, after logging "${errorLine}"`;
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
   // Some frameworks give the error to the program, which takes it for the news that it listens.
   const advice = isAddress || how === 'exit code 0' ? listenHint : namesHint(start, errorLine);
-  return failed(start, `died at its start: ${how}${quoted}`, advice);
+  return failed(start, `exited during startup: ${how}${quoted}`, advice);
 }
 
 export const jobFailed = (job: FailedStart, how: string, errorLine: string | undefined): DspError =>
@@ -65,11 +65,11 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
       `thrown at ${origin}`,
     );
   const advice = silenceHint(cause);
-  return failed(start, `did not answer within ${timeoutMs} ms of its start: ${cause}`, advice);
+  return failed(start, `did not respond within ${timeoutMs} ms of its start: ${cause}`, advice);
 }
 
 function silenceHint(cause: string): string {
-  if (!cause.endsWith('did not answer the probe'))
+  if (!cause.endsWith('did not respond to the probe'))
     return /refused|closed/i.test(cause) ? listenHint : statusHint;
   // Docker's port forwarding also accepts and closes while the server does not listen.
   return cause.includes('closed') ? `${probeHint}; otherwise ${listenHint}` : probeHint;

@@ -71,7 +71,7 @@ describe('starting all nodes', () => {
       stage.launched.find(({ node }) => node === n2)!.end('exit code 3');
       await expect(starting).rejects.toMatchObject({
         code: 'environment',
-        message: 'node n2 died at its start: exit code 3, saying "no disk today"',
+        message: 'node n2 exited during startup: exit code 3, after logging "no disk today"',
       });
       expect(stage.alive()).toEqual([n1, n3]);
     }
@@ -85,7 +85,7 @@ describe('starting all nodes', () => {
     const starting = nodes.startAll(never);
     await vi.waitUntil(() => stage.launched.length === 3);
     stage.launched[0]!.end('exit code 1');
-    await expect(starting).rejects.toThrow(/died at its start: exit code 1/);
+    await expect(starting).rejects.toThrow(/exited during startup: exit code 1/);
   });
 
   test('asks nodes that are to be set up whether they can be, and for their status later', async () => {
@@ -118,7 +118,7 @@ describe('starting all nodes', () => {
     await expect(nodes.startAll(never)).rejects.toMatchObject({
       code: 'environment',
       message: expect.stringMatching(
-        /^node n\d did not answer within 1 ms of its start: no answer$/,
+        /^node n\d did not respond within 1 ms of its start: no answer$/,
       ) as string,
     });
   });

@@ -16,7 +16,11 @@ describe('a run that cannot start', () => {
   test.each([
     ['a Toxiproxy that is not there', ['--toxiproxy', '/nowhere/server'], /\/nowhere\/server/],
     ['a Toxiproxy that is none', ['--toxiproxy', '/bin/false'], /\/bin\/false/],
-    ['nodes that are not ready in time', ['--ready-timeout-ms', '1'], /did not answer within 1 ms/],
+    [
+      'nodes that are not ready in time',
+      ['--ready-timeout-ms', '1'],
+      /did not respond within 1 ms/,
+    ],
   ])('%s', async (_, args, sentence) => {
     const { exitCode, stdout, stderr } = await dsp(['test', ...args, '--out', out, '--json', '-q']);
     expect(exitCode, stderr).toBe(69);
@@ -58,7 +62,7 @@ describe('a cluster of servers that never has a leader', () => {
     const { exitCode, verdict } = await run('--option', 'crash=yes');
     expect(exitCode, verdict.summary).toBe(69);
     expect(verdict.error).toMatch(
-      /^node n1 died at its start: exit code 1, saying ".*no seed node"$/,
+      /^node n1 exited during startup: exit code 1, after logging ".*no seed node"$/,
     );
     expect((await dsp(['check', 'latest', '--out', out])).exitCode).toBe(2);
   });

@@ -48,7 +48,7 @@ describe.runIf(docker !== undefined)(
       await expect(
         start(server('sh', '-c', 'echo no disk today >&2; exit 3')),
       ).rejects.toMatchObject(
-        refusal(/^node n\d died at its start: exit code 3, saying "no disk today"$/),
+        refusal(/^node n\d exited during startup: exit code 3, after logging "no disk today"$/),
       );
     });
 

@@ -28,7 +28,7 @@ describe('a start that fails leaves nothing running and says why', () => {
     await expect(start(running('failing-node'))).rejects.toMatchObject({
       code: 'environment',
       message: expect.stringMatching(
-        /^node n\d died at its start: exit code 3, saying "no disk today"$/,
+        /^node n\d exited during startup: exit code 3, after logging "no disk today"$/,
       ) as string,
     });
     await nothingRecorded();
@@ -37,7 +37,7 @@ describe('a start that fails leaves nothing running and says why', () => {
   test('a node that never answers', async () => {
     await expect(start(running('idle-node'))).rejects.toMatchObject({
       code: 'environment',
-      message: expect.stringMatching(/^node n\d did not answer within 1500 ms/) as string,
+      message: expect.stringMatching(/^node n\d did not respond within 1500 ms/) as string,
     });
     await nothingRecorded();
   });

@@ -167,7 +167,7 @@ describe('as processes', () => {
       'no-line-break',
       /n0 did not respond to \{.*"type":"init".*\} within 10 s: expected init_ok[^]*flush/,
     ],
-    ['ends', /n0 died at its start: exit code 0\s+a node must read stdin/],
+    ['ends', /n0 exited during startup: exit code 0\s+a node must read stdin/],
   ])('the mistake "%s" gets a sentence and no verdict', async (mistake, sentence) => {
     const { exitCode, stderr } = await maelstrom(`${echo} --bin ${beginner}`, mistake);
     expect(stderr).toMatch(sentence);

@@ -125,7 +125,7 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     };
     await expect(start({ command })).rejects.toMatchObject({
       code: 'environment',
-      message: expect.stringMatching(/^node n\d died at its start/),
+      message: expect.stringMatching(/^node n\d exited during startup/),
       hint: expect.stringMatching(`localhost:${port}, outside its own network; --network host`),
     });
     await using cluster = await start({ command }, 'auto');

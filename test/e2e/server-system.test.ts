@@ -234,7 +234,7 @@ describe('a server that does not start is an error that says why, and leaves not
     [
       'where it listens at every address, and so where the others want to',
       listeningAt('0.0.0.0'),
-      /^node n\d died at its start: exit code 1, saying "Error: listen EADDRINUSE: .* 0\.0\.0\.0:\d+"$/,
+      /^node n\d exited during startup: exit code 1, after logging "Error: listen EADDRINUSE: .* 0\.0\.0\.0:\d+"$/,
       /^it must listen on the address that it is given, listenHost/,
     ],
     [

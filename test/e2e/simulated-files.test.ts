@@ -34,7 +34,9 @@ describe('a store that syncs nothing', () => {
     const verdict = await simulated<VerdictFile>('test', ...flags);
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'liveness' });
     const history = readFileSync(join(out, 'latest', 'history.jsonl'), 'utf8');
-    expect(history).toMatch(/node n1 died at its start: exit code \d+, saying .*in JSON/);
+    expect(history).toMatch(
+      /node n1 exited during startup: exit code \d+, after logging .*in JSON/,
+    );
   });
 
   test('loses no writes when it is killed', async () => {

@@ -30,7 +30,8 @@ describe('a mistake of the user is quoted, and is no verdict about the system', 
     expect(exitCode, verdict.summary).toBe(69);
     expect(verdict).toMatchObject({
       verdict: 'error',
-      error: 'node n1 died at its start: exit code 1, saying "FATAL: unknown option --foo"',
+      error:
+        'node n1 exited during startup: exit code 1, after logging "FATAL: unknown option --foo"',
     });
   });
 

@@ -75,7 +75,7 @@ describe('a simulated cluster', () => {
       program: () => Promise.reject(new Error('no such thing')),
     };
     await expect(simulatedCluster({}, { system })).rejects.toThrow(
-      /^node n\d died at its start: exit code 70/,
+      /^node n\d exited during startup: exit code 70/,
     );
   });
 
