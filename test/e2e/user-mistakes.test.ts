@@ -44,7 +44,7 @@ describe('a mistake of the user is quoted, and is no verdict about the system', 
   test('a wrong password, in the words of the client, with what was tried on disk', async () => {
     const { exitCode, verdict, history } = await withMistake('password');
     expect(exitCode, verdict.summary).toBe(69);
-    expect(verdict.error).toMatch(/^password authentication failed for user "kv": no client/);
+    expect(verdict.error).toMatch(/^password authentication failed for user "kv": no operation/);
     expect(verdict.errorHint).toMatch(/^thrown at test\/fixtures\/configs\/mistakes.config.ts:\d+/);
     const tried = [...history.entries].filter(({ type }) => type === 'fail');
     expect(tried.length).toBeGreaterThan(1);

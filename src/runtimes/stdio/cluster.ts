@@ -165,7 +165,7 @@ function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: Clu
       ? environmentError(error.message, `every request needs a response to its src; ${flush}`)
       : error;
   const logs = `see ${spec.runFolder}/nodes/${node}/stderr.log`;
-  if (start.hasEnded && error.message.includes('died'))
+  if (start.hasEnded && error.message.includes('exited during startup'))
     return environmentError(
       error.message,
       `a node must read stdin for as long as it is open; ${logs}`,
