@@ -41,6 +41,8 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
     : Object.values<Nemesis>(nemeses)
         .filter((each) => whyUseless(each, system) === undefined)
         .filter((each) => each.isForServers !== true && each.needsIdempotentActions !== true)
+        // Only Maelstrom's nodes have faults of single messages.
+        .filter(({ needs }) => !needs.some((need) => need.startsWith('messages.')))
         .map(({ family }) => family);
   const given = { runtime: 'sim', system: system.name, workload, option, nemesis };
   const config = configSchema.parse({ ...given, timeLimit: 8, seed: '1' });
