@@ -80,7 +80,8 @@ const cases: readonly [string, Need, servers.Start, ...Driver[]][] = [
     'redis',
     servers.redisCluster,
     driver('redis Cluster', mapped('nodeAddressMap'), staysClosed, reconnects),
-    driver('ioredis Cluster', mapped('natMap'), once, twice),
+    // It retries at a random member, and sends a third time if that one replies MOVED.
+    driver('ioredis Cluster', mapped('natMap'), once, { ...twice, sent: expect.toBeOneOf([2, 3]) }),
   ],
   [
     'redis-server',
