@@ -10,7 +10,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   ci:
-    # The image has Python, Docker and Chromium. .ci/run installs the servers under test.
+    # The image has Python, Java, Docker and Chromium. .ci/run installs the servers under test.
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
