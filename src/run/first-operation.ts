@@ -6,7 +6,8 @@
  * would blame the system for not recovering. The operation is recorded like any other, so checkers
  * know what it has changed.
  */
-import { type DspError, environmentError, rootCauseOf } from '../core/errors.ts';
+import { type DspError, rootCauseOf } from '../core/errors.ts';
+import { StartError } from '../core/start-error.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Clients } from './clients.ts';
 import { firstGenerator } from './generators.ts';
@@ -55,9 +56,12 @@ export function noClientWorks({ plan, clients: { failures } }: FirstOperation): 
   );
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
   const slow = said.every((each) => /abort|time/i.test(each));
-  return environmentError(
+  return new StartError(
+    { kind: 'no-operation-succeeded' },
     `${said.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
-    `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
-    [...failures.values()][0],
+    {
+      hint: `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
+      cause: [...failures.values()][0],
+    },
   );
 }

@@ -4,6 +4,7 @@ import { originOf } from '../core/origin.ts';
 import type { NodeId } from '../core/ids.ts';
 import { usesEnv } from '../core/roles.ts';
 import type { System } from '../core/seams/system.ts';
+import { StartError } from '../core/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
 
 /** One failed start of a node, as described in messages. */
@@ -24,7 +25,7 @@ export function diedAtStart(
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
   // Some frameworks give the error to the program, which takes it for the news that it listens.
   const advice = isAddress || how === 'exit code 0' ? listenHint : namesHint(start, errorLine);
-  return failed(start, `exited during startup: ${how}${quoted}`, advice);
+  return failed(start, 'exited', `exited during startup: ${how}${quoted}`, advice);
 }
 
 export const jobFailed = (job: FailedStart, how: string, errorLine: string | undefined): DspError =>
@@ -65,7 +66,12 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
       `thrown at ${origin}`,
     );
   const advice = silenceHint(cause);
-  return failed(start, `did not respond within ${timeoutMs} ms of its start: ${cause}`, advice);
+  return failed(
+    start,
+    'not-ready',
+    `did not respond within ${timeoutMs} ms of its start: ${cause}`,
+    advice,
+  );
 }
 
 function silenceHint(cause: string): string {
@@ -83,13 +89,18 @@ const statusHint = 'check `ready`, `status` and `clientProbe` in the system defi
 /**
  * Only servers need the advice: dsp's own programs listen at the address in their configuration.
  */
-const failed = ({ node, system, folder }: FailedStart, what: string, advice?: string): DspError =>
-  environmentError(
-    `node ${node} ${what}`,
+function failed(
+  { node, system, folder }: FailedStart,
+  kind: 'exited' | 'not-ready',
+  what: string,
+  advice?: string,
+): DspError {
+  const hint =
     advice !== undefined && !usesEnv(system)
       ? `${advice} (docs/your-own-system.md); see also ${folder}/stderr.log`
-      : `see ${folder}/stderr.log`,
-  );
+      : `see ${folder}/stderr.log`;
+  return new StartError({ kind, node }, `node ${node} ${what}`, { hint });
+}
 
 /**
  * The place in a user's file that threw the error. Undefined for errors of a connection, which the

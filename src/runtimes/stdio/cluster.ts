@@ -2,10 +2,11 @@
  * What nodes that speak on standard input and output need in every runtime: their network, `init`
  * at each start, and their clients. The runtime only starts the program and passes lines.
  */
-import { DspError, environmentError } from '../../core/errors.ts';
+import { type DspError, environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Body, StdioSettings } from '../../core/seams/stdio.ts';
+import { StartError } from '../../core/start-error.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { HealthChecks } from '../health.ts';
 import { messageClient } from './client.ts';
@@ -156,22 +157,22 @@ const refusal = (node: NodeId, request: Body, response: Body): DspError =>
 
 /** Replaces advice about ports, which these nodes do not have. */
 function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: ClusterSpec): unknown {
-  if (!(error instanceof DspError) || error.code !== 'environment') return error;
-  const unready = [...starts].filter(([, { awaited }]) => awaited !== undefined);
-  const [node, start] = unready.find(([name]) => error.message.startsWith(`node ${name} `)) ?? [];
+  if (!(error instanceof StartError)) return error;
+  const { failure } = error;
   const flush = 'end each message with a line break, and flush stdout';
-  if (node === undefined || start === undefined)
-    return error.message.includes('no operation succeeded on any node')
-      ? environmentError(error.message, `every request needs a response to its src; ${flush}`)
-      : error;
+  if (failure.kind === 'no-operation-succeeded')
+    return environmentError(error.message, `every request needs a response to its src; ${flush}`);
+  const { kind, node } = failure;
+  const awaited = starts.get(node)?.awaited;
+  if (awaited === undefined) return error;
   const logs = `see ${spec.runFolder}/nodes/${node}/stderr.log`;
-  if (start.hasEnded && error.message.includes('exited during startup'))
+  if (kind === 'exited')
     return environmentError(
       error.message,
       `a node must read stdin for as long as it is open; ${logs}`,
     );
-  const { type } = start.awaited!;
-  const { line } = messageOf('c1', node, { ...start.awaited!, msg_id: 1 });
+  const { type } = awaited;
+  const { line } = messageOf('c1', node, { ...awaited, msg_id: 1 });
   const quoted = type === 'init' ? ` ${line}` : ` the message ${type}`;
   return environmentError(
     `${node} did not respond to${quoted} within ${spec.readyTimeoutMs / 1000} s: expected ${type}_ok with its msg_id as in_reply_to`,
