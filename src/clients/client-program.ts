@@ -6,6 +6,7 @@
  */
 import type { KnownCalls } from '../../workloads/registry.ts';
 import { harnessError } from '../core/errors.ts';
+import { withProgram } from '../core/seams/client-program.ts';
 import type { LeaveCall, OptionValues, SessionFields } from '../core/seams/system.ts';
 
 /** Program and arguments, or a function of the values of `--option` that returns them. */
@@ -24,8 +25,6 @@ export type ProgramSession = KnownCalls &
     call<Result = unknown>(name: string, ...args: readonly unknown[]): Promise<Result>;
   };
 
-const commandKey = Symbol.for('dsp.clientProgram');
-
 /**
  * The value of a system's `connect` for a client that reads calls from stdin and writes results to
  * stdout, one JSON line each: see docs/client-programs.md. It starts in the configuration's folder.
@@ -38,11 +37,5 @@ export function clientProgram(command: ClientCommand): () => Promise<ProgramSess
         "connect: clientProgram(['python3', 'client.py'])",
       ),
     );
-  return Object.assign(connect, { [commandKey]: { command } });
+  return withProgram(connect, command);
 }
-
-/** What `clientProgram` was given, unchecked; undefined for any other `connect`. */
-export const programIn = (connect: unknown): { readonly command: unknown } | undefined =>
-  typeof connect === 'function'
-    ? (Reflect.get(connect, commandKey) as { readonly command: unknown } | undefined)
-    : undefined;

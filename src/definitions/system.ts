@@ -2,6 +2,7 @@
 import { descriptionOf } from '../core/described.ts';
 import { environmentError, harnessError, usageError } from '../core/errors.ts';
 import { present } from '../core/present.ts';
+import { programIn } from '../core/seams/client-program.ts';
 import type { RoleNode, Program, Role } from '../core/seams/role.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../core/seams/system.ts';
@@ -26,6 +27,7 @@ export function systemFrom(
   folder = '.',
 ): System {
   const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
+  const program = programIn(Reflect.get(definition, 'connect'));
   return {
     name,
     description: descriptionOf(definition) ?? `a server of ${place.split(':')[0]}`,
@@ -41,6 +43,7 @@ export function systemFrom(
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
+    ...(program && { clientProgram: { ...program, place, folder } }),
     async connect(address, context) {
       const session: unknown = definition.connect
         ? await definition.connect(address, context)

@@ -1,13 +1,12 @@
 /** Starts the processes of a system whose `connect` is a program, before its cluster. */
 import { once } from 'node:events';
-import { basename, dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { programIn } from '../clients/client-program.ts';
+import { join } from 'node:path';
 import { ClientPool } from '../clients/pool.ts';
 import { connectThrough } from '../clients/session.ts';
-import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
+import { environmentError, messageOf, usageError } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
-import type { Cluster, Runtime } from '../core/seams/runtime.ts';
+import type { ClientProgram } from '../core/seams/client-program.ts';
+import type { Cluster } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 import { shown } from '../core/shown.ts';
 import { clientNodes, topologyOf } from '../core/topology.ts';
@@ -15,7 +14,7 @@ import { isCommand } from '../definitions/check-definition.ts';
 import { refuseMissingProgram } from '../runtimes/process/find-program.ts';
 import { runFiles } from '../store/run-folder.ts';
 import { type ClientGate, clientGate } from './client-gate.ts';
-import { type Definitions, isBuiltIn } from './definitions.ts';
+import type { Definitions } from './definitions.ts';
 
 export interface RunningProgram extends AsyncDisposable {
   /** Replaces that of the system. */
@@ -44,12 +43,10 @@ const concurrencyMax = 250;
 /** Undefined for a system with any other `connect`. */
 export async function startClientProgram(
   plan: Plan,
-  runtime: Pick<Runtime, 'isVirtual'>,
   { definitions, folder, say, signal }: Context,
 ): Promise<RunningProgram | undefined> {
-  const program = await programOf(plan, definitions);
+  const program = definitions.systems[plan.system]?.clientProgram;
   if (program === undefined) return undefined;
-  if (runtime.isVirtual) throw notSimulated(plan);
   const { system, concurrency, operationTimeoutMs, readyTimeoutMs } = plan;
   if (concurrency > concurrencyMax)
     throw usageError(
@@ -58,8 +55,8 @@ export async function startClientProgram(
   await using resources = new AsyncDisposableStack();
   const pool = resources.use(
     new ClientPool({
-      command: commandOf(program.command, plan, program.file),
-      workingFolder: dirname(program.file),
+      command: commandOf(program, plan),
+      workingFolder: program.folder,
       folder: join(folder, runFiles.clients),
       nodes: topologyOf(plan).nodes,
       // A duplicate is sent on a second session.
@@ -103,30 +100,9 @@ async function loadDrivers(
   await Promise.race([Promise.allSettled(loads), once(signal, 'abort')]);
 }
 
-/** The error for a simulated run of a system whose `connect` is a program. */
-export const simulationRefusal = async (
-  plan: Plan,
-  definitions: Definitions,
-): Promise<DspError | undefined> => (await programOf(plan, definitions)) && notSimulated(plan);
-
-const notSimulated = ({ system }: Plan): DspError =>
-  usageError(
-    `--runtime sim: the client of ${system} is a program, which cannot use the simulator's network and time`,
-    '--runtime process or docker, or write connect in TypeScript',
-  );
-
-/** The file is loaded already, so its code does not run again. */
-async function programOf(plan: Plan, { file }: Definitions) {
-  if (file === undefined || isBuiltIn(plan)) return undefined;
-  const loaded = (await import(pathToFileURL(file).href)) as {
-    readonly default: { readonly systems?: Record<string, { readonly connect?: unknown }> };
-  };
-  const program = programIn(loaded.default.systems?.[plan.system]?.connect);
-  return program && { ...program, file };
-}
-
-function commandOf(given: unknown, { system, options }: Plan, file: string): readonly string[] {
-  const place = `${basename(file)}: systems.${system}.connect`;
+function commandOf(program: ClientProgram, { options }: Plan): readonly string[] {
+  const { command: given, folder } = program;
+  const place = `${program.place}.connect`;
   let command: unknown;
   try {
     command = typeof given === 'function' ? Reflect.apply(given, undefined, [{ options }]) : given;
@@ -139,11 +115,11 @@ function commandOf(given: unknown, { system, options }: Plan, file: string): rea
       "clientProgram(['python3', 'client.py'])",
     );
   try {
-    refuseMissingProgram(command[0]!, undefined, dirname(file));
+    refuseMissingProgram(command[0]!, undefined, folder);
   } catch (cause) {
     throw environmentError(
       `the client ${messageOf(cause)}`,
-      `expected a program on PATH, or the path of an executable file from ${dirname(file)}, such as ./client`,
+      `expected a program on PATH, or the path of an executable file from ${folder}, such as ./client`,
       cause,
     );
   }

@@ -145,7 +145,7 @@ async function liveOnce(
   await using loadWatch = runtime.isVirtual ? undefined : watchLoad(plan, folder, options);
   await using watch = watchRun(runtime, header.originNs, options.onProgress);
   const say = (line: string) => log.say(line);
-  await using program = await startClientProgram(plan, runtime, { ...options, folder, say });
+  await using program = await startClientProgram(plan, { ...options, folder, say });
   const cast = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   await liveRun(plan, cast, runtime, {
     originNs: header.originNs,

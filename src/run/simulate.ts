@@ -19,7 +19,6 @@ import { outputInMemory } from '../runtimes/sim/output.ts';
 import { simRuntime, type SimRuntimeOptions } from '../runtimes/sim/runtime.ts';
 import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
-import { simulationRefusal } from './client-program.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
 import { resolvePlan } from './plan.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
@@ -50,7 +49,6 @@ export async function simulate(
   { signal = new AbortController().signal, useClock, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
-  const refusal = await simulationRefusal(plan, definitions);
   const output = outputInMemory();
   const runtime = simRuntime({ ...options, output });
   const header = historyHeader(runtime);
@@ -68,7 +66,7 @@ export async function simulate(
       signal,
       stopNow: signal,
     });
-  const failure = refusal ?? (await live().then(() => undefined, firstFailure));
+  const failure = await live().then(() => undefined, firstFailure);
   return {
     history: { header, entries, torn: false },
     trace: traceOf(output.events),

@@ -45,6 +45,8 @@ export const runtimes = {
     options: simOptions,
     refuses(system, { options, seed }) {
       conditionsOf(options, seed);
+      if (system.clientProgram !== undefined)
+        return `the client of ${system.name} is a program, which cannot use the simulator's network and time; use --runtime process or docker, or write connect in TypeScript`;
       return system.stdio ? undefined : notSimulated(system);
     },
     make: (_, onDelivery) => simRuntime({ onDelivery }),

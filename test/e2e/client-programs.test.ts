@@ -105,7 +105,7 @@ test('a simulated campaign is refused in the same words', async () => {
   writeProject('');
   const run = await project.dsp(...'campaign --runtime sim --nemesis kill --seeds 1'.split(' '));
   expect(run.stdout + run.stderr).toContain('--runtime sim: the client of hello is a program');
-  expect(run.exitCode).toBeGreaterThanOrEqual(64);
+  expect(run.exitCode).toBe(64);
 });
 
 test('a mistake under load is an error, and the history gives no verdict later', async () => {

@@ -4,6 +4,7 @@
  * such as addresses and folders, and the runtime supplies them.
  */
 import type { CalmBounds } from '../calm.ts';
+import type { ClientProgram } from './client-program.ts';
 import type { NodeId } from '../ids.ts';
 import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
@@ -167,6 +168,8 @@ export interface System<Opened extends Session = Session> {
   stallSecondsMax?(options: Readonly<Record<string, string>>): number | undefined;
   /** Opens a client's session through the given link address. */
   connect(address: NodeAddress, context: ConnectContext): Promise<Opened>;
+  /** Serves the sessions instead of `connect`. */
+  readonly clientProgram?: ClientProgram;
   /**
    * Called once, when all nodes of a new cluster are ready and before it has to settle, for example
    * to form a replica set. The addresses are those of the clients' links, by the nodes' names.
