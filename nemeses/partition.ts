@@ -53,7 +53,7 @@ export const partition = {
     'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}; between roles also ${roleShapeNames.join(', ')}`,
     'partition.mode': `the modes to draw from: ${modes.join(', ')}`,
     'partition.groups':
-      'the groups to cut from each other, in place of a shape: n1,n2/n3,n4,n5; a node in none is alone, or with roles (api-1/db) keeps its links',
+      'the groups to cut from each other, instead of a shape: n1,n2/n3,n4,n5; a node in none is alone, or with roles (api-1/db) keeps its links',
     'partition.target': 'the roles or nodes to cut off',
   },
 

@@ -45,6 +45,8 @@ const avoidedInStrings: readonly (readonly [RegExp, string])[] = [
   [/\b(died|ended) at its start\b/i, 'exited during startup'],
   [/\b(network|disk|file|model|address)(e?s)? of (its|their|your) own\b/i, 'separate, custom'],
   [/\b(is|was) begun\b|\bbegins? again\b/i, 'start, restart'],
+  [/\bhad begun\b|\bin place of\b|\bgo(es)? on\b/i, 'had started, instead of, continue'],
+  [/\bma(de|kes?) (one|the) runs?\b|\bruns were made\b/i, 'run, execute'],
   [/scripts\/make-images|results\/README/, 'something that is in the package'],
 ];
 

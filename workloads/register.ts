@@ -22,7 +22,7 @@ export const register = {
     'independent registers under read, write and compare-and-set, judged for linearizability',
   options: {
     'stale-ms-max':
-      'how old reads may be (default 0, or what the system promises), or unlimited; above 0 session guarantees and causality are judged in place of linearizability',
+      'how old reads may be (default 0, or what the system promises), or unlimited; above 0 session guarantees and causality are judged instead of linearizability',
   },
   calls: registerCalls,
   poolsSessions: true,

@@ -43,8 +43,7 @@ const calls: CallTable<SiblingCalls> = {
   },
   'write-sibling': {
     takes: 'key, value, context',
-    description:
-      'writes the value in place of what was read with the context; null replaces nothing',
+    description: 'replaces the values that were read with the context; null replaces nothing',
     returns: returns.nothing,
   },
   'delete-siblings': {

@@ -157,7 +157,7 @@ describe('independent objects', () => {
         type: 'not-linearizable',
         kind: 'safety',
         summary:
-          'key x9: read → 1 by client 1 (operation 4) does not fit any order of the operations that had begun',
+          'key x9: read → 1 by client 1 (operation 4) does not fit any order of the operations that had started',
         entries: [4],
       },
     ]);

@@ -100,7 +100,7 @@ export function withoutCounterexample(
   return {
     type: 'not-linearizable',
     kind: 'safety',
-    summary: `${onKey(key)}${inWords(blocked)} does not fit any order of the operations that had begun`,
+    summary: `${onKey(key)}${inWords(blocked)} does not fit any order of the operations that had started`,
     entries: [blocked.invokeIndex],
   };
 }

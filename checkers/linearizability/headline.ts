@@ -96,7 +96,7 @@ function contradiction(
   const listed = needed.slice(0, listedMax).map(inWords);
   if (needed.length > listedMax) listed.push(`${needed.length - listedMax} more`);
   return listed.length === 0
-    ? `${onKey(key)}no operation that had begun explains ${inWords(blocked)}`
+    ? `${onKey(key)}no operation that had started explains ${inWords(blocked)}`
     : `${onKey(key)}${inWords(blocked)} contradicts ${listed.join(', ')}`;
 }
 

@@ -33,7 +33,7 @@ test('a model that says no more than its step is judged by it, and shown as it i
   const { verdict, summary } = await judged(plain, wrong);
   expect(verdict).toEqual({ verdict: 'invalid', kind: 'safety' });
   expect(summary).toMatch(
-    /^no operation that had begun explains \{ read: 2 \} by client 0 \(operation 2\)/,
+    /^no operation that had started explains \{ read: 2 \} by client 0 \(operation 2\)/,
   );
 });
 

@@ -68,7 +68,7 @@ const textOf = ({ fingerprint, readings }: KnownLine): string =>
 export function gateLines(gate: Gate): string[] {
   const part = (title: string, all: readonly string[] = []): string[] =>
     all.length === 0 ? [] : [`  ${title}:`, ...all.map((each) => `    ${each}`)];
-  const why = gate.failing.length === 0 ? ': not all runs were made' : '';
+  const why = gate.failing.length === 0 ? ': not all runs finished' : '';
   return [
     gate.passed ? 'gate passed' : `gate failed${why}`,
     ...part(

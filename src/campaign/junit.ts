@@ -52,7 +52,7 @@ const caseOfAll = ({ runs, planned, valid, cpuSeconds, confidence }: CellSummary
   seconds: cpuSeconds,
   outcome: runs < planned ? 'error' : 'passed',
   type: 'incomplete',
-  message: `${runs} of ${planned} runs were made`,
+  message: `${runs} of ${planned} runs finished`,
   text: confidence ?? '',
 });
 

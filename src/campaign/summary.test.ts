@@ -98,7 +98,7 @@ describe('the files of a campaign', () => {
 
   test('a cell of which runs are missing is no success', () => {
     const xml = campaignJunit(summaryOf(campaignOf({ seeds: 3 }), [rowWith()]), 'results/c');
-    expect(xml).toContain('<error type="incomplete" message="1 of 3 runs were made">');
+    expect(xml).toContain('<error type="incomplete" message="1 of 3 runs finished">');
   });
 
   test('annotations name the first failures, and count the others', () => {

@@ -18,7 +18,7 @@ export class Campaign extends DspCommand {
   static override summary = summaries.campaign;
   static override description =
     'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each is an entry of the matrix. ' +
-    '--resume continues an interrupted campaign. With --queue, dsp worker makes the runs on other machines. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
+    '--resume continues an interrupted campaign. With --queue, dsp worker executes the runs on other machines. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
     '64 usage, 130 or 143 interrupted.';
   static override usage = 'campaign [FLAGS]';
   static override examples = [

@@ -82,7 +82,7 @@ export class Maelstrom extends DspCommand {
     }),
     bin: value('./node', "the node's program"),
     'node-count': value('5', 'how many nodes, named from n0 on [n1 to n5]'),
-    nodes: value('n1,n2,n3', 'the names of the nodes, in place of a count'),
+    nodes: value('n1,n2,n3', 'the names of the nodes, instead of a count'),
     'time-limit': value('20', 'seconds of load [60]'),
     rate: value('10', 'operations per second of all clients together [5]'),
     concurrency: value('2n', 'clients: a number, or a multiple of the nodes [1n]'),

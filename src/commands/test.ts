@@ -37,8 +37,7 @@ export class Test extends DspCommand {
       summary: 'the configuration file [the one in the working folder, if any]',
     }),
     'check-determinism': Flags.boolean({
-      summary:
-        'make the run twice and compare history and traces byte for byte (with --runtime sim)',
+      summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
     }),
     ...gateFlags,
     'dry-run': Flags.boolean({ summary: 'print the plan and start nothing' }),

@@ -16,3 +16,6 @@ export const nodeCount = (plan: Sized): number => serviceNodes(topologyOf(plan))
 /** Whether `--nodes` changes the cluster. */
 export const followsNodes = ({ roles }: Sized): boolean =>
   roles?.some(({ count }) => count === 'nodes') ?? true;
+
+export const describeClients = ({ concurrency }: { readonly concurrency: number }): string =>
+  `${concurrency} ${concurrency === 1 ? 'client' : 'clients'}`;

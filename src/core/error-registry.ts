@@ -50,7 +50,7 @@ export const errorRegistry = {
   },
   'no-quorum': {
     definite: true,
-    description: 'too few replicas said what they have, so that nothing was sent to be written',
+    description: 'too few replicas reported their versions, so no write was sent',
   },
   'transaction-aborted': {
     definite: true,

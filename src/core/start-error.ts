@@ -1,4 +1,4 @@
-/** An error of a cluster's start that says what failed, so that a runtime can replace its advice. */
+/** An error of a start that says what failed, so that a runtime can replace its advice. */
 import { DspError, type DspErrorOptions } from './errors.ts';
 import type { NodeId } from './ids.ts';
 

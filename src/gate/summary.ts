@@ -2,7 +2,7 @@
  * `summary.md`: a run on one screen, for the summary of a job in continuous integration or a
  * comment on a change.
  */
-import { describeCluster } from '../core/cluster-size.ts';
+import { describeClients, describeCluster } from '../core/cluster-size.ts';
 import { sampleFindings } from '../core/finding-title.ts';
 import { shortened } from '../core/visible-text.ts';
 import { describeVerdict } from '../core/verdict.ts';
@@ -26,7 +26,7 @@ export function summaryMarkdown({ folder, plan, verdict }: JudgedRun): string {
       ['run', ''],
       [
         ['seed', verdict.seed],
-        ['cluster', `${describeCluster(plan)}, ${plan.concurrency} clients, ${plan.runtime}`],
+        ['cluster', `${describeCluster(plan)}, ${describeClients(plan)}, ${plan.runtime}`],
         ['operations', operations(verdict)],
         ['faults', faults(verdict)],
         ['bugs planted', plan.bugs.join(', ') || 'none'],

@@ -5,7 +5,7 @@
 import { sampleFindings } from '../core/finding-title.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
-import { describeCluster } from '../core/cluster-size.ts';
+import { describeClients, describeCluster } from '../core/cluster-size.ts';
 import { grouped } from '../core/numbers.ts';
 import { type CheckResult, describeVerdict, type Finding } from '../core/verdict.ts';
 import { runFiles } from '../store/run-folder.ts';
@@ -126,7 +126,7 @@ export function showText(run: JudgedRun, paint: Paint): string[] {
     field('report', join(run.folder, runFiles.report), paint),
     '',
     field('system', `${plan.system}, ${describeCluster(plan)}, runtime ${plan.runtime}`, paint),
-    field('workload', `${plan.workload}, ${plan.concurrency} clients`, paint),
+    field('workload', `${plan.workload}, ${describeClients(plan)}`, paint),
     field('nemesis', nemeses, paint),
     ...(plan.bugs.length === 0 ? [] : [field('bugs', plan.bugs.join(', '), paint)]),
     field(

@@ -38,7 +38,8 @@ export function malformed({ count, first }: Problems): string {
 /** The problems as findings, so that they appear in all reports. */
 export function notesOf({ count, first }: Problems): Finding[] {
   const more = count - first.length;
-  const summaries = more > 0 ? [...first, `${more} more problems of the file are not told`] : first;
+  const summaries =
+    more > 0 ? [...first, `${more} more problems in the file are not shown`] : first;
   return summaries.map((summary) => ({
     type: 'malformed-history',
     kind: 'note',

@@ -2,7 +2,7 @@
  * Computes the report value of a run from its folder. Pure: the same folder gives the same value.
  */
 import { binFlagOf } from '../core/bin-flag.ts';
-import { describeCluster } from '../core/cluster-size.ts';
+import { describeClients, describeCluster } from '../core/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { isFault, type Schedule } from '../core/schedule.ts';
@@ -130,7 +130,7 @@ function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
     particulars: [
       `seed ${textOfLine(verdict.seed, 120)}`,
       textOfLine(describeCluster(plan), 200),
-      `${plan.concurrency} clients`,
+      describeClients(plan),
       `${Math.round(seconds)} s`,
       ...(startedAt === undefined ? [] : [`started ${stamp(startedAt)}`]),
     ],

@@ -45,7 +45,7 @@ export async function runTest(options: RunTestOptions = {}): Promise<TestRun> {
     folder: process.cwd(),
   });
   if (config.repeat !== 1 || config.untilFail)
-    throw usageError('runTest makes one run', 'call it again for another, or use dsp campaign');
+    throw usageError('runTest executes one run', 'call it again for another, or use dsp campaign');
   const definitions = definitionsWith(file);
   const plan = makePlan(settingsOf(config, given), definitions);
   const { previewsOf } = await import('../run/external/previews.ts');

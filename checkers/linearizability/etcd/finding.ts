@@ -76,7 +76,7 @@ function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
   const needs = revisionOf(blocked) - Number(certainlyWrites(calls[blocked]!));
   const summary =
     needs > store.revision
-      ? `no request that had begun explains revision ${store.revision + 1}, which ${named(problem, blocked)} needs`
+      ? `no request that had started explains revision ${store.revision + 1}, which ${named(problem, blocked)} needs`
       : `${named(problem, blocked)} does not fit the keys and leases of revision ${store.revision}`;
   return finding(summary, store.revision);
 }

@@ -10,7 +10,7 @@ export const requestBatchEvents = {
   },
   'result-moved': {
     fields: { peer: 'node', from: 'number', to: 'number', refused: 'number' },
-    description: 'gave the result at the place `from` of a batch to the request at the place `to`',
+    description: 'gave the result at index `from` of a batch to the request at index `to`',
     shown: 'diagrams',
   },
 } satisfies EventLabels;

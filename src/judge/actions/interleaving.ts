@@ -97,7 +97,7 @@ function rowsOf(
     waitedFor === undefined || waitedFor.until === 'deadlock'
       ? ''
       : `, at the other's ${waitedFor.until}`;
-  const note = `goes on after ${durationText(endedNs - arrivedNs)}${until}`;
+  const note = `resumes after ${durationText(endedNs - arrivedNs)}${until}`;
   const again = { timeNs: endedNs, column, text: `${/\S*/.exec(text)![0]} …`, note };
   return [first, { ...again, ...outcomeOf(statement) }];
 }
