@@ -121,7 +121,7 @@ export const documents: readonly URL[] = [
     'workloads.md',
     'track-record.md',
     '../README.md',
-    'run-files.md',
+    'trace-files.md',
   ].map((name) => new URL(name, docs)),
   ...readdirSync(pages).map((name) => new URL(name, pages)),
 ];
