@@ -50,3 +50,31 @@ test.each([
 ])('a Kafka history has a %s if %s', async (type, _, steps) => {
   expect(await verdictOf('log', [...sent, ...steps.flat()])).toBe(`invalid (safety): ${type}`);
 });
+
+const resume = (offset: number) => [
+  '4 invoke assign {"keys":["7"]}',
+  `4 ok assign {"keys":["7"],"offsets":{"7":${offset}}}`,
+];
+const [pollBegins, pollEnds] = poll(1, 0, 1, 2) as [string, string];
+
+test.each([
+  ['the first record, before any poll', [resume(0), poll(1, 0)]],
+  ['the last record that was polled', [poll(1, 0, 1), resume(1)]],
+  ['the one after it', [poll(1, 0, 1), resume(2)]],
+  ['an earlier one', [poll(1, 0, 1, 2), resume(0)]],
+  ['what an open poll has committed', [[pollBegins], resume(2), [pollEnds]]],
+  ['what a poll without a response may have committed', [poll(1, 0), unanswered, resume(2)]],
+  ['a gap after the last record', [poll(1, 0, 1, 2), resume(9)]],
+])('a consumer may resume at %s', async (_, steps) => {
+  expect(await verdictOf('log', [...sent, ...steps.flat()])).toBe('valid');
+});
+
+test.each([
+  ['no client has polled', [resume(1), poll(1, 0, 1, 2)]],
+  ['polls have not reached it', [poll(1, 0), resume(2)]],
+  ['a poll loses its response only later', [poll(1, 0), resume(2), unanswered]],
+])('a consumer must not resume beyond a record if %s', async (_, steps) => {
+  expect(await verdictOf('log', [...sent, ...steps.flat()])).toBe(
+    'invalid (safety): offset-never-committed',
+  );
+});

@@ -18,6 +18,7 @@ import { disorderOf } from './order.ts';
 import { lostTail } from './lost-tail.ts';
 import { placesOf } from './places.ts';
 import { logsIn } from './records.ts';
+import { resumedTooFar } from './resumed.ts';
 
 /**
  * `consumersAlone`: every process reads each key by itself from the start, and continues from its
@@ -69,6 +70,7 @@ function judge(
       ]).values(),
     ),
   );
+  findings.push(...resumedTooFar(operations, byKey, meter));
   if (acknowledged.length === 0) return { findings, figures, vacuous: 'no send was acknowledged' };
   return polls.some(({ records }) => records.length > 0)
     ? { findings, figures }

@@ -110,7 +110,7 @@ function consumerAndProducer(session: MessageCalls): Performs {
             );
       const offsets = (response?.['offsets'] ?? {}) as Readonly<Record<string, number>>;
       positions = new Map(keys.map((key) => [key, Math.max(0, offsets[key] ?? 0)]));
-      return value;
+      return from === 'beginning' ? value : { keys, from, offsets: Object.fromEntries(positions) };
     },
     async poll({ value }, signal) {
       const polled = new Map(Array.from(positions.keys(), (key) => [key, [] as LogRecord[]]));
