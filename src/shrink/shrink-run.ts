@@ -49,7 +49,7 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
   if (failure === undefined)
     throw usageError(
       `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
-      'dsp test --until-fail repeats until a run is',
+      'dsp test --until-fail repeats the test until a run fails',
     );
   const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
   const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { simPlan } from '../run/plan.fixture.ts';
 import { testFile } from './test-file.ts';
@@ -23,4 +24,16 @@ test('under other runtimes than the simulator it runs as often as a candidate wa
   const text = testFile({ ...found, plan: { ...found.plan, runtime: 'process' } });
   expect(text).toContain(', repeats: 2 }');
   expect(text).toContain('Under --runtime process processes interleave as they will');
+});
+
+test('a violation fails the test, and a note does not', async () => {
+  const [, body = ''] = /async \(\) => \{([^]*)\}\);\n$/.exec(testFile(found)) ?? [];
+  const run = (kind: string): unknown =>
+    runInNewContext(`(async () => {${body}})()`, {
+      expect,
+      plan: found.plan,
+      replayPlan: async () => ({ findings: [{ kind }] }),
+    });
+  await expect(run('note')).resolves.toBeUndefined();
+  await expect(run('safety')).rejects.toThrow('to deeply equal []');
 });

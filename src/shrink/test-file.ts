@@ -47,7 +47,7 @@ const plan: Plan = ${planText(plan)};
 
 test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)}${repeats} }, async () => {
   const { findings } = await replayPlan(plan);
-  expect(findings).toEqual([]);
+  expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
 });
 `;
 }
