@@ -49,7 +49,7 @@ function suspectsIn(
   return race.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
 }
 
-const mayHaveWritten = ({ outcome, requests }: PerformedAction): boolean =>
+export const mayHaveWritten = ({ outcome, requests }: PerformedAction): boolean =>
   outcome !== 'fail' &&
   (requests.length === 0 || requests.some((request) => !/^(again.*: )?GET /.test(request)));
 

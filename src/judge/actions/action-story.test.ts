@@ -122,6 +122,19 @@ describe('without its calls', () => {
     ]);
   });
 
+  test('a broken invariant also counts the actions on its key that a fault cut off', () => {
+    const cutOff = (id: number, request = 'POST /deposits') =>
+      deposit(id, 'api-1', [10 * id, 10 * id + 5], [`${request} → 500`], 'info');
+    const pair = [own, deposit(18, 'api-2', [110, 120])];
+    const doubt = (...others: (typeof own)[]) =>
+      told('invariant-broken', [18, 17], [...pair, ...others])!.story![2];
+    expect(doubt(cutOff(20), cutOff(21))).toMatch(
+      /^dsp cannot tell .*: 2 other actions on key 3 have an unknown outcome, from deposit 20 on\./,
+    );
+    expect(doubt(cutOff(20))).toContain('deposit 20 on key 3 has an unknown outcome');
+    expect(doubt(cutOff(20, 'GET /deposits'))).toBeUndefined();
+  });
+
   describe('among many actions', () => {
     const ids = [17, 18, 19, 20, 21, 22, 23, 24];
     const all = ids.map((id, at) => deposit(id, 'api-1', [100 + 1000 * at, 112 + 1000 * at]));

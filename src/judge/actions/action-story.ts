@@ -27,6 +27,7 @@ import { type Outlook, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
+import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { workerSentence } from './worker-story.ts';
 
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
@@ -58,6 +59,8 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
         steps,
         (id) => nameOf(id, all),
       );
+    const doubt = unknownOutcomesSentence(finding, actions, all, input.history);
+    if (doubt !== undefined) story.push(doubt);
     return { ...finding, story, sequence: arranged(steps), ...present({ interleaving }) };
   };
 }
