@@ -6,7 +6,8 @@
  * would blame the system for not recovering. The operation is recorded like any other, so checkers
  * know what it has changed.
  */
-import { type DspError, rootCauseOf } from '../core/errors.ts';
+import { type DspError, environmentError, rootCauseOf } from '../core/errors.ts';
+import type { NodeId } from '../core/ids.ts';
 import { StartError } from '../core/start-error.ts';
 import type { Plan } from '../core/plan.ts';
 import type { Clients } from './clients.ts';
@@ -65,3 +66,18 @@ export function noClientWorks({ plan, clients: { failures } }: FirstOperation): 
     },
   );
 }
+
+export interface NodeExit {
+  readonly node: NodeId;
+  /** `exit code 1`. */
+  readonly how: string;
+  /** The line of its output that says why. */
+  readonly error: string | undefined;
+}
+
+/** The clients' errors are then only a consequence. */
+export const exitedBeforeLoad = ({ node, how, error }: NodeExit): DspError =>
+  environmentError(
+    `node ${node} exited before any operation succeeded: ${how}${error ? `, after logging "${error}"` : ''}`,
+    `see nodes/${node}/stderr.log in the run's folder`,
+  );

@@ -25,7 +25,7 @@ import { recordAssertions } from './assertion-marks.ts';
 import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
 import { type Clients, clientsOf } from './clients.ts';
 import { runFinalReads } from './last-reads.ts';
-import { isServed, noClientWorks } from './first-operation.ts';
+import { isServed, noClientWorks, exitedBeforeLoad, type NodeExit } from './first-operation.ts';
 import { finalGenerator, healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
 import { heldInTheEnd } from './held.ts';
 import { type Interpretation, type Interpreter, openInterpreter } from './interpreter.ts';
@@ -58,15 +58,17 @@ export async function runPhases(stage: Stage): Promise<void> {
   const run: Running = { ...stage, interpreter, clients, seen, trials, actions };
   stage.onStart(interpreter);
   interpreter.markPhase('set-up', setUpMark(cluster));
-  cluster.nodes.onUnexpectedExit((node, how, error) =>
-    interpreter.note(nodeExited, { node, how, ...(rulesOf(plan) >= 2 && present({ error })) }),
-  );
+  const exits: NodeExit[] = [];
+  cluster.nodes.onUnexpectedExit((node, how, error) => {
+    exits.push({ node, how, error });
+    interpreter.note(nodeExited, { node, how, ...(rulesOf(plan) >= 2 && present({ error })) });
+  });
   stage.ofUser?.errors.noteBy(interpreter);
   stage.host?.noteBy(interpreter);
   stage.program?.gate.noteBy(interpreter, cluster.clock, stage.originNs);
   using assertions = recordAssertions(cluster.assertions, interpreter, stage.loadWatch);
   if (neverSettled === undefined) {
-    await beforeLoad(run);
+    await beforeLoad(run, exits);
     if (actions?.hasProblem() !== true) await loadAndAfter(run);
   } else {
     if (stage.ofUser !== undefined)
@@ -83,7 +85,7 @@ export async function runPhases(stage: Stage): Promise<void> {
 }
 
 /** Throws the clients' errors if none of them succeeds: that is a mistake in the set-up. */
-async function beforeLoad(run: Running): Promise<void> {
+async function beforeLoad(run: Running, exits: readonly NodeExit[]): Promise<void> {
   const { plan, cast, cluster, actions, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isOwnSimulation = run.isVirtual && usesEnv(cast.system);
@@ -94,7 +96,7 @@ async function beforeLoad(run: Running): Promise<void> {
     : warmUp(run, cluster.clock, actions?.hasProblem));
   if (actions !== undefined && (await actions.afterWarmUp(works, run.clients.failures))) return;
   if (works || isOwnSimulation || signal.aborted) return;
-  const error = noClientWorks(run);
+  const error = exits[0] ? exitedBeforeLoad(exits[0]) : noClientWorks(run);
   throw (await cluster.explain?.(error)) ?? error;
 }
 

@@ -37,3 +37,16 @@ test('our own programs need neither advice, and a server none that failed for an
     hint: 'see n1/stderr.log',
   });
 });
+
+test('a missing package is not taken for an unknown host', () => {
+  const hintFor = (line: string) => diedAtStart(server, 'exit code 1', line).hint;
+  expect(hintFor("ModuleNotFoundError: No module named 'psycopg'")).toMatch(/install its packages/);
+  expect(hintFor("FileNotFoundError: 'settings.ini'")).toBe('see n1/stderr.log');
+  expect(hintFor('Error: getaddrinfo ENOTFOUND db')).toMatch(/^no node has this host name/);
+});
+
+test('a role that refuses connections is asked for its port', () => {
+  const role = { ...server, system: { ...namedPeers, plannedRoles: [] } };
+  const refused = new Error('the connection to api:5000 was refused');
+  expect(didNotAnswer(role, 5, refused).hint).toMatch(/`ports` of its role or Compose service/);
+});

@@ -24,14 +24,15 @@ export function diedAtStart(
   const quoted = errorLine === undefined ? '' : `, after logging "${errorLine}"`;
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
   // Some frameworks give the error to the program, which takes it for the news that it listens.
-  const advice = isAddress || how === 'exit code 0' ? listenHint : namesHint(start, errorLine);
+  const advice =
+    isAddress || how === 'exit code 0' ? inManual(listenHint) : lineHint(start, errorLine);
   return failed(start, 'exited', `exited during startup: ${how}${quoted}`, advice);
 }
 
 export const jobFailed = (job: FailedStart, how: string, errorLine: string | undefined): DspError =>
   environmentError(
     `job ${job.node} failed with ${how}${errorLine === undefined ? '' : `: ${errorLine}`}`,
-    [namesHint(job, errorLine), `see ${job.folder}/stderr.log`].filter(Boolean).join('; '),
+    [lineHint(job, errorLine), `see ${job.folder}/stderr.log`].filter(Boolean).join('; '),
   );
 
 export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): DspError =>
@@ -42,12 +43,21 @@ export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): D
 
 /** As Node.js, libpq, glibc, Go, Java and MySQL's client report it. */
 const unknownHost =
-  /ENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
+  /\bENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
 
 export const isUnknownHost = (line: string): boolean => unknownHost.test(line);
 
-function namesHint({ system }: FailedStart, errorLine = ''): string | undefined {
-  if (!isUnknownHost(errorLine)) return undefined;
+/** As Python, Node.js and Ruby report it. */
+const missingPackage =
+  /ModuleNotFoundError|No module named|Cannot find (module|package)|cannot load such file/;
+
+function lineHint(start: FailedStart, errorLine = ''): string | undefined {
+  if (missingPackage.test(errorLine))
+    return 'outside containers dsp builds and installs nothing: install its packages, or activate its virtual environment';
+  return isUnknownHost(errorLine) ? inManual(namesHint(start)) : undefined;
+}
+
+function namesHint({ system }: FailedStart): string {
   if (system.plannedRoles === undefined)
     return 'no node has this host name: give the system roles, one of them with this name';
   const names = Object.entries(system.roles).flatMap(([name, { ports, aliases = [] }]) =>
@@ -65,7 +75,8 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
       `${cause}: ready or status threw this for node ${start.node} until ${timeoutMs} ms after its start`,
       `thrown at ${origin}`,
     );
-  const advice = silenceHint(cause);
+  const isWrongPort = start.system.plannedRoles !== undefined && /refused/i.test(cause);
+  const advice = isWrongPort ? portHint : inManual(silenceHint(cause));
   return failed(
     start,
     'not-ready',
@@ -84,7 +95,11 @@ function silenceHint(cause: string): string {
 const probeHint = "set probe to the port's protocol, such as probe: 'tls' if it uses TLS";
 const listenHint =
   'it must listen on the address that it is given, listenHost, at the ports of its system';
+const portHint =
+  'check that it listens at this port, which comes from `ports` of its role or Compose service, and on 0.0.0.0 or listenHost (docs/roles.md)';
 const statusHint = 'check `ready`, `status` and `clientProbe` in the system definition';
+
+const inManual = (advice: string): string => `${advice} (docs/your-own-system.md)`;
 
 /**
  * Only servers need the advice: dsp's own programs listen at the address in their configuration.
@@ -97,7 +112,7 @@ function failed(
 ): DspError {
   const hint =
     advice !== undefined && !usesEnv(system)
-      ? `${advice} (docs/your-own-system.md); see also ${folder}/stderr.log`
+      ? `${advice}; see also ${folder}/stderr.log`
       : `see ${folder}/stderr.log`;
   return new StartError({ kind, node }, `node ${node} ${what}`, { hint });
 }

@@ -48,6 +48,7 @@ export function stdioCluster(
   spec: ClusterSpec,
   settings: StdioSettings,
   options: NetworkOptions,
+  exitHint?: () => string | undefined,
 ): StdioCluster {
   const network = new MessageNetwork(spec, settings, options);
   const lost = new AbortController();
@@ -104,7 +105,8 @@ export function stdioCluster(
       lost: lost.signal,
       messageCounts: () => network.counts,
       connect: async ({ node }) => messageClient(network, node, fail),
-      explain: async (error) => (lost.signal.reason as unknown) ?? explained(error, starts, spec),
+      explain: async (error) =>
+        (lost.signal.reason as unknown) ?? explained(error, starts, spec, exitHint),
     },
     [Symbol.dispose]: () => network[Symbol.dispose](),
   };
@@ -156,7 +158,12 @@ const refusal = (node: NodeId, request: Body, response: Body): DspError =>
   );
 
 /** Replaces advice about ports, which these nodes do not have. */
-function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: ClusterSpec): unknown {
+function explained(
+  error: unknown,
+  starts: ReadonlyMap<NodeId, Start>,
+  spec: ClusterSpec,
+  exitHint?: () => string | undefined,
+): unknown {
   if (!(error instanceof StartError)) return error;
   const { failure } = error;
   const flush = 'end each message with a line break, and flush stdout';
@@ -169,7 +176,7 @@ function explained(error: unknown, starts: ReadonlyMap<NodeId, Start>, spec: Clu
   if (kind === 'exited')
     return environmentError(
       error.message,
-      `a node must read stdin for as long as it is open; ${logs}`,
+      `${exitHint?.() ?? 'a node must read stdin for as long as it is open'}; ${logs}`,
     );
   const { type } = awaited;
   const { line } = messageOf('c1', node, { ...awaited, msg_id: 1 });

@@ -17,7 +17,7 @@ import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
 import { stdioCluster, type StdioCluster, stdioSettingsOf } from './cluster.ts';
 import { deliveryOf } from './deliveries.ts';
 import { echoLog } from './echo-log.ts';
-import { dataVariable, executableOf } from './program.ts';
+import { dataVariable, executableOf, interpreterHint } from './program.ts';
 
 type OnDelivery = ((delivery: Delivery) => void) | undefined;
 
@@ -48,12 +48,17 @@ function openBackend(
       echoLog(join(nodeFolder(runFolder, node), 'stderr.log'), (line) => echo(`${node}: ${line}`)),
     );
   const cluster = resources.use(
-    stdioCluster(spec, settings, {
-      clock: hostClock,
-      jitterMs: 0,
-      onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
-      echo,
-    }),
+    stdioCluster(
+      spec,
+      settings,
+      {
+        clock: hostClock,
+        jitterMs: 0,
+        onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
+        echo,
+      },
+      () => interpreterHint(command[0]!),
+    ),
   );
   return {
     launch: async (node) => launch(spec, node, command, cluster, supervisor),

@@ -28,6 +28,14 @@ export function executableOf([program = '', ...words]: readonly string[]): reado
   }
 }
 
+/** Advice for a text file without `#!`, which the kernel leaves to `sh`. */
+export function interpreterHint(path: string): string | undefined {
+  const start = startOf(path);
+  return start.startsWith('#!') || start.includes('\0')
+    ? undefined
+    : `${basename(path)} has no #! line, so it ran as a shell script: begin it with one, such as #!/usr/bin/env python3`;
+}
+
 /** The command as a call of `node`; undefined if its program is not for Node.js. */
 export function asNodeCall([program = '', ...words]: readonly string[]):
   | readonly string[]
@@ -36,7 +44,7 @@ export function asNodeCall([program = '', ...words]: readonly string[]):
     return ['node', 'tsx', 'npm', 'npx'].includes(basename(program))
       ? [program, ...words]
       : undefined;
-  if (/\.[cm]?[jt]s$/.test(program) || /^#!.*\bnode\b/.test(firstLineOf(program)))
+  if (/\.[cm]?[jt]s$/.test(program) || /^#!.*\bnode\b/.test(startOf(program)))
     return ['node', resolve(program), ...words];
   return basename(program) === 'node' && words.length > 0 ? [program, ...words] : undefined;
 }
@@ -44,10 +52,10 @@ export function asNodeCall([program = '', ...words]: readonly string[]):
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-function firstLineOf(path: string): string {
+function startOf(path: string): string {
   const [file, buffer] = [openSync(path, 'r'), Buffer.alloc(200)];
   try {
-    return buffer.toString('utf8', 0, readSync(file, buffer)).split('\n', 1)[0]!;
+    return buffer.toString('utf8', 0, readSync(file, buffer));
   } finally {
     closeSync(file);
   }
