@@ -17,6 +17,7 @@ import { share } from './claims/shown.ts';
 import { BudgetEnded, type Meter, meterOf } from './meter.ts';
 import { elementsOf, readsOf } from './set/elements.ts';
 import { fatesOf } from './set/fates.ts';
+import { finalRoundOf } from './set/final-round.ts';
 import type { NamedChecker } from './spec.ts';
 
 /** `okShareMin`: from 0 to 1. `stable`: the operations are a set's, and its latencies are shown. */
@@ -71,12 +72,9 @@ const messageFigures = 'message-figures';
 
 function stableLatency(operations: readonly Operation[], ending: Ending, meter: Meter) {
   try {
-    const fates = fatesOf(
-      elementsOf(operations),
-      readsOf(operations, ending),
-      { reads: [], toleratedMs: 0 },
-      meter,
-    );
+    const reads = readsOf(operations, ending);
+    const final = { reads: finalRoundOf(operations, reads, ending).reads, toleratedMs: 0 };
+    const fates = fatesOf(elementsOf(operations), reads, final, meter);
     const ms = fates
       .flatMap(({ kind, staleMs }) => (kind === 'stable' ? [staleMs] : []))
       .toSorted((a, b) => a - b);

@@ -51,7 +51,10 @@ const messageNemesis = (family: string, fault: MessageFault, does: string): Neme
     const measure = async (): Promise<FaultEffect> =>
       messages.count(fault) > before
         ? { hit: true }
-        : { hit: false, why: 'the nodes sent each other few messages or none' };
+        : {
+            hit: false,
+            why: 'the nodes sent each other few messages or none, and those of services are never hit',
+          };
     return { outcome: 'installed', evidence, measure };
   },
   async heal({ links }) {

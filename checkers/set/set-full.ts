@@ -18,7 +18,7 @@ import { aNumber, type GivenOptions, readOptions, yesOrNo } from '../claims/opti
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { type Elements, elementsOf, readsOf, strangersIn } from './elements.ts';
+import { type Elements, elementsOf, readsOf, type SetRead, strangersIn } from './elements.ts';
 import { type Fate, fatesOf } from './fates.ts';
 import { finalRoundOf } from './final-round.ts';
 
@@ -99,7 +99,9 @@ function judge(
   return {
     findings: [
       ...lost.map((fate) =>
-        fate.kind === 'lost' ? lostFinding(fate, rivals.get(fate)) : partialFinding(fate),
+        fate.kind === 'lost'
+          ? lostFinding(fate, rivals.get(fate))
+          : partialFinding(fate, round.reads),
       ),
       ...tooStale.map(staleFinding),
       ...strangersIn(reads, elements),
@@ -171,12 +173,15 @@ const lostFinding = (
       : `It was last in a read of ${whoAndWhen(lastSeen)}, and gone for ${whoAndWhen(firstMissed!)}.`,
   );
 
-const partialFinding = ({ element, known, late }: Fate): Finding =>
-  violation(
+function partialFinding({ element, known, late }: Fate, final: readonly SetRead[]): Finding {
+  const finding = violation(
     'lost-element',
     `element ${describeAtom(element)}, ${provedBy(known!)}, is missing from the final read of client ${late!.process}`,
     [late!, known!],
   );
+  const having = final.filter(({ elements }) => elements.has(element)).length;
+  return withStory(finding, `It is in ${having} of the ${final.length} final reads.`);
+}
 
 const staleFinding = ({ element, known, late, staleMs }: Fate): Finding =>
   violation(

@@ -12,9 +12,11 @@ export function findRun(wanted: string, outFolder: string): string {
   const fitting = runs.filter((run) => basename(run).endsWith(`-${wanted}`));
   const found = fitting.at(-1) ?? runs.findLast((run) => run.includes(wanted, outFolder.length));
   if (found !== undefined) return found;
+  const hasCampaigns = existsSync(join(outFolder, 'campaigns'));
   throw usageError(
     `unknown run ${wanted}: neither a run's folder nor part of a run's name in ${outFolder}`,
-    runs.length === 0 ? `${outFolder} has no runs yet` : `the newest is ${runs.at(-1)}`,
+    (runs.length === 0 ? `${outFolder} has no runs yet` : `the newest is ${runs.at(-1)}`) +
+      (hasCampaigns ? '; name a run of a campaign by its folder' : ''),
   );
 }
 

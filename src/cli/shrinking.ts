@@ -65,7 +65,7 @@ export async function shrinkRecorded(
   }
 }
 
-const onFirst = 'interrupted: writing the smallest run so far; once more to stop at once';
+const onFirst = 'interrupted: writing the smallest run so far; press Ctrl-C again to abort';
 const onSecond = 'stopping at once';
 
 /**

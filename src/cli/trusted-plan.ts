@@ -11,6 +11,7 @@ import type { Plan } from '../core/plan.ts';
 import { quoted } from '../core/shell-quoting.ts';
 import { toxiproxyChoices } from '../links/server-program.ts';
 import { isBuiltIn } from '../run/definitions.ts';
+import { say } from './output.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { typedSettings } from './setting-flags.ts';
 
@@ -47,6 +48,9 @@ function withProgram(plan: Plan, bin: string | undefined): Plan {
   if (plan.system !== 'maelstrom' || (bin === undefined && plan.options['bin'] === undefined))
     return plan;
   if (bin === undefined) throw refusal('starts the program', 'bin', plan.options['bin']!);
+  const recorded = plan.options['bin'];
+  if (recorded !== undefined && recorded.replace(/^\.\//, '') !== bin.replace(/^\.\//, ''))
+    say(`note: the run was recorded with --bin ${quoted(recorded)}, not ${quoted(bin)}`);
   return { ...plan, options: { ...plan.options, bin } };
 }
 

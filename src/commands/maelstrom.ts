@@ -47,8 +47,9 @@ const ownFlags = {
   'until-fail': Flags.boolean({ ...ofDsp, summary: 'repeat until a run is not valid' }),
   'check-determinism': Flags.boolean({
     ...ofDsp,
-    summary: 'make a simulated run twice, and compare',
+    summary: 'run a simulation twice, and compare',
   }),
+  'no-shrink': Flags.boolean({ ...ofDsp, summary: 'do not shrink a simulated run that failed' }),
   'dry-run': Flags.boolean({ ...ofDsp, summary: 'print the plan and start nothing' }),
   json: Flags.boolean({ ...ofDsp, summary: 'print the verdict file' }),
   quiet: Flags.boolean({ ...ofDsp, char: 'q', summary: 'no progress' }),
@@ -70,7 +71,7 @@ export class Maelstrom extends DspCommand {
       required: true,
       ignoreStdin: true,
       options: ['test', 'campaign', 'serve'],
-      description: 'one run, or many',
+      description: 'one run, or many; serve only says where the reports are',
     }),
   };
   static override flags = {
@@ -80,8 +81,8 @@ export class Maelstrom extends DspCommand {
       options: workloads,
       summary: `what clients do: ${workloads.join(', ')}`,
     }),
-    bin: value('./node', "the node's program"),
-    'node-count': value('5', 'how many nodes, named from n0 on [n1 to n5]'),
+    bin: value('./node', "the node's program, or a command such as 'python3 node.py'"),
+    'node-count': value('5', 'how many nodes: n0, n1, …; without it there are n1 to n5'),
     nodes: value('n1,n2,n3', 'the names of the nodes, instead of a count'),
     'time-limit': value('20', 'seconds of load [60]'),
     rate: value('10', 'operations per second of all clients together [5]'),

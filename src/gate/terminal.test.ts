@@ -66,6 +66,10 @@ describe('the last lines of a run', () => {
     expect(closing({ ...run, plan: { ...run.plan, nemeses: [] } })).toContain(
       '  faults     none were injected: choose --nemesis\n',
     );
+    const invalid = judgedRun({ verdict: 'invalid', kind: 'safety' });
+    expect(closing({ ...invalid, plan: { ...run.plan, nemeses: [] } })).toContain(
+      '  faults     none were injected\n',
+    );
   });
 
   test('an error says what to do about it', () => {

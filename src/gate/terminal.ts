@@ -76,8 +76,14 @@ function openingLines(
     ...rest,
     ...failureLines(verdict, paint),
     ...sentences.flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
-    ...(plan.nemeses.length === 0
-      ? [field('faults', `${noneText(sentences)}: choose --nemesis`, paint)]
+    ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
+      ? [
+          field(
+            'faults',
+            `${noneText(sentences)}${verdict.verdict === 'invalid' ? '' : ': choose --nemesis'}`,
+            paint,
+          ),
+        ]
       : []),
   ];
 }

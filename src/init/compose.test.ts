@@ -40,6 +40,7 @@ test('the members of a cluster are the system, and a helper before them is a job
   expect(text).toContain("compose: 'compose.yml',");
   expect(text).toContain("clients: 'store',\n  offers: ");
   expect(text).toContain("runtime: 'docker',");
+  expect(rows).toContainEqual(expect.stringMatching(/^runtime \| docker \| for prepare, store; /));
 });
 
 test('a server that the Compose file lacks is added as a role', () => {

@@ -65,11 +65,21 @@ export function composeRows(
     ...(addsServer ? [['role', `${clients} (2 nodes)`, findings.command?.from ?? 'FILL IN']] : []),
     ...(tools.length > 0 ? [['excluded', tools.join(', '), 'no service depends on it']] : []),
     ['clients', clients, 'the role that clients connect to'],
+    ...(system.needsContainers ? [runtimeRow(roles)] : []),
     ...(system.isService ? actionRows(surveyed) : []),
     ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
     ...(system.isService ? serviceSteps(surveyed) : composeClusterSteps),
   ];
 }
+
+const runtimeRow = (roles: ComposeSystem['compose']['roles']): Row => [
+  'runtime',
+  'docker',
+  `for ${roles
+    .filter(({ runsOnHost }) => !runsOnHost)
+    .map(({ name }) => name)
+    .join(', ')}; docs/compose.md says how to run without it`,
+];
 
 const composeClusterSteps: readonly Row[] = [
   ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],

@@ -44,7 +44,7 @@ const statusLines = `  // FILL IN: who leads, as this node sees it, by the name 
 `;
 
 export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
-  // FILL IN: how a client asks, and where a response has the value. A put that throws counts as
+  // FILL IN: a client's requests, and where the value is in a response. A put that throws counts as
   // "may have happened"; where it has definitely not, throw a SessionError of dsp-harness.
   connect({ host, port }) {
     const ask = async (path: string, body: object, signal: AbortSignal): Promise<unknown> => {

@@ -112,7 +112,8 @@ function onceExample(actions: readonly Action[]): string {
 
 const checkLines = (once: string): string[] => [
   `  ${fillIn('`once`, `invariants`, or both. While both are empty, no run is valid')}`,
-  '  // For an action: the `id`s that took effect, with repeats. `nodes.NAME.url` leads to a database.',
+  '  // For an action: the `id`s that took effect, with repeats. To query a database, connect to',
+  '  // `nodes.NAME.url` with your driver: docs/actions.md has a function `sql` to copy.',
   '  once: {',
   `    // ${once}`,
   '  },',

@@ -45,7 +45,7 @@ describe('what is written', () => {
       'FILL IN: how a',
       'FILL IN: where clients',
       'FILL IN: who leads',
-      'FILL IN: how a',
+      'FILL IN: a client',
     ]);
     expect(text).toContain("system: 'my-server'");
   });

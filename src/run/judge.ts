@@ -3,6 +3,7 @@
  * cluster, and the same folder always gives the same verdict, except for checks that a budget cut
  * short.
  */
+import { binFlagOf } from '../core/bin-flag.ts';
 import type { Plan } from '../core/plan.ts';
 import { present } from '../core/present.ts';
 import { type Judge, openJudge } from '../judge/judge.ts';
@@ -49,7 +50,7 @@ export async function judgeRun(
   const checkSeconds = (performance.now() - started) / 1000;
   return {
     ...verdictFrom(plan, outline ?? history, results, checkSeconds, error),
-    ...(canRepeatByFlags(plan) ? {} : { replay: replayFolderCommand(folder) }),
+    ...(canRepeatByFlags(plan) ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
     recheck: recheckCommand(folder),
   };
 }

@@ -51,6 +51,7 @@ describe('in the simulator', () => {
     ['g-counter', '--node-count 3 --nemesis duplicate-message', 'buggy', 'counter-too-high'],
     ['pn-counter', '--node-count 3 --rate 20 --nemesis partition', 'buggy', /^counter-too/],
     ['kafka', '--node-count 2 --concurrency 2n --rate 50', 'buggy', /record|offset/],
+    ['kafka', '--node-count 1 --concurrency 2n --rate 50', 'ahead', 'offset-never-committed'],
     ['lin-kv', '--node-count 3 --concurrency 2n --rate 20', 'buggy', 'not-linearizable'],
     ['txn-list-append', '--node-count 2 --rate 50 --latency 5', 'buggy', /./],
     [
@@ -100,13 +101,23 @@ describe('in the simulator', () => {
     expect(figures!['stableMsMax']).toBeLessThanOrEqual(201);
   });
 
+  test('a broadcast that never reaches all nodes has no stable latency', async () => {
+    const flags = '--runtime sim --time-limit 20 --nemesis partition --option sim.conditions=calm';
+    const { checks, findings } = await verdictOf('broadcast', flags, 'buggy');
+    expect(findings[0]!.story).toContainEqual(
+      expect.stringMatching(/in [1-4] of the 5 final reads/),
+    );
+    const { figures } = checks.find(({ checker }) => checker === 'messages')!;
+    expect(figures!['stableMsMax']).toBeLessThan(1000);
+  });
+
   test("the manual's node fails, replays only if it is named, shrinks, and passes once fixed", async () => {
     const page = readFileSync(join(import.meta.dirname, '../../docs/maelstrom.md'), 'utf8');
     const [, program = ''] = /```js\n([^]*?)```/.exec(page) ?? [];
     const bin = join(folder, 'broadcast.js');
     const flags = `-w broadcast --bin ${bin} --time-limit 20 --rate 10 --nemesis partition --runtime sim`;
     writeFileSync(bin, program);
-    expect((await maelstrom(`${flags} --check-determinism`)).stdout).toMatch(
+    expect((await maelstrom(`${flags} --check-determinism --no-shrink`)).stdout).toMatch(
       /^invalid[^]*byte for byte/,
     );
     expect(readFileSync(join(folder, 'latest/report.html'), 'utf8')).toMatch(
@@ -118,9 +129,12 @@ describe('in the simulator', () => {
       stderr: expect.stringContaining(`--bin ${bin}`),
     });
     expect((await dsp(`replay latest --out ${folder} --bin ${bin}`)).exitCode).toBe(1);
-    expect((await dsp(`shrink latest --out ${folder} --bin ${bin}`)).stdout).toMatch(
-      /\b\d operations?\b/,
-    );
+    const shrunk = await dsp(`shrink latest --out ${folder} --bin ${bin}`);
+    expect(shrunk.stdout).toMatch(/\b\d operations?\b/);
+    const [, repeat = ''] = /repeat +npx dsp (.*)/.exec(shrunk.stdout) ?? [];
+    expect((await dsp(`${repeat} --out ${folder}`)).exitCode).toBe(1);
+    const other = await dsp(`${repeat.replace(bin, beginner)} --out ${folder}`);
+    expect(other.stderr).toContain(`the run was recorded with --bin ${bin}, not ${beginner}`);
     writeFileSync(bin, program.replace('// setInterval', 'setInterval'));
     const { stdout, exitCode } = await maelstrom(`${flags} --seeds 4`, '', 'campaign');
     expect(exitCode, stdout).toBe(0);
@@ -168,9 +182,17 @@ describe('as processes', () => {
       /n0 did not respond to \{.*"type":"init".*\} within 10 s: expected init_ok[^]*flush/,
     ],
     ['ends', /n0 exited during startup: exit code 0\s+a node must read stdin/],
+    ['crash-at-once', /n0 exited before any operation succeeded: .*TypeError: not serializable/],
   ])('the mistake "%s" gets a sentence and no verdict', async (mistake, sentence) => {
     const { exitCode, stderr } = await maelstrom(`${echo} --bin ${beginner}`, mistake);
     expect(stderr).toMatch(sentence);
+    expect(exitCode).toBe(69);
+  });
+
+  test('a script without #! is named as such', async () => {
+    writeFileSync(join(folder, 'node.py'), 'print("a")\n', { mode: 0o755 });
+    const { exitCode, stderr } = await maelstrom(`${echo} --bin ${folder}/node.py`);
+    expect(stderr).toContain('node.py has no #! line');
     expect(exitCode).toBe(69);
   });
 
