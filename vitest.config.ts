@@ -12,6 +12,9 @@ process.env['NODE_COMPILE_CACHE'] ??= join(tmpdir(), 'node-compile-cache');
  */
 const alone = ['test/e2e/{clean,docker-host,kills,overloaded-host}.test.ts'];
 
+/** `npm run test:long` sets a size, and so does anyone who wants to run one of the long files. */
+const hasSize = process.env['DSP_TEST_SIZE'] !== undefined;
+
 const setupFiles = ['test/support/seeded.ts'];
 
 const endToEnd = {
@@ -41,7 +44,7 @@ export default defineConfig({
           name: 'unit',
           setupFiles,
           include: ['{src,nodes,workloads,checkers,nemeses}/**/*.test.ts', 'test/*.test.ts'],
-          exclude: ['**/*.slow.test.ts'],
+          exclude: ['**/*.slow.test.ts', ...(hasSize ? [] : ['**/*.long.test.ts'])],
           testTimeout: 240_000,
           hookTimeout: 240_000,
           // A fresh process for each file would take longer than most files: a test leaves its
