@@ -1,11 +1,18 @@
-/** Type-checks the TypeScript blocks of pages in one program, which has the built package. */
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+/** Type-checks the TypeScript blocks of pages in one program, which has the packed package. */
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { type CodeBlock, codeBlocksOf, type Page, root } from '../../scripts/reference/pages.ts';
 import { fileNameOf, headerLines, partsOf, type Source } from './block-sources.ts';
-import { builtPackage } from './built.ts';
 
 interface File extends Source {
   readonly name: string;
@@ -71,6 +78,7 @@ async function compile(files: readonly File[]): Promise<Diagnostics> {
   try {
     const project = join(folder, 'project');
     writeProject(project, files);
+    await unpackPackage(join(project, 'node_modules/dsp-harness'));
     const tsc = join(root, 'node_modules/typescript/bin/tsc');
     const { all } = await execa(process.execPath, [tsc, '--pretty', 'false'], {
       cwd: project,
@@ -94,10 +102,17 @@ async function compile(files: readonly File[]): Promise<Diagnostics> {
 
 const canary = { name: 'canary.ts', text: `export const wrong: number = '';`, isFallback: false };
 
-/** The package is installed in the project, and the checkout's other packages above it. */
+async function unpackPackage(folder: string): Promise<void> {
+  mkdirSync(folder);
+  // The set-up of these tests has built `dist/`, and other tests are using it.
+  const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
+  await execa('npm', pack, { cwd: root });
+  await execa('tar', ['-xzf', readdirSync(folder)[0]!, '--strip-components=1'], { cwd: folder });
+}
+
+/** The checkout's other packages are above the project. */
 function writeProject(project: string, files: readonly File[]): void {
   mkdirSync(join(project, 'node_modules'), { recursive: true });
-  symlinkSync(builtPackage, join(project, 'node_modules/dsp-harness'));
   symlinkSync(join(root, 'node_modules'), join(project, '../node_modules'));
   const config = {
     extends: join(root, 'tsconfig.json'),
