@@ -23,7 +23,8 @@ import { scaled } from '../support/size.ts';
 
 type Options = Readonly<Record<string, string>>;
 
-const systems = Object.values<System>(builtIn.systems);
+/** `maelstrom` runs the user's program, so it has no promises to keep. */
+const systems = Object.values<System>(builtIn.systems).filter(({ stdio }) => stdio === undefined);
 /** Of so many pairs of a workload and a set of options one is tried. */
 const pairsForEachTried = Math.max(1, Math.round(20 / scaled(1)));
 
