@@ -50,6 +50,7 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
         const sequel = seen.endsLoad ? '; ending the load' : seen.isExcused ? '; excused' : '';
         view.note(`violation after ${Math.round(seen.seconds)} s: ${seen.summary}${sequel}`);
       },
+      onWarning: (line) => view.note(line),
       onFolder: (folder) => options.verbose && view.note(folder),
       signal: interruption.graceful,
       stopNow: interruption.now,

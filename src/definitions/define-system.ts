@@ -43,6 +43,11 @@ export interface SystemDefinition<
   readonly failpoints?: boolean;
   /** What it promises while nothing disturbs it [not judged]. */
   readonly calm?: CalmDefinition;
+  /**
+   * Addresses outside the cluster that its nodes may use, and so change: `'localhost:5432'`,
+   * `'sandbox.example.com:443'`, or the path of a Unix socket [none].
+   */
+  readonly outside?: readonly string[];
   /** The fewest nodes it runs with [1]. */
   readonly nodesMin?: number;
   /**

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { callNames } from '../../workloads/registry.ts';
 import { usageError } from '../core/errors.ts';
+import { parseOutside } from '../core/outside.ts';
 import { nodeCommandNames } from '../core/seams/external.ts';
 import { isStopSignal, stopSignals } from '../core/stop-signal.ts';
 import { probesByName, type ProbeName } from '../links/probes-by-name.ts';
@@ -127,6 +128,10 @@ const system = {
   ).optional(),
   failpoints: is('true or false', (value) => typeof value === 'boolean').optional(),
   calm: calmSchema,
+  outside: is(
+    "a list of addresses with ports, or paths of sockets: ['localhost:5432']",
+    (value) => Array.isArray(value) && value.every((each) => isText(each) && parseOutside(each)),
+  ).optional(),
   nodesMin: is('a whole number from 1 to 100', isNodeCount).optional(),
   stallSecondsMax: is(
     'a number of seconds above 0',

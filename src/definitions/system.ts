@@ -1,6 +1,7 @@
 /** Converts a checked definition of a user's system into a system of the harness. */
 import { descriptionOf } from '../core/described.ts';
 import { environmentError, harnessError, usageError } from '../core/errors.ts';
+import { parseOutside } from '../core/outside.ts';
 import { present } from '../core/present.ts';
 import { programIn } from '../core/seams/client-program.ts';
 import type { RoleNode, Program, Role } from '../core/seams/role.ts';
@@ -27,6 +28,7 @@ export function systemFrom(
   folder = '.',
 ): System {
   const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
+  const outside = definition.outside?.map((address) => parseOutside(address)!);
   const program = programIn(Reflect.get(definition, 'connect'));
   return {
     name,
@@ -36,7 +38,7 @@ export function systemFrom(
     bugs: [],
     patterns: [],
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied, variedWorkloads, valueBytesMax, failpoints }),
+    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
     ...calmFrom(definition.calm),
     ...rolesFrom(place, definition, surroundings, folder),
     sessions: { followLeader: true, pooled: true },

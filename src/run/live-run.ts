@@ -38,6 +38,7 @@ export interface LiveRun {
   readonly record: (entry: Entry) => void;
   /** Writes one line to the run's log. */
   readonly say: (line: string) => void;
+  readonly warn?: ClusterSpec['warn'];
   /** See `Stage`. */
   readonly loadWatch?: Stage['loadWatch'];
   readonly program?: Stage['program'];
@@ -83,6 +84,7 @@ export async function liveRun(
     keepDisks,
     coverage,
     needs,
+    warn: rest.warn,
     ...timeouts,
   };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);

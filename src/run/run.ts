@@ -49,6 +49,8 @@ export interface RunOptions extends LoadWatchOptions {
   readonly onProgress?: (snapshot: RunSnapshot) => void;
   /** Called with the run's folder as soon as it exists. */
   readonly onFolder?: (folder: string) => void;
+  /** Called with a line that the user must see at once. */
+  readonly onWarning?: (line: string) => void;
   /** Aborts to heal, judge the recorded history, and end. */
   readonly signal: AbortSignal;
   /** Aborts to end at once, without a verdict. */
@@ -157,6 +159,10 @@ async function liveOnce(
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
     say,
+    warn(line) {
+      say(line);
+      options.onWarning?.(line);
+    },
     program,
     loadWatch,
     onStart: (interpreter, cluster) => watch.follow(interpreter, cluster),

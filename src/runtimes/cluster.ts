@@ -17,6 +17,8 @@ type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof 
 export interface Backend<Started extends Cluster = Cluster> {
   readonly launch: Launch;
   readonly health: HealthChecks;
+  /** Whether TCP connections of nodes reach only the cluster and `System.outside`. */
+  readonly isolated?: boolean;
   /** Removes everything from the disk of a dead node, unless `disks` does. */
   readonly emptyDisk: DiskInjector['emptyDisk'];
   /**

@@ -51,6 +51,8 @@ export interface ClusterSpec {
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
   readonly keepDisks: boolean;
+  /** Writes a line to the terminal and to the run's log. */
+  readonly warn?: ((line: string) => void) | undefined;
   /** Present if the system has external roles. */
   readonly ledger?: FaultLedger;
 }

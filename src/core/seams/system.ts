@@ -6,6 +6,7 @@
 import type { CalmBounds } from '../calm.ts';
 import type { ClientProgram } from './client-program.ts';
 import type { NodeId } from '../ids.ts';
+import type { OutsideAddress } from '../outside.ts';
 import type { Plan } from '../plan.ts';
 import type { PlannedRole } from '../topology.ts';
 import type { Capability } from './capability.ts';
@@ -147,6 +148,8 @@ export interface System<Opened extends Session = Session> {
   checkOptions?(options: Readonly<Record<string, string>>, nodes: number): unknown;
   /** By name. A system that declares none has one, `soleRole`. */
   readonly roles: Readonly<Record<string, Role>>;
+  /** What its nodes may use outside the cluster. */
+  readonly outside?: readonly OutsideAddress[];
   /** What a plan records of the roles; absent for a system that declares none. */
   readonly plannedRoles?: readonly PlannedRole[];
   /** Lines for the user about parts of its definition that have no effect in this runtime. */

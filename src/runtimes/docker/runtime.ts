@@ -121,6 +121,7 @@ async function openBackend(
       clocks?.started(node, await pidOf(containers.all.get(node)!));
       return started;
     },
+    isolated: choice === 'own',
     health: atTheirAddresses(spec),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
     clocks: clocks ?? host?.clocks,

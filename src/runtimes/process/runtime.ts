@@ -119,6 +119,7 @@ async function openBackend(
       clocks?.started(node, started.pid);
       return started;
     },
+    isolated: network !== undefined,
     health: atTheirAddresses(spec),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
     clocks: clocks ?? host?.clocks,
