@@ -6,13 +6,11 @@
  * environment also gives a verdict file. Its verdict is `error`, unless the recorded part of the
  * history has a safety violation, which nothing may hide.
  */
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { firstFailure, harnessError, messageOf } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
 import { openJudge } from '../judge/judge.ts';
-import { NeedsUsualNetwork } from '../runtimes/network/namespaces/needs-usual-network.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import type { Delivery } from '../runtimes/sim/network/medium.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
@@ -110,30 +108,8 @@ interface Hooks {
   readonly onSettle: () => void;
 }
 
-/**
- * Servers with networks of their own may start there and then do nothing for their clients, because
- * they need something outside. Then the run begins again in the usual network.
- */
-async function live(
-  plan: Plan,
-  folder: string,
-  options: RunOptions,
-  log: RunLog,
-  hooks: Hooks,
-): Promise<void> {
-  try {
-    await liveOnce(plan, folder, options, log, hooks);
-  } catch (error) {
-    if (!(error instanceof NeedsUsualNetwork) || plan.network !== undefined) throw error;
-    log.say(`restarts in the usual network, because ${error.why}: ${error.message}`);
-    for (const name of [runFiles.history, runFiles.nodes, runFiles.clients])
-      rmSync(join(folder, name), { recursive: true, force: true });
-    await liveOnce({ ...plan, network: 'host' }, folder, options, log, hooks);
-  }
-}
-
 /** The part of the run that needs its cluster; the history is written as it happens. */
-async function liveOnce(
+async function live(
   plan: Plan,
   folder: string,
   options: RunOptions,

@@ -1,10 +1,9 @@
 /** Servers that know nothing of dsp, each with a network of its own. */
 import { once } from 'node:events';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/ids.ts';
@@ -13,9 +12,8 @@ import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import { linksOpen } from '../../src/run/open-links.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
-import { readHistory } from '../../src/store/read-history.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
-import { dsp, freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
+import { freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
 import { askServer, namedPeers, type PeerView } from '../support/named-peers.ts';
 import { hasNetworks } from '../support/networks.ts';
 import { roleIn, withRole } from '../support/sole-role.ts';
@@ -53,9 +51,6 @@ const untilAnswered = (cluster: AddressedCluster, node: NodeId, wanted: object) 
     },
     { timeout: 60_000, interval: 50 },
   );
-
-const isOk = ({ type, process }: { type: string; process: unknown }) =>
-  type === 'ok' && typeof process === 'number';
 
 const both = [true, true];
 const neither = [false, false];
@@ -132,29 +127,5 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     expect(cluster.network).toContain(`localhost:${port}`);
     await untilAnswered(cluster, n1, { [n2]: [true, false], [n3]: [true, false] });
     database.close();
-  });
-
-  test('what they need outside for their clients only lets the run begin again', async () => {
-    const database = createServer((_, response) => response.end()).listen(0, '127.0.0.1');
-    await once(database, 'listening');
-    const { port } = database.address() as AddressInfo;
-    const config = 'test/fixtures/configs/needs-outside.config.ts';
-    const flags = [
-      '--option',
-      `outside=${port}`,
-      '--time-limit',
-      '2',
-      '--json',
-      '--out',
-      runFolder,
-    ];
-    const { stdout, stderr } = await dsp(['test', '--config', config, ...flags]);
-    database.close();
-    expect(JSON.parse(stdout), stderr).toMatchObject({ checks: expect.any(Array) });
-    const log = readFileSync(join(runFolder, 'latest/dsp.log'), 'utf8');
-    expect(log).toContain(
-      `restarts in the usual network, because they tried to reach localhost:${port}`,
-    );
-    expect([...readHistory(join(runFolder, 'latest')).entries].some(isOk)).toBe(true);
   });
 });
