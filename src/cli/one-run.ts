@@ -2,6 +2,7 @@
 import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import { fails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/plan.ts';
+import { redactor } from '../core/redaction/current.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
@@ -48,9 +49,10 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
       onViolation(seen) {
         if (seen.endsLoad) stoppedBy = kindOfFinding(seen.checker, seen);
         const sequel = seen.endsLoad ? '; ending the load' : seen.isExcused ? '; excused' : '';
-        view.note(`violation after ${Math.round(seen.seconds)} s: ${seen.summary}${sequel}`);
+        view.note(`violation after ${Math.round(seen.seconds)} s: ${redactor().text(seen.summary)}${sequel}`);
       },
       onWarning: (line) => view.note(line),
+      onSecretKept: (line) => view.note(`warning: ${line}`),
       onFolder: (folder) => options.verbose && view.note(folder),
       signal: interruption.graceful,
       stopNow: interruption.now,

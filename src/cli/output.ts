@@ -4,6 +4,7 @@
  * become `\n`.
  */
 import { writeSync } from 'node:fs';
+import { redactor } from '../core/redaction/current.ts';
 import { visibleJson } from '../core/visible-text.ts';
 import { terminalLine } from './paint.ts';
 
@@ -42,7 +43,7 @@ export const printCommands = (commands: readonly string[]): void =>
 const textOf = (lines: Lines): string =>
   [lines]
     .flat()
-    .map((line) => `${terminalLine(line)}\n`)
+    .map((line) => `${terminalLine(redactor().knownValues(line))}\n`)
     .join('');
 
 const jsonText = (value: unknown): string => `${visibleJson(JSON.stringify(value, null, 2))}\n`;

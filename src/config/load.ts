@@ -3,9 +3,10 @@
  * elsewhere.
  */
 import { accessSync, constants, lstatSync, readlinkSync, statSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { DspError, messageOf, usageError } from '../core/errors.ts';
+import { addEnvironment, redactor } from '../core/redaction/current.ts';
 import { lookAlikesIn } from './look-alikes.ts';
 
 /** The file names of a configuration in the working folder; the first one found is used. */
@@ -27,6 +28,8 @@ export interface LoadedConfig {
   readonly systems: unknown;
   readonly workloads: unknown;
   readonly nemeses?: unknown;
+  /** The names that it adds to the secret ones. */
+  readonly redact?: readonly string[];
 }
 
 /**
@@ -95,6 +98,8 @@ const loadModule: Load = async (path, name) => {
 
 async function loadFrom(file: string, name: string, load: Load): Promise<LoadedConfig> {
   let values: Readonly<Record<string, unknown>> | undefined;
+  // Errors about a configuration may quote its variables.
+  if (load === loadModule) addEnvironment([dirname(file)]);
   try {
     values = copied(((await load(file, name)) as { readonly default?: unknown }).default);
   } catch (cause) {
@@ -106,9 +111,19 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       `${name} has no configuration object as its default export`,
       'export default defineConfig({ nodes: 5 })',
     );
-  const { systems, workloads, nemeses, ...settings } = values;
-  return { name, path: file, values: settings, systems, workloads, nemeses };
+  const { systems, workloads, nemeses, redact = [], ...settings } = values;
+  if (!isNames(redact))
+    throw usageError(
+      `${name}: redact must be a list of names, each of 2 to 64 letters, digits, - and _`,
+      "redact: ['iban', 'x-tenant', 'WEBHOOK_PATH']",
+    );
+  redactor().names.add(redact);
+  return { name, path: file, values: settings, systems, workloads, nemeses, redact };
 }
+
+const isNames = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) &&
+  value.every((name) => typeof name === 'string' && /^(?=.*[a-z])[\w-]{2,64}$/i.test(name));
 
 /**
  * Copies an object's fields. Getters in them may run the file's code, so this can fail like

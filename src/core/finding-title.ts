@@ -2,6 +2,7 @@
  * A finding's type and title identify its kind of failure across runs. Fingerprints are made of
  * them, shrinking preserves them, and a list of findings that is cut short keeps one of each.
  */
+import { placeholders } from './redaction/placeholder.ts';
 import type { Finding } from './verdict.ts';
 
 type Titled = Pick<Finding, 'type' | 'title' | 'summary'>;
@@ -18,7 +19,7 @@ export function titleFromSummary(type: string, summary: string): string {
   if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? unclassified;
   if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
   const [message] = summary.slice(summary.indexOf(': ') + 1).split(';', 1);
-  return message!.replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word)).slice(0, 200);
+  return message!.replaceAll(placeholders, '0').replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word)).slice(0, 200);
 }
 
 /** A closed list, because keys and values may be any words. */

@@ -6,11 +6,13 @@
  *
  * Users keep titles in `--known` files, so a change here outdates their files.
  */
+import { placeholders } from './redaction/placeholder.ts';
 
 export function messageTitle(line: string): string {
   return (fieldsOfJson(line) ?? line)
     .replace(/^\s*Uncaught (?!exception)/, '')
     .replace(/This error originated either by .* The promise rejected with the reason /, '')
+    .replaceAll(placeholders, '0')
     .replaceAll(temporaryFolder, value)
     .replaceAll(folders, '')
     .replaceAll(/[\w-]+/g, (word) => (isValue(word) ? value : word))

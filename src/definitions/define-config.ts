@@ -16,6 +16,8 @@ export interface Config extends SettingsInput {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
   /** Their names are valid values of `nemesis`. */
   readonly nemeses?: Readonly<Record<string, NemesisDefinition>>;
+  /** More names of fields, columns, headers and variables whose values dsp must not write. */
+  readonly redact?: readonly string[];
 }
 
 /** Adds types to the configuration in a `dsp.config.ts`. It is checked when it is loaded. */

@@ -21,6 +21,8 @@ export interface Definitions {
   readonly nemeses?: Readonly<Record<string, Nemesis>>;
   /** The path of the configuration file, if there is one. */
   readonly file?: string;
+  /** The names that it adds to the secret ones. */
+  readonly redact?: readonly string[] | undefined;
 }
 
 /** The definitions without a configuration file. */
@@ -50,6 +52,7 @@ export const definitionsWith = (
         },
         nemeses: customNemesesIn(file),
         file: file.path,
+        redact: file.redact,
       };
 
 const customNemesesIn = (file: LoadedConfig): Readonly<Record<string, Nemesis>> =>

@@ -7,6 +7,7 @@
 import type { ProcessId, RecordedHistory } from '../core/history/entry.ts';
 import type { HostId } from '../core/ids.ts';
 import type { Plan } from '../core/plan.ts';
+import { redactRecord } from '../core/redaction/records.ts';
 import { nsPerMs } from '../core/time.ts';
 import { roleOf, topologyOf } from '../core/topology.ts';
 import type { Traced } from '../core/trace.ts';
@@ -16,6 +17,7 @@ import type { Delivery } from '../runtimes/sim/network/medium.ts';
 import { writeMessages, type Message } from '../store/messages.ts';
 import { readHistory } from '../store/read-history.ts';
 import type { Definitions } from './definitions.ts';
+import { mayHaveSecrets } from './redaction.ts';
 import { simulate } from './simulate.ts';
 
 /** The time covered before and after each piece of evidence. */
@@ -75,10 +77,8 @@ export async function recordMessages(
   };
   if (kept === undefined) await simulate(plan, definitions, { onDelivery: record });
   else kept.forEach(record);
-  writeMessages(
-    folder,
-    messages.toSorted((a, b) => a.sentNs - b.sentNs),
-  );
+  const sorted = messages.toSorted((a, b) => a.sentNs - b.sentNs);
+  writeMessages(folder, mayHaveSecrets(plan) ? redactRecord(sorted) : sorted);
 }
 
 /**

@@ -7,13 +7,17 @@
  * history has a safety violation, which nothing may hide.
  */
 import { join } from 'node:path';
+import { binFlagOf } from '../core/bin-flag.ts';
 import { firstFailure, harnessError, messageOf } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import { redactor } from '../core/redaction/current.ts';
+import { redactRecord } from '../core/redaction/records.ts';
 import { openJudge } from '../judge/judge.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import type { Delivery } from '../runtimes/sim/network/medium.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
+import { replayFolderCommand } from '../store/run-commands.ts';
 import { openRunLog, type RunLog } from '../store/run-log.ts';
 import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
@@ -29,6 +33,8 @@ import { type LoadWatchOptions, watchLoad } from './load-watch.ts';
 import { resolvePlan } from './plan.ts';
 import { withCalls } from './record-calls.ts';
 import { keepDeliveries, recordMessages } from './record-messages.ts';
+import { judgeAndRedact } from './redact-folder.ts';
+import { beginRedaction, entryRedaction, mayHaveSecrets } from './redaction.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
 import { watchRun, type RunSnapshot } from './watch.ts';
 import { withFailure } from './with-failure.ts';
@@ -49,6 +55,8 @@ export interface RunOptions extends LoadWatchOptions {
   readonly onFolder?: (folder: string) => void;
   /** Called with a line that the user must see at once. */
   readonly onWarning?: (line: string) => void;
+  /** Called with a warning if a secret has to stay in the run's folder. */
+  readonly onSecretKept?: (line: string) => void;
   /** Aborts to heal, judge the recorded history, and end. */
   readonly signal: AbortSignal;
   /** Aborts to end at once, without a verdict. */
@@ -65,6 +73,7 @@ export interface RunResult {
  * failure is in the verdict.
  */
 export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+  using _redaction = beginRedaction(plan, options.definitions);
   const folder = createRunFolder(options.outFolder, plan, new Date());
   options.onFolder?.(folder);
   await using log = openRunLog(join(folder, runFiles.log));
@@ -75,18 +84,20 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   await using judge = openJudge(budgetOf(plan));
   const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
   const failure = await live(plan, folder, options, log, hooks).then(() => undefined, firstFailure);
-  options.stopNow.throwIfAborted();
-  options.onProgress?.({
-    step: 'check',
-    elapsedSeconds: 0,
-    progress: undefined,
-    leader: undefined,
-  });
   const hasFailed = failure !== undefined && failure !== options.signal.reason;
-  const judged = await judgeRun(folder, {
-    config: options.definitions.file,
-    prepared: judge,
-    ...(hasFailed ? { error: messageOf(failure) } : {}),
+  const { definitions } = options;
+  const warn = (line: string): void => {
+    log.say(line);
+    options.onSecretKept?.(line);
+  };
+  const judged = await judgeAndRedact({ folder, plan, definitions, warn }, async (isFirst) => {
+    if (isFirst) options.stopNow.throwIfAborted();
+    options.onProgress?.({ step: 'check', elapsedSeconds: 0, progress: undefined, leader: undefined });
+    return judgeRun(folder, {
+      config: definitions.file,
+      ...(isFirst && { prepared: judge }),
+      ...(hasFailed ? { error: messageOf(failure) } : {}),
+    });
   });
   let verdict = hasFailed
     ? withFailure(judged, failure, { interrupted: options.signal.aborted })
@@ -98,6 +109,9 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
     if (plan.runtime === 'sim') verdict = await withCalls(verdict, folder, plan, options);
   }
+  if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
+  if (redactor().text(verdict.replay) !== verdict.replay)
+    verdict = { ...verdict, replay: replayFolderCommand(folder) + binFlagOf(plan) };
   writeVerdict(folder, verdict);
   return { folder, verdict };
 }
@@ -125,13 +139,14 @@ async function live(
   const say = (line: string) => log.say(line);
   await using program = await startClientProgram(plan, { ...options, folder, say });
   const cast = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
+  const redacted = entryRedaction(plan, options.definitions);
   await liveRun(plan, cast, runtime, {
     originNs: header.originNs,
     runFolder: folder,
     keepDisks: options.keep,
     coverage: options.coverage,
     record(entry) {
-      writer.append(entry);
+      writer.append(redacted(entry));
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
     say,

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry, encodeHeader } from '../core/history/codec.ts';
 import type { NodeId } from '../core/ids.ts';
+import { equalButForSecrets } from '../core/redaction/placeholder.ts';
 import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { everyLineOf } from '../store/lines.ts';
 import { readPlan } from '../store/read-run.ts';
@@ -30,7 +31,7 @@ export interface Difference {
   readonly replayed: string | undefined;
 }
 
-/** The versions of dsp and Node that made the runs are not compared. */
+/** The versions of dsp and Node that made the runs are not compared, nor are secrets. */
 export function compareRuns(recorded: RunLines, replayed: RunLines): Comparison {
   const others = new Map(replayed);
   const compared = recorded.map(([file, lines]) => ({
@@ -54,7 +55,7 @@ function compareLines(recorded: Iterable<string>, replayed: Iterable<string>) {
   for (const one of recorded) {
     const other = others.next();
     const text = other.done === true ? undefined : other.value;
-    if (one !== text) return { line, difference: { recorded: one, replayed: text } };
+    if (text === undefined || !equalButForSecrets(one, text)) return { line, difference: { recorded: one, replayed: text } };
     line++;
   }
   const { done, value } = others.next();

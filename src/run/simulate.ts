@@ -5,9 +5,11 @@
  * A checker that runs out of memory ends this process too, so production code calls this in a
  * separate process that may be lost.
  */
+import { redactor } from '../core/redaction/current.ts';
+import { redactRecord } from '../core/redaction/records.ts';
 import { topologyOf, serviceNodes } from '../core/topology.ts';
 import { jsonCopy } from '../runtimes/sim/network/json-copy.ts';
-import type { Entry } from '../core/history/entry.ts';
+import { type Entry, isClient } from '../core/history/entry.ts';
 import { firstFailure, messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/plan.ts';
 import { traceOf, type Traced } from '../core/trace.ts';
@@ -21,6 +23,7 @@ import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
 import { resolvePlan } from './plan.ts';
+import { beginRedaction, entryRedaction, isSameOutcome, judgesUserValues, mayHaveSecrets, quotesLogs } from './redaction.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
 import { verdictFrom, type RunVerdict } from './verdict-from.ts';
 import { withFailure } from './with-failure.ts';
@@ -49,6 +52,8 @@ export async function simulate(
   { signal = new AbortController().signal, useClock, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
+  using _redaction = beginRedaction(plan, definitions);
+  const redacted = entryRedaction(plan, definitions);
   const output = outputInMemory();
   const runtime = simRuntime({ ...options, output });
   const header = historyHeader(runtime);
@@ -60,7 +65,7 @@ export async function simulate(
       originNs: header.originNs,
       runFolder: '',
       keepDisks: false,
-      record: (entry) => void entries.push(asStored(entry)),
+      record: (entry) => void entries.push(asStored(redacted(entry))),
       say: () => {},
       onStart: () => {},
       signal,
@@ -92,8 +97,24 @@ const isUnchangedByJson = (value: unknown): boolean =>
 export async function judgeSimulated(
   plan: Plan,
   run: SimulatedRun,
-  { workloads }: Definitions = builtIn,
+  definitions: Definitions = builtIn,
 ): Promise<RunVerdict> {
+  const verdict = await judgeAsItIs(plan, run, definitions);
+  if (!mayHaveSecrets(plan)) return verdict;
+  if (verdict.verdict !== 'valid' && judgesUserValues(plan, definitions))
+    for (const { process, value } of run.history.entries) if (isClient(process)) redactor().learn(value);
+  if (!quotesLogs(verdict)) return redactRecord(verdict);
+  // Titles must be those that the same run has in a folder, where they come from redacted lines.
+  const logs = (run.logs?.() ?? []).map(({ node, file, lines }) => ({
+    node,
+    file,
+    lines: Array.from(lines, (line) => redactor().text(line)),
+  }));
+  const again = await judgeAsItIs(plan, { ...run, logs: () => logs }, definitions);
+  return redactRecord(isSameOutcome(verdict, again) ? again : verdict);
+}
+
+async function judgeAsItIs(plan: Plan, run: SimulatedRun, { workloads }: Definitions): Promise<RunVerdict> {
   const beganMs = performance.now();
   const checks: CheckResult[] = [];
   await runChecks(

@@ -1,5 +1,6 @@
 /** What starts one node, given the addresses and folders that its runtime has chosen. */
 import type { NodeId } from '../core/ids.ts';
+import { redactor } from '../core/redaction/current.ts';
 import { addressAt, roleAt } from '../core/roles.ts';
 import type { ContainerSettings, Program, Role, RoleNode } from '../core/seams/role.ts';
 import type { ClusterSpec, Version } from '../core/seams/runtime.ts';
@@ -49,11 +50,14 @@ export function launchSpec(
   };
   const program = version === 'next' ? nextOf(role) : role;
   const container = (node.runtime === 'docker' && role.container?.(node)) || {};
-  return {
+  const launched = {
     command: container.command === undefined ? program.command?.(node) : undefined,
     environment: program.environment?.(node) ?? {},
     container,
   };
+  redactor().addVariables(launched.environment, 'project');
+  redactor().learn([launched.command, container.command].flat().join(' '));
+  return launched;
 }
 
 const nextOf = (role: Role): Program => ({

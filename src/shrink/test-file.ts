@@ -6,6 +6,7 @@
  */
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
+import { redactor } from '../core/redaction/current.ts';
 import { visibleLine } from '../core/visible-text.ts';
 import { storyOf } from '../gate/story.ts';
 import { planText } from '../store/plan-text.ts';
@@ -58,7 +59,7 @@ const chanceLines = (runtime: string): string =>
 `;
 
 /** A summary may contain text from a node. */
-const comment = (text: string): string => visibleLine(text).replaceAll('*/', '* /');
+const comment = (text: string): string => visibleLine(redactor().text(text)).replaceAll('*/', '* /');
 
 /** Generous, because the run's duration depends on the machine. */
 const timeoutMs = (plan: Plan): number =>

@@ -2,6 +2,7 @@
  * `dsp.log`: the controller's actions, for people. Each line has a time of the host's wall clock.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
+import { redactor } from '../core/redaction/current.ts';
 import { visibleText } from '../core/visible-text.ts';
 
 export interface RunLog extends AsyncDisposable {
@@ -12,7 +13,7 @@ export interface RunLog extends AsyncDisposable {
 export function openRunLog(path: string): RunLog {
   const descriptor = openSync(path, 'a');
   return {
-    say: (line) => void writeSync(descriptor, `${new Date().toISOString()} ${visibleText(line)}\n`),
+    say: (line) => void writeSync(descriptor, `${new Date().toISOString()} ${visibleText(redactor().text(line))}\n`),
     [Symbol.asyncDispose]: async () => closeSync(descriptor),
   };
 }

@@ -5,6 +5,7 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { redactRecord } from '../core/redaction/records.ts';
 import type { ActionCall, Injected, SimulatedRecord } from '../core/simulated-record.ts';
 import type { Statement } from '../core/statements.ts';
 import { amount, object, oneOf, readJson, text, texts } from './read-json.ts';
@@ -68,7 +69,7 @@ export const readSimulatedRecord = (folder: string): SimulatedRecord => ({
 });
 
 function write(path: string, value: unknown): void {
-  writeFileSync(`${path}.tmp`, `${JSON.stringify(value)}\n`);
+  writeFileSync(`${path}.tmp`, `${JSON.stringify(redactRecord(value))}\n`);
   renameSync(`${path}.tmp`, path);
 }
 

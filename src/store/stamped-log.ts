@@ -36,7 +36,7 @@ const isPlainFile = (path: string): boolean =>
   lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
 /** Damaged stamps are skipped. */
-function readStamps(path: string): { timesNs: number[]; sizes: number[] } {
+export function readStamps(path: string): { timesNs: number[]; sizes: number[] } {
   const timesNs: number[] = [];
   const sizes: number[] = [];
   for (const line of linesOfFile(path, 100)) {

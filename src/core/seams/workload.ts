@@ -101,6 +101,8 @@ export interface Workload<Calls extends object = object> {
   checks(options: Readonly<Record<string, string>>): readonly CheckerSpec[];
   /** User-defined checkers, by their position in `checks`. */
   readonly ownCheckers?: ReadonlyMap<number, OwnChecker>;
+  /** No checker reads what its operations return. */
+  readonly ignoresResults?: boolean;
 }
 
 /** Builds the calls of a workload from other calls, such as a set from compare-and-set. */

@@ -3,6 +3,7 @@
  * because the outcome of an action must be that of the requests that its code shows.
  */
 import { Agent, type IncomingMessage, request } from 'node:http';
+import { redactor } from '../../core/redaction/current.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { shortened } from '../../core/visible-text.ts';
@@ -91,6 +92,7 @@ export class HttpConnections {
     const given = Object.entries({ accept: 'application/json', ...common, ...options?.headers });
     const headers = Object.fromEntries(given.map(([name, value]) => [name.toLowerCase(), value]));
     const bytes = encodeBody(body, headers);
+    learnSecrets(headers, [target, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
     signal.throwIfAborted();
     // Made here, where the stack still has the user's line.
     const error = new HttpError();
@@ -140,9 +142,19 @@ function read(message: IncomingMessage, done: (reply: Reply | Error) => void): v
     length += chunk.length;
     if (length > bodyBytesMax) message.destroy(new Error('the response has more than 128 MB'));
   });
-  message.on('end', () =>
-    done({ status: message.statusCode!, body: parseBody(Buffer.concat(chunks), message.headers) }),
-  );
+  message.on('end', () => {
+    const body = parseBody(Buffer.concat(chunks), message.headers);
+    learnSecrets(message.headers, body);
+    done({ status: message.statusCode!, body });
+  });
+}
+
+/** A token from a login may come back in a path, a statement or a log, where nothing names it. */
+function learnSecrets(headers: object, content: unknown): void {
+  for (const [name, values] of Object.entries(headers))
+    if (redactor().names.secrecyOf(name) !== undefined)
+      for (const value of [values].flat()) redactor().addSecret(String(value));
+  redactor().learn(content);
 }
 
 function unanswered(

@@ -4,6 +4,7 @@ import type { FailedAssertion } from '../../core/action-marks.ts';
 import { fields } from '../../core/fields.ts';
 import { isOfDsp, originOf } from '../../core/origin.ts';
 import { present } from '../../core/present.ts';
+import { redactor } from '../../core/redaction/current.ts';
 import { shown } from '../../core/shown.ts';
 import { shortened } from '../../core/visible-text.ts';
 
@@ -57,5 +58,5 @@ function atomsIn(value: unknown, depth: number): (number | string)[] {
   return Object.entries(value)
     .slice(0, atomsMax)
     .filter(([name]) => !/^(n|count|total|sum|balance)$/i.test(name))
-    .flatMap(([, inner]) => atomsIn(inner, depth - 1));
+    .flatMap(([name, inner]) => atomsIn(inner, depth - 1).map((atom) => redactor().data(atom, redactor().names.secrecyOf(name)) as typeof atom));
 }

@@ -42,6 +42,7 @@ export function actionsWorkloadFrom(
       { checker: 'actions', ...(checksNothing && { options: { checksNothing } }) },
       ...added.checks(),
     ],
+    ignoresResults: checks.length === 0,
     ownCheckers: added.ownCheckers,
   };
 }

@@ -1,7 +1,7 @@
 /**
  * Describes requests in a few words, from the bytes that a client sends: HTTP, PostgreSQL, MySQL
- * and Redis. The words go into histories and reports, which people share, so they leave out what
- * may be a secret: logins, query strings, string literals and the values of Redis commands.
+ * and Redis. The words name the kind of request, without logins, query strings, string literals and
+ * the values of Redis commands. A secret in a path or a key is redacted where the words are stored.
  */
 
 /** Enough for the statements of one round trip. */

@@ -2,6 +2,8 @@
  * The whole numbers in a request, among which the id of its action usually is. They let a report
  * say whose reply was lost, although many requests use a link at once.
  */
+import { placeholders } from '../../core/redaction/placeholder.ts';
+import { Redactor } from '../../core/redaction/redactor.ts';
 import { bytesDescribedMax } from './describe-request.ts';
 
 const numbersMax = 24;
@@ -34,7 +36,7 @@ export class RequestNumbers {
   get numbers(): number[] {
     const found = this.#requests.flatMap(
       (bytes) =>
-        Buffer.from(bytes).toString('latin1').replace(notValues, ' ').match(wholeNumber) ?? [],
+        new Redactor().text(Buffer.from(bytes).toString('latin1')).replace(placeholders, '_').replace(notValues, ' ').match(wholeNumber) ?? [],
     );
     const all = [...new Set(found.map(Number))];
     return all.toSpliced(numbersMax / 2, Math.max(0, all.length - numbersMax));

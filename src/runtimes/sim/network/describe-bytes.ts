@@ -1,4 +1,5 @@
 /** Summarizes a part of a byte stream for the message diagram, in the words of its protocol. */
+import { redactor } from '../../../core/redaction/current.ts';
 import { requestDescriber } from '../../../links/replies/describe-request.ts';
 import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
@@ -10,7 +11,7 @@ const textCharsMax = 80;
 /** For HTTP `POST /orders` and `504 Gateway Timeout` with the body, else text or a size. */
 export function describeBytes({ bytes, isLast }: StreamPart): FrameDescription {
   if (bytes.length === 0 && isLast) return { kind: 'end', text: '' };
-  const text = Buffer.from(bytes.subarray(0, bytesRead)).toString('utf8');
+  const text = redactor().text(Buffer.from(bytes.subarray(0, bytesRead)).toString('utf8'));
   const [, method, target, status] =
     /^(?:([A-Z]+) (\S+) HTTP\/1\.\d|HTTP\/1\.\d (.*))\r\n/.exec(text) ?? [];
   const kind = status ?? (method && `${method} ${target}`);

@@ -6,6 +6,7 @@ import { constants } from 'node:os';
 import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { ConnectionEvents } from '../../../../nodes/sdk/network.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
+import { redactor } from '../../../core/redaction/current.ts';
 import type { SteppedServer } from '../../../core/seams/role.ts';
 import type { Cancel } from '../../../core/time.ts';
 import { requestDescriber } from '../../../links/replies/describe-request.ts';
@@ -18,7 +19,6 @@ import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import { heldQueue, Holds } from './holds.ts';
 import { type Recorder, recorderOf } from './statements/recorder.ts';
-import { withoutSecrets } from './statements/secrets.ts';
 
 export interface Database {
   readonly server: SteppedServer;
@@ -162,7 +162,7 @@ export class ServerProcess {
     if (end === -1) return;
     // PostgreSQL continues an entry, such as a statement, on lines that begin with a tab.
     for (const entry of all.slice(0, end).split(/\n(?!\t)/))
-      for (const line of withoutSecrets(entry, this.#database.server.secrets).split('\n'))
+      for (const line of redactor().text(entry).split('\n'))
         this.#env.log(line);
   }
 

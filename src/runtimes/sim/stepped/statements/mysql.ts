@@ -2,7 +2,6 @@
 import { Packet, type ValueType } from './mysql-packet.ts';
 import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
 import { Rows } from './rows.ts';
-import { isSensitive } from './secrets.ts';
 
 const commands = { query: 0x03, prepare: 0x16, execute: 0x17 };
 /** COM_QUIT, COM_STMT_SEND_LONG_DATA and COM_STMT_CLOSE. */
@@ -23,7 +22,6 @@ type Reply = Generator<void, void, Packet>;
 
 export class MysqlReader implements Reader {
   readonly #listener: Listener;
-  readonly #secrets: readonly string[];
   readonly #client = new Unread();
   readonly #server = new Unread();
   readonly #prepared = new Map<number, Prepared>();
@@ -33,9 +31,8 @@ export class MysqlReader implements Reader {
   #offered = 0;
   #agreed: number | undefined;
 
-  constructor(listener: Listener, secrets: readonly string[]) {
+  constructor(listener: Listener) {
     this.#listener = listener;
-    this.#secrets = secrets;
   }
 
   fromClient(bytes: Uint8Array): void {
@@ -106,12 +103,12 @@ export class MysqlReader implements Reader {
   }
 
   *#run(sql: string, parameters: readonly string[], isBinary: boolean): Reply {
-    const sent = { text: sql, parameters, isSensitive: isSensitive(sql) };
+    const sent = { text: sql, parameters };
     const finish = this.#listener.began(sent, this.#client.offset);
     const results: string[] = [];
     for (let status = moreResults; status & moreResults;) {
       let last: Packet = yield;
-      const rows = new Rows(sent.isSensitive, this.#secrets);
+      const rows = new Rows(sql);
       const hasRows = last.bytes[0] !== okMark && last.bytes[0] !== errorMark;
       if (hasRows) last = yield* this.#rows(last.count(), rows, isBinary);
       if (last.integer(1) === errorMark) return finish(errorOf(last));

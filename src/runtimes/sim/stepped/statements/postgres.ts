@@ -1,7 +1,6 @@
 /** Reads statements and their results from PostgreSQL's protocol, versions 3.0 and 3.2. */
 import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
 import { Rows } from './rows.ts';
-import { isSensitive } from './secrets.ts';
 
 /** A message of the client that the server will answer. */
 type Pending = Running | { readonly type: 'describe'; readonly sql: string } | { type: 'sync' };
@@ -21,7 +20,6 @@ const encryptionRequests = new Set([80_877_103, 80_877_104]);
 
 export class PostgresReader implements Reader {
   readonly #listener: Listener;
-  readonly #secrets: readonly string[];
   readonly #client = new Unread();
   readonly #server = new Unread();
   readonly #prepared = new Map<string, string>();
@@ -32,9 +30,8 @@ export class PostgresReader implements Reader {
   #hasStarted = false;
   #awaitsOneByte = false;
 
-  constructor(listener: Listener, secrets: readonly string[]) {
+  constructor(listener: Listener) {
     this.#listener = listener;
-    this.#secrets = secrets;
   }
 
   fromClient(bytes: Uint8Array): void {
@@ -76,13 +73,9 @@ export class PostgresReader implements Reader {
   }
 
   #run(type: Running['type'], sql: string, parameters: readonly string[]): void {
-    const sent = { text: sql, parameters, isSensitive: isSensitive(sql) };
+    const sent = { text: sql, parameters };
     const finish = this.#listener.began(sent, this.#client.offset);
-    this.#pending.push({ type, sql, finish, results: [], rows: this.#newRows(sql) });
-  }
-
-  #newRows(sql: string): Rows {
-    return new Rows(isSensitive(sql), this.#secrets);
+    this.#pending.push({ type, sql, finish, results: [], rows: new Rows(sql) });
   }
 
   #reply(type: string, body: Body): void {
@@ -109,7 +102,7 @@ export class PostgresReader implements Reader {
     const tag = type === 'C' ? body.string().replace(/^INSERT 0/, 'INSERT') : 'SELECT';
     if (/^(SELECT|SHOW|FETCH)/.test(tag)) results.push(rows.text);
     else results.push(rows.count === 0 ? tag : `${tag}: ${rows.text}`);
-    running.rows = this.#newRows(sql);
+    running.rows = new Rows(sql);
     if (running.type === 'query') return;
     this.#pending.shift();
     running.finish({ text: results[0]! });

@@ -4,8 +4,6 @@
 export interface Sent {
   readonly text: string;
   readonly parameters: readonly string[];
-  /** Whether its values must not be shown. */
-  readonly isSensitive: boolean;
 }
 
 export interface Result {

@@ -1,4 +1,5 @@
 /** Conversations in the three protocols, built from their documentation. */
+import { redactionScope } from '../../../../core/redaction/current.ts';
 import type { SteppedServer } from '../../../../core/seams/role.ts';
 import { readers } from './recorder.ts';
 
@@ -11,6 +12,7 @@ export function readAll(
   exchanges: readonly Exchange[],
   chunkBytes = Infinity,
 ): string[] {
+  using _ = redactionScope();
   const lines: string[] = [];
   const reader = new readers[protocol](
     {
@@ -20,7 +22,6 @@ export function readAll(
         return (result) => void (lines[at] += ` → ${result.isError ? '!' : ''}${result.text}`);
       },
     },
-    ['known'],
   );
   const chunksOf = (bytes: Buffer): Buffer[] => {
     const size = Math.min(chunkBytes, bytes.length) || 1;

@@ -13,8 +13,8 @@ import { takeConversation } from '../../nodejs/calls/tracing.ts';
 import { MysqlReader } from './mysql.ts';
 import { PostgresReader } from './postgres.ts';
 import type { Reader, Result, Sent } from './reader.ts';
+import { redactStatement } from './redact-statement.ts';
 import { RedisReader } from './redis.ts';
-import { hidden, safeValue, withoutSecrets } from './secrets.ts';
 
 export const readers = { postgresql: PostgresReader, mysql: MysqlReader, redis: RedisReader };
 
@@ -59,10 +59,10 @@ export class Recorder {
     const number = ++this.#tracer.connections;
     const running = new Set<TracedStatement>();
     const connection: Connection = { number, from, port, reader: undefined, heldNs: 0, running };
-    const { protocol, secrets } = this.#server;
+    const { protocol } = this.#server;
     const began = (sent: Sent, endOffset: number) => this.#began(connection, sent, endOffset);
     const identified = (session: number): void => void (connection.session = session);
-    connection.reader = new readers[protocol]({ began, identified }, secrets);
+    connection.reader = new readers[protocol]({ began, identified });
     this.#connections.set(id, connection);
   }
 
@@ -110,17 +110,14 @@ export class Recorder {
   }
 
   #began(connection: Connection, sent: Sent, endOffset: number): (result: Result) => void {
-    const { secrets } = this.#server;
     const { number, from, heldNs, conversation, running } = connection;
-    const text = withoutSecrets(sent.text.slice(0, 4 * textCharsMax), secrets);
+    const { text, parameters, inError } = redactStatement(sent, this.#server.protocol !== 'redis');
     const statement: TracedStatement = {
       from,
       to: this.#node,
       connection: number,
       text: shortened(text.replaceAll(/\s+/g, ' ').trim(), textCharsMax),
-      parameters: sent.parameters
-        .slice(0, parametersMax)
-        .map((value) => (sent.isSensitive ? hidden : safeValue(value, secrets))),
+      parameters: parameters.slice(0, parametersMax),
       arrivedNs: this.#tracer.nowNs(),
       ...(heldNs > 0 && { heldNs }),
       call: conversation?.callAt(endOffset),
@@ -131,15 +128,13 @@ export class Recorder {
     this.#tracer.statements.push(statement);
     return (result) => {
       running.delete(statement);
-      this.#finish(statement, sent.isSensitive, result);
+      this.#finish(statement, result.isError ? { ...result, text: inError(result.text) } : result);
     };
   }
 
-  #finish(statement: TracedStatement, isSensitive: boolean, result: Result): void {
+  #finish(statement: TracedStatement, result: Result): void {
     const { text, isError = false, blockedBy } = result;
-    // A message may quote a value of the statement.
-    const safe = isError && isSensitive ? text.replace(/["'].*/s, hidden) : text;
-    statement.result = shortened(safe.replaceAll(/\s+/g, ' '), resultCharsMax);
+    statement.result = shortened(text.replaceAll(/\s+/g, ' '), resultCharsMax);
     statement.endedNs = this.#tracer.nowNs();
     if (isError) statement.isError = true;
     const blocker = blockedBy && this.#connections.values().find((c) => c.session === blockedBy);

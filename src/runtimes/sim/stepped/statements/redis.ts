@@ -1,6 +1,7 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
+import { redactor } from '../../../../core/redaction/current.ts';
+import { strictest, type Secrecy } from '../../../../core/redaction/names.ts';
 import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
-import { hidden, isSensitive, safeValue } from './secrets.ts';
 
 interface Value {
   /** The first byte, such as `*`. */
@@ -16,18 +17,16 @@ const [argumentsMax, itemsMax] = [24, 8];
 
 export class RedisReader implements Reader {
   readonly #listener: Listener;
-  readonly #secrets: readonly string[];
   readonly #client = new Unread();
   readonly #server = new Unread();
-  readonly #pending: { readonly finish: (result: Result) => void; hides: boolean }[] = [];
+  readonly #pending: { readonly finish: (result: Result) => void; secrecy: Secrecy }[] = [];
   /** After SUBSCRIBE or MONITOR, what the server sends is not a reply to the next command. */
   #isSubscribed = false;
   /** The reply to EXEC has those of the queued commands. */
-  #hasQueuedSecret = false;
+  #queuedSecrecy: Secrecy;
 
-  constructor(listener: Listener, secrets: readonly string[]) {
+  constructor(listener: Listener) {
     this.#listener = listener;
-    this.#secrets = secrets;
   }
 
   fromClient(bytes: Uint8Array): void {
@@ -43,41 +42,48 @@ export class RedisReader implements Reader {
     for (const value of valuesIn(this.#server)) {
       // A push or an attribute comes beside the replies.
       if ('>|'.includes(value.type) && !this.#isSubscribed) continue;
-      const { finish, hides } = this.#pending.shift() ?? {};
+      const { finish, secrecy } = this.#pending.shift() ?? {};
       const isError = '-!'.includes(value.type);
-      const isShown = isError || value.type === '+' || !hides;
-      finish?.({ text: isShown ? this.#textOf(value, 0) : hidden, isError });
+      finish?.({ text: this.#textOf(value, 0, secrecy), isError });
     }
   }
 
   #command([first, ...rest]: readonly (Buffer | undefined)[]): void {
     const name = first!.toString().slice(0, 40).toUpperCase();
     const values = rest.map(valueText);
-    const firstSecret = withPasswords.test(name) ? 0 : values.findIndex(isSensitive);
-    const shown = values.slice(0, argumentsMax).map((value, index) => {
-      const isHidden = firstSecret !== -1 && index >= firstSecret;
-      return isHidden ? hidden : safeValue(value, this.#secrets).replace(/^'([\w:./{}-]+)'$/, '$1');
-    });
+    const ofAll = withPasswords.test(name) ? 'always' : undefined;
+    const named = values.map(secrecyOf);
+    const shown = values.slice(0, argumentsMax).map((value, index) =>
+      redactor()
+        // A value belongs to the field before it, or to the command's key.
+        .literal(value, ofAll ?? (index === 0 ? undefined : (named[index - 1] ?? named[0])))
+        .replace(/^'([\w:./{}[\]-]+)'$/, '$1'),
+    );
     const text = [name, ...shown, ...(values.length > argumentsMax ? ['…'] : [])].join(' ');
-    const sent = { text, parameters: [], isSensitive: false };
-    const hides = firstSecret !== -1 || (name === 'EXEC' && this.#hasQueuedSecret);
-    this.#hasQueuedSecret = name !== 'MULTI' && (this.#hasQueuedSecret || hides);
-    this.#pending.push({ finish: this.#listener.began(sent, this.#client.offset), hides });
+    const sent = { text, parameters: [] };
+    const secrecy = name === 'EXEC' ? this.#queuedSecrecy : strictest([ofAll, ...named]);
+    this.#queuedSecrecy = name === 'MULTI' ? undefined : strictest([this.#queuedSecrecy, secrecy]);
+    this.#pending.push({ finish: this.#listener.began(sent, this.#client.offset), secrecy });
     this.#isSubscribed = /^([PS]?SUBSCRIBE|MONITOR)$/.test(name);
   }
 
-  #textOf({ type, bytes, items }: Value, depth: number): string {
+  #textOf({ type, bytes, items }: Value, depth: number, secrecy: Secrecy): string {
     if (items === undefined) {
       if (bytes === undefined) return 'nil';
-      return safeValue('$='.includes(type) ? valueText(bytes) : bytes.toString(), this.#secrets);
+      return '$='.includes(type) ? redactor().literal(valueText(bytes), secrecy) : redactor().text(bytes.toString());
     }
     if (depth === 3) return '[…]';
-    const shown = items.slice(0, itemsMax).map((item) => this.#textOf(item, depth + 1));
-    // The value of a hash's field follows its name.
-    const safe = shown.map((text, index) => (shown[index - 1] === hidden ? hidden : text));
-    return `[${[...safe, ...(items.length > itemsMax ? ['…'] : [])].join(', ')}]`;
+    const shown = items.slice(0, itemsMax).map((item, index) =>
+      // The value of a hash's field follows its name.
+      this.#textOf(item, depth + 1, secrecyOf(valueText(items[index - 1]?.bytes)) ?? secrecy),
+    );
+    return `[${[...shown, ...(items.length > itemsMax ? ['…'] : [])].join(', ')}]`;
   }
 }
+
+/** Any part of a key may name its content, as in `password:7`. */
+const secrecyOf = (key: string): Secrecy =>
+  /[\s"]/.test(key) ? undefined : strictest(key.split(':').map((part) => redactor().names.secrecyOf(part)));
 
 const toBuffer = (text: string): Buffer => Buffer.from(text);
 

@@ -1,27 +1,28 @@
 /** The rows of a result in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
-import { hidden, isSensitive, safeValue } from './secrets.ts';
+import { redactor } from '../../../../core/redaction/current.ts';
+import { redactSql } from '../../../../core/redaction/sql.ts';
 
 const [rowsMax, columnsMax] = [3, 8];
 
 export class Rows {
   count = 0;
   readonly #shown: string[] = [];
-  readonly #hidesAll: boolean;
-  readonly #secrets: readonly string[];
+  readonly #sql: string;
 
-  constructor(hidesAll: boolean, secrets: readonly string[]) {
-    this.#hidesAll = hidesAll;
-    this.#secrets = secrets;
+  constructor(sql: string) {
+    this.#sql = sql;
   }
 
   /** `read` is called for the first rows only. A value whose column is not known is hidden. */
   add(names: readonly string[], read: () => readonly string[]): void {
     if (++this.count > rowsMax) return;
     const values = read();
+    const secretNames = redactor().names;
+    const { aliases } = redactSql(this.#sql, secretNames, (value) => value);
     const fields = values.slice(0, columnsMax).map((value, index) => {
       const name = names[index];
-      const isHidden = this.#hidesAll || name === undefined || isSensitive(name);
-      return `${name ?? '?'}=${isHidden ? hidden : safeValue(value, this.#secrets)}`;
+      const secrecy = name === undefined ? 'always' : (secretNames.secrecyOf(name) ?? aliases.get(name.toLowerCase()));
+      return `${name ?? '?'}=${redactor().literal(value, secrecy)}`;
     });
     this.#shown.push([...fields, ...(values.length > columnsMax ? ['…'] : [])].join(', '));
   }

@@ -1,0 +1,73 @@
+/**
+ * Finds known secrets in a string. A run may learn a new token with every action, so they are
+ * indexed by their first characters, and a search takes the same time however many there are.
+ */
+import { encodingsOf } from './values.ts';
+
+/** The forms whose first characters have the same hash. */
+interface Bucket {
+  /** Descending. */
+  lengths: number[];
+  /** The first and the latest forms: only these are recognised when they are truncated. */
+  readonly samples: string[];
+}
+
+const prefixLength = 6;
+const samplesMax = 128;
+
+/** Five bits a character, so that the seventh pushes the first out of the 30 bits. */
+const roll = (hash: number, code: number): number => ((hash << 5) ^ code) & 0x3f_ff_ff_ff;
+
+export class KnownValues {
+  readonly #secretsByForm = new Map<string, string>();
+  readonly #buckets = new Map<number, Bucket>();
+
+  add(secret: string): void {
+    if (this.#secretsByForm.has(secret)) return;
+    for (const form of encodingsOf(secret)) {
+      if (this.#secretsByForm.has(form)) continue;
+      this.#secretsByForm.set(form, secret);
+      let hash = 0;
+      for (let i = 0; i < prefixLength; i++) hash = roll(hash, form.charCodeAt(i));
+      const bucket = this.#buckets.get(hash) ?? { lengths: [], samples: [] };
+      this.#buckets.set(hash, bucket);
+      if (!bucket.lengths.includes(form.length))
+        bucket.lengths = [...bucket.lengths, form.length].toSorted((a, b) => b - a);
+      if (bucket.samples.push(form) > samplesMax) bucket.samples.splice(samplesMax / 2, 1);
+    }
+  }
+
+  /** The secret of which this is an encoding. */
+  secretOf(form: string): string | undefined {
+    return this.#secretsByForm.get(form);
+  }
+
+  replaceIn(text: string, replace: (form: string) => string): string {
+    if (this.#buckets.size === 0) return text;
+    let result = '';
+    let copied = 0;
+    for (let i = 0, hash = 0; i < text.length; i++) {
+      hash = roll(hash, text.charCodeAt(i));
+      const start = i + 1 - prefixLength;
+      const bucket = start < copied ? undefined : this.#buckets.get(hash);
+      const found = bucket && this.#match(text.slice(start), bucket);
+      if (found === undefined || text.startsWith('[secret-', start - 1)) continue;
+      result += text.slice(copied, start) + replace(found.form);
+      copied = start + found.length;
+    }
+    return result + text.slice(copied);
+  }
+
+  /** Messages are shortened before they are stored, so a secret may end early, at an ellipsis. */
+  #match(rest: string, { lengths, samples }: Bucket): { form: string; length: number } | undefined {
+    for (const length of lengths) {
+      const form = rest.slice(0, length);
+      if (this.#secretsByForm.has(form)) return { form, length: form.length };
+    }
+    const length = rest.slice(0, lengths[0]).indexOf('…');
+    if (length < prefixLength) return undefined;
+    const start = rest.slice(0, length);
+    const forms = samples.filter((form) => form.startsWith(start));
+    return forms.length === 0 ? undefined : { form: forms.length > 1 ? start : forms[0]!, length };
+  }
+}

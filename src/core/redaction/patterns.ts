@@ -1,0 +1,80 @@
+/** Finds secrets in free text by what precedes them, or by a well-known format. */
+import type { Secrecy, SecretNames } from './names.ts';
+import { looksGenerated } from './values.ts';
+
+/** Returns a placeholder, or the value itself if it is no secret. */
+export type Hide = (value: string, secrecy: Secrecy) => string;
+
+const urlPassword = /(:\/\/[^\s:/@"]{0,100}:)([^\s/"]{1,500}(?=@)|(?!\d+…)[^\s/"@]{1,500}(?=…))/g;
+const credentials = /\b((?:[Bb]earer|Basic|(?<=rization\W{1,4})\w{3,10}) )([\w.~+/=-]{7,})/g;
+const cookies = /(cookie\\?["']?: ?\[? ?\\?["']?)([^\r\n"'\\]+)/gi;
+const keyInQuery = /([?&](?:key|code)=)([\w-]+)/g;
+/** JSON Web Tokens, and the keys of Stripe, GitHub, Slack and AWS. */
+const formats =
+  /(?<![\w-])(?:eyJ[\w-]{10,}\.[\w.-]+|(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|xox[abp]-)[\w-]{10,}|AKIA[A-Z\d]{16})/g;
+const anyFormat = /:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
+
+export function hideFormats(text: string, hide: Hide): string {
+  if (!anyFormat.test(text)) return text;
+  const second = (secrecy: Secrecy) => (_: string, before: string, value: string) =>
+    before + hide(value, secrecy);
+  return text
+    .replace(urlPassword, second('always'))
+    .replace(credentials, second('if-random'))
+    .replace(cookies, (all) => all.replaceAll(/(=)([^;\s]+)/g, second('if-random')))
+    .replace(keyInQuery, (all, before: string, value: string) =>
+      looksGenerated(value) ? before + hide(value, 'always') : all,
+    )
+    .replace(formats, (value) => hide(value, 'always'));
+}
+
+const colour = String.raw`(?:\x1b\[[\d;]{1,12}m){0,3}`;
+/** `name=`, `"name": `, `\"name\":`, `user[name]=`, `/name/`, `<name>` and `--name `. */
+const label = new RegExp(
+  String.raw`(?<![\w-])([\w-]{2,64})(\\{0,3}["'\x60]|\]|%5D)?${colour}( ?(?:=>|[:=])\s{0,8}|[/>]|(?<=--[\w-]{2,64}) )(\[ ?(?=\\?["']))?${colour}`,
+  'g',
+);
+/** A string may have lost its end. One that a dot and a name follow is a table of SQL. */
+const strings = [
+  /(")(?!\w+"\.["\w])((?:[^"\\\n…]|\\.){0,16384})/y,
+  /(')((?:[^'\\\n…]|\\.|''){0,16384})/y,
+  /(\\{1,3}")((?:[^"\\\n…]|(?!\1)\\.){0,16384})/y,
+];
+const bare = /()((?![[{(])(?:\[secret-\d+\]|[^\s\p{Cc}"'\\&,;)\]}<…]){1,16384})/uy;
+const segment = /()([\w.~%-]+)/y;
+
+/** Hides the values of secret names in JSON, queries, forms, headers, flags and log lines. */
+export function hideNamed(text: string, names: SecretNames, hide: Hide): string {
+  let result = '';
+  let copied = 0;
+  for (const { 0: all, 1: name, 2: closing, 3: sign, 4: list, index } of text.matchAll(label)) {
+    const secrecy = index < copied ? undefined : names.secrecyOf(name!);
+    let start = secrecy === undefined ? undefined : index + all.length;
+    while (start !== undefined) {
+      const [, quote = '', value = ''] = valueAt(text, start, sign === '/') ?? [];
+      const isJsonNumber = quote === '' && closing?.endsWith('"') === true && sign!.startsWith(':');
+      // "cannot read password: permission denied" has no secret, nor has the path /password/reset.
+      const isData = quote !== '' || isJsonNumber || sign === '=' || sign === '>';
+      const isLeft = sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
+      const hidden = isLeft ? value : hide(value, isData ? secrecy : 'if-random');
+      const end: number = start + quote.length + value.length;
+      if (hidden !== value) {
+        result += text.slice(copied, start + quote.length);
+        result += isJsonNumber ? closing + hidden + closing : hidden;
+        copied = end;
+      }
+      const comma = list && /^\\?["'], ?(?=\\?["'])/.exec(text.slice(end, end + 6))?.[0];
+      start = comma === undefined ? undefined : end + comma.length;
+    }
+  }
+  return result + text.slice(copied);
+}
+
+function valueAt(text: string, start: number, isInPath: boolean): RegExpExecArray | undefined {
+  for (const pattern of isInPath ? [segment] : [...strings, bare]) {
+    pattern.lastIndex = start;
+    const found = pattern.exec(text);
+    if (found !== null) return found;
+  }
+  return undefined;
+}

@@ -1,0 +1,118 @@
+/**
+ * The one policy for secrets in what dsp writes (docs/host.md). A secret is recognised by its name,
+ * by its format, or by its value once that is known. Equal secrets get equal placeholders, and
+ * different ones different placeholders.
+ */
+import { unescape } from 'node:querystring';
+import { KnownValues } from './known-values.ts';
+import { type Secrecy, SecretNames } from './names.ts';
+import { type Hide, hideFormats, hideNamed } from './patterns.ts';
+import { hasPlaceholder, placeholder } from './placeholder.ts';
+import { hideLiteral, hideQuotedSql } from './sql.ts';
+import { isSearchable, isSecret, looksGenerated, looksRandom, partsOf, secretsInUrl } from './values.ts';
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+const depthMax = 200;
+
+export class Redactor {
+  readonly names = new SecretNames();
+  readonly #known = new KnownValues();
+  readonly #numbers = new Map<string, number>();
+  readonly #public = new Set<string>();
+
+  /** Names that must stay readable, such as a role's, even if a password is the same. */
+  addPublic(words: Iterable<string>): void {
+    for (const word of words) this.#public.add(word);
+  }
+
+  /** From here on it is hidden wherever it occurs, unless it is too common for that. */
+  addSecret(value: string): void {
+    if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value)) return;
+    // `Bearer x` is left out, so that x has one placeholder with and without its scheme.
+    const whole = /^(?:bearer|basic) \S{13,}$/i.test(value) ? [] : [value];
+    for (const each of [...whole, ...partsOf(value)])
+      if (isSearchable(each) && !this.#public.has(each)) this.#known.add(each);
+  }
+
+  /** A shell has many generated values that are no secrets, such as commits and host names. */
+  addVariables(variables: Variables, source: 'shell' | 'project'): void {
+    for (const [name, value] of Object.entries(variables)) {
+      if (typeof value !== 'string' || name === 'PWD') continue;
+      const isNamed = this.names.secrecyOf(name) !== undefined || /(?:^|_)(?:key|salt)$/i.test(name);
+      if (isNamed || (source === 'project' && looksGenerated(value))) this.addSecret(value);
+      for (const secret of secretsInUrl(value)) this.addSecret(secret);
+      if (source === 'project') this.learn(value);
+    }
+  }
+
+  /** Remembers the secrets in data that is not written itself, but may be quoted later. */
+  learn(data: unknown, secrecy?: Secrecy, depth = 0): void {
+    if (typeof data === 'string') this.#byContext(this.#remember(data, secrecy), this.#remember);
+    else if (typeof data !== 'object' || data === null || depth > depthMax) return;
+    else if (Array.isArray(data)) for (const item of data) this.learn(item, secrecy, depth + 1);
+    else
+      for (const [name, value] of Object.entries(data))
+        if (typeof value !== 'number') this.learn(value, this.#within(secrecy, name), depth + 1);
+  }
+
+  readonly hide: Hide = (value, secrecy) =>
+    isSecret(value, secrecy) && !/^\w+[ =]\[secret-\d+\]$/.test(value)
+      ? this.#placeholderOf(this.#remember(value, secrecy))
+      : value;
+
+  text(text: string): string {
+    // Known values go first: only they can be followed past a space or a quote.
+    const known = this.knownValues(text);
+    const redacted = this.#byContext(known, this.hide);
+    return redacted === known ? known : this.knownValues(redacted);
+  }
+
+  /** For dsp's own messages, in which `password: 'example'` is advice. */
+  knownValues(text: string): string {
+    return this.#known.replaceIn(text, this.#placeholderOf);
+  }
+
+  /** A value of a database, which may be in quotes. */
+  literal(literal: string, secrecy: Secrecy): string {
+    return this.text(hideLiteral(this.knownValues(literal), secrecy, this.hide));
+  }
+
+  /** A redacted copy of the user's JSON data. */
+  data(data: unknown, secrecy?: Secrecy): unknown {
+    if (typeof data === 'string') return this.text(this.hide(data, secrecy));
+    if (typeof data === 'number' && secrecy === 'always') return this.hide(String(data), secrecy);
+    if (typeof data !== 'object' || data === null) return data;
+    if (Array.isArray(data)) return data.map((item) => this.data(item, secrecy));
+    return Object.fromEntries(
+      Object.entries(data).map(([name, value]) => [
+        this.knownValues(name),
+        this.data(value, this.#within(secrecy, name)),
+      ]),
+    );
+  }
+
+  #within(outer: Secrecy, name: string): Secrecy {
+    return this.names.secrecyOf(name) ?? (outer === 'always' ? 'if-random' : undefined);
+  }
+
+  #byContext(text: string, hide: Hide): string {
+    const rest = hideFormats(text, hide);
+    if (!this.names.mayOccurIn(rest) && !/identified/i.test(rest)) return rest;
+    return hideNamed(hideQuotedSql(rest, this.names, hide), this.names, hide);
+  }
+
+  /** `{"password":"is required"}` must not make those words a secret everywhere. */
+  readonly #remember: Hide = (value, secrecy) => {
+    if (secrecy === undefined || !looksRandom(value)) return value;
+    if (value.includes('%')) this.addSecret(unescape(value));
+    this.addSecret(value);
+    return value;
+  };
+
+  readonly #placeholderOf = (form: string): string => {
+    const secret = this.#known.secretOf(form) ?? form;
+    if (!this.#numbers.has(secret)) this.#numbers.set(secret, this.#numbers.size + 1);
+    return placeholder(this.#numbers.get(secret)!);
+  };
+}

@@ -1,0 +1,65 @@
+/** Tells secrets from ordinary values by their look, and lists the forms in which they travel. */
+import { unescape } from 'node:querystring';
+import type { Secrecy } from './names.ts';
+import { hasPlaceholder } from './placeholder.ts';
+
+/** Whether a value under a name of this secrecy must be hidden. */
+export const isSecret = (value: string, secrecy: Secrecy): boolean =>
+  secrecy === 'always'
+    ? !/^(?:null|nil|none|undefined|true|false|\?|\$\d+|\**|…|\[secret-\d+\]…?)$/i.test(value)
+    : secrecy === 'if-random' && looksRandom(value);
+
+/** Not a word, a number, a date, a host with its port, or the name of an error. */
+export const looksRandom = (value: string): boolean =>
+  value.length >= 7 &&
+  !/\s|^\d{4}-\d\d-\d\d|^[a-z]+[-_:]\d{1,5}$|(?:Error|Exception):?$/.test(value) &&
+  !hasPlaceholder(value) &&
+  /[a-z]/i.test(value) &&
+  /\d|[a-z][A-Z]|[A-Z]{2}[a-z]|[a-z]{16}/.test(value);
+
+/**
+ * Whether a secret may be replaced wherever it occurs. Replacing the password `postgres` everywhere
+ * would garble the output, and `[secret-1]://db` would give it away.
+ */
+export const isSearchable = (value: string): boolean =>
+  looksRandom(value) || (value.length >= 8 && !/^(?:[a-z]{0,12}|[\d.]{0,15})$/i.test(value));
+
+/** Whether a value is taken for a generated key without any name that says so. */
+export const looksGenerated = (value: string): boolean =>
+  /^(?:\w[\w.:=-]*|[a-z\d][a-z\d+/]+=*)$/i.test(value) &&
+  (value.match(/[a-z\d]{12,}/gi) ?? []).some(looksRandom);
+
+/** As it is, in a URL, a form, JSON, JSON within JSON, SQL, base64, and read as single bytes. */
+export function encodingsOf(value: string): ReadonlySet<string> {
+  const json = JSON.stringify(value).slice(1, -1);
+  const bytes = Buffer.from(value);
+  return new Set([
+    value,
+    encodeURIComponent(value.toWellFormed()),
+    encodeURI(value.toWellFormed()),
+    String(new URLSearchParams({ v: value })).slice(2),
+    json,
+    json.replaceAll('/', '\\/'),
+    JSON.stringify(json).slice(1, -1),
+    value.replaceAll("'", "''"),
+    bytes.toString('base64').replace(/={1,2}$/, ''),
+    bytes.toString('latin1'),
+  ]);
+}
+
+/** What also occurs alone: the credentials after a scheme, cookies, and the lines of a key. */
+export function partsOf(value: string): string[] {
+  const [, scheme, credentials] = /^(\w+) (\S+)$/.exec(value) ?? [];
+  if (credentials === undefined)
+    return value.split(/(?:^|; )[\w.-]+=(?=[^=])|\r?\n|;/).filter(looksRandom);
+  const login = /^basic$/i.test(scheme!) ? Buffer.from(credentials, 'base64').toString() : '';
+  return [credentials, login.slice(login.indexOf(':') + 1)];
+}
+
+/** The password of a URL, and generated keys in its user, path and query, as in a webhook's. */
+export function secretsInUrl(value: string): string[] {
+  const url = /^[\w+]+:\/\/[^/]/.test(value) ? URL.parse(value) : null;
+  if (url === null) return [];
+  const parts = [url.username, ...url.pathname.split('/'), ...url.searchParams.values()];
+  return [unescape(url.password), ...parts.filter(looksGenerated)];
+}

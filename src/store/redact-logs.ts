@@ -1,0 +1,40 @@
+/** Redacts the files that nodes and client programs write themselves, after they have exited. */
+import { existsSync, globSync, lstatSync } from 'node:fs';
+import { join } from 'node:path';
+import { redactor } from '../core/redaction/current.ts';
+import { timesPathOf } from './log-times.ts';
+import { rewriteLines, type Rewritten } from './rewrite-lines.ts';
+import { readStamps } from './stamped-log.ts';
+
+const outputs = ['{nodes,clients}/*/std{out,err}.log', 'nodes/*/assertions/*.jsonl'];
+
+/** Yields the files that have changed. Every line keeps its number and its time. */
+export function* redactLogs(folder: string): Generator<Rewritten, void> {
+  for (const name of globSync(outputs, { cwd: folder }).toSorted()) {
+    const path = join(folder, name);
+    if (lstatSync(path).isFile()) yield* redactLog(path);
+  }
+}
+
+function* redactLog(path: string): Generator<Rewritten, void> {
+  const times = timesPathOf(path);
+  const sizes = times !== path && existsSync(times) ? readStamps(times).sizes : [];
+  const moved = new Map<number, number>();
+  let [read, written] = [0, 0];
+  const log = rewriteLines(path, (line) => {
+    const text = line.replace(/\r?\n$/, '');
+    const redacted = redactor().text(text) + line.slice(text.length);
+    read += line.length;
+    written += redacted.length;
+    for (let size; (size = sizes[moved.size] ?? Infinity) <= read; )
+      moved.set(size, size === read ? written : written - 1);
+    return redacted;
+  });
+  if (log === undefined) return;
+  yield log;
+  if (sizes.length === 0) return;
+  const stamps = rewriteLines(times, (line) =>
+    line.replace(/(?<= )\d+/, (size) => String(moved.get(Number(size)) ?? written)),
+  );
+  if (stamps !== undefined) yield stamps;
+}
