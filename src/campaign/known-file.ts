@@ -2,6 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../core/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
+import { addEnvironment } from '../core/redaction/current.ts';
+import { redactTitle } from '../core/redaction/records.ts';
+import { Redactor } from '../core/redaction/redactor.ts';
 import { shown } from '../core/shown.ts';
 import { isError, normalFingerprint } from './fingerprint.ts';
 
@@ -18,6 +21,8 @@ export interface KnownLine {
 
 /** Throws a usage error for a file that cannot be read or has an invalid line. */
 export function readKnownFile(path: string): KnownLine[] {
+  const secrets = new Redactor();
+  addEnvironment([process.cwd()], secrets);
   return linesOf(path).flatMap((line, index) => {
     const text = normalFingerprint(line);
     if (text === '' || text.startsWith('#')) return [];
@@ -31,7 +36,9 @@ export function readKnownFile(path: string): KnownLine[] {
         `${where}: ${shown(line)} is not a fingerprint`,
         'one on each line, such as: invalid linearizable not-linearizable stale read',
       );
-    const known = { fingerprint, readings: [...cuts, text] };
+    // A line that was recorded with a secret must match the fingerprint without it.
+    const readings = [...cuts, text].flatMap((each) => [each, redactTitle(each, secrets)]);
+    const known = { fingerprint, readings: [...new Set(readings)] };
     const covered = tooWide.find(([pattern]) => pattern.test(fingerprint))?.[1];
     if (covered === undefined) return [known];
     const hint = 'replace it with the fingerprints that the gate lists as known';

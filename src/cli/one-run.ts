@@ -6,6 +6,7 @@ import { redactor } from '../core/redaction/current.ts';
 import type { Definitions } from '../run/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
+import { say } from './output.ts';
 import { statusLine } from './progress/status.ts';
 import { progressView } from './progress/view.ts';
 
@@ -33,6 +34,9 @@ export interface OneRun {
 
 /** Rejects if the run's folder cannot be created; any other failure is in the verdict. */
 export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun> {
+  const warnings: string[] = [];
+  // After the progress view has ended, which erases its notes.
+  using _ = { [Symbol.dispose]: () => say(warnings) };
   await using view = progressView(options.title, options.quiet, statusLine);
   using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
   const { policy } = options;
@@ -49,10 +53,12 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
       onViolation(seen) {
         if (seen.endsLoad) stoppedBy = kindOfFinding(seen.checker, seen);
         const sequel = seen.endsLoad ? '; ending the load' : seen.isExcused ? '; excused' : '';
-        view.note(`violation after ${Math.round(seen.seconds)} s: ${redactor().text(seen.summary)}${sequel}`);
+        view.note(
+          `violation after ${Math.round(seen.seconds)} s: ${redactor().text(seen.summary)}${sequel}`,
+        );
       },
       onWarning: (line) => view.note(line),
-      onSecretKept: (line) => view.note(`warning: ${line}`),
+      onSecretKept: (line) => void warnings.push(`warning: ${line}`),
       onFolder: (folder) => options.verbose && view.note(folder),
       signal: interruption.graceful,
       stopNow: interruption.now,

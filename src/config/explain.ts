@@ -17,7 +17,7 @@ type Issue = z.core.$ZodIssue;
 export function explain(issue: Issue, place: (key: string) => string): DspError {
   if (issue.code === 'unrecognized_keys' && issue.path.length === 0) {
     const typed = issue.keys[0] ?? '';
-    const known = [...configKeys, 'systems', 'workloads', 'nemeses'];
+    const known = [...configKeys, 'systems', 'workloads', 'nemeses', 'redact'];
     return usageError(`${place(typed)} is not a setting`, nearestHint(typed, known));
   }
   const key = issue.path[0] as ConfigKey | undefined;

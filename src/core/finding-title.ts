@@ -19,7 +19,10 @@ export function titleFromSummary(type: string, summary: string): string {
   if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? unclassified;
   if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
   const [message] = summary.slice(summary.indexOf(': ') + 1).split(';', 1);
-  return message!.replaceAll(placeholders, '0').replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word)).slice(0, 200);
+  return message!
+    .replaceAll(placeholders, '0')
+    .replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word))
+    .slice(0, 200);
 }
 
 /** A closed list, because keys and values may be any words. */

@@ -17,6 +17,7 @@ import type { Fact, Report, ReportFault, ReportPhase, ReportTitle } from './mode
 import { operationColumns } from './operation-columns.ts';
 import { fact, reportCheck, textOfMaybe, withMargin } from './parts.ts';
 import type { RunOnDisk } from './read-run.ts';
+import { redactReport } from './redact-report.ts';
 import type { ShownOperations } from './shown-operations.ts';
 import type { SpaceTimeSources } from './space-time/make-space-time.ts';
 import { surveyOf } from './survey.ts';
@@ -37,7 +38,7 @@ export function makeReport(run: RunOnDisk): Report {
   const { columns, lanes } = operationColumns(operations.shown, plan.concurrency);
   const { marks, count: markCount } = marksOf(run.trace, survey.marks, originNs);
   const elections = verdict.findings.length > 0 ? run.trace.of(...leaderEvents) : [];
-  return {
+  return redactReport({
     format: 'dsp-report',
     version: 1,
     source: 'run',
@@ -80,7 +81,7 @@ export function makeReport(run: RunOnDisk): Report {
     versions: Object.entries(verdict.versions).map(([name, value]) => fact(name, value)),
     files: run.files,
     notices: [...run.notices, ...limitNotices(run, operations, markCount - marks.length)],
-  };
+  });
 }
 
 const rolesOf = (plan: Plan): Report['roles'] =>

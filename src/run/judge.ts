@@ -6,6 +6,7 @@
 import { binFlagOf } from '../core/bin-flag.ts';
 import type { Plan } from '../core/plan.ts';
 import { present } from '../core/present.ts';
+import { redactStored } from '../core/redaction/records.ts';
 import { type Judge, openJudge } from '../judge/judge.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readPlan, readVerdict } from '../store/read-run.ts';
@@ -13,6 +14,7 @@ import { hasVerdict } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { budgetOf, specsOf } from './judgements.ts';
 import { recheckCommand, replayFolderCommand } from '../store/run-commands.ts';
+import { mayHaveSecrets, secretOptionWarnings } from './redaction.ts';
 import { canRepeatByFlags } from './replay.ts';
 import { verdictFrom } from './verdict-from.ts';
 
@@ -48,9 +50,11 @@ export async function judgeRun(
   });
   const results = checks.map(({ result }) => result);
   const checkSeconds = (performance.now() - started) / 1000;
+  const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
+  const hasFlags = canRepeatByFlags(plan) && secretOptionWarnings(plan.options).length === 0;
   return {
-    ...verdictFrom(plan, outline ?? history, results, checkSeconds, error),
-    ...(canRepeatByFlags(plan) ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
+    ...(mayHaveSecrets(plan) ? redactStored(verdict) : verdict),
+    ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
     recheck: recheckCommand(folder),
   };
 }

@@ -1,20 +1,26 @@
 /**
  * Redacts what the checkers had to see unchanged. If a verdict could depend on it, the folder is
- * judged again, and the originals are restored unless the outcome is the same. So `dsp check` agrees
- * with the run, and a secret that has to stay is reported.
+ * judged again, and the originals are restored unless the outcome is the same. So `dsp check`
+ * agrees with the run, and a secret that has to stay is reported.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry } from '../core/history/codec.ts';
 import { type Entry, isClient } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
-import { redactor } from '../core/redaction/current.ts';
 import { redactLogs } from '../store/redact-logs.ts';
 import { rewriteLines, type Rewritten } from '../store/rewrite-lines.ts';
 import { runFiles } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import type { Definitions } from './definitions.ts';
-import { isSameOutcome, judgesUserValues, mayHaveSecrets, quotesLogs, redactOperation } from './redaction.ts';
+import {
+  isSameOutcome,
+  judgesUserValues,
+  mayHaveSecrets,
+  quotesLogs,
+  redactOperation,
+  secretOptionWarnings,
+} from './redaction.ts';
 
 export interface FolderRedaction {
   readonly folder: string;
@@ -30,9 +36,7 @@ export async function judgeAndRedact(
   judge: (isFirst: boolean) => Promise<VerdictFile>,
 ): Promise<VerdictFile> {
   if (!mayHaveSecrets(plan)) return judge(true);
-  for (const [name, value] of Object.entries(plan.options))
-    if (redactor().data(value, redactor().names.secrecyOf(name)) !== value)
-      warn(`the option ${name} looks secret, and plans and regression tests store options unredacted: pass it in an environment variable`);
+  secretOptionWarnings(plan.options).forEach((line) => warn(line));
   const original = await judge(true).catch((error: unknown) => {
     for (const file of redactLogs(folder)) file.commit();
     throw error;
@@ -60,18 +64,19 @@ function redactResults(folder: string, warn: FolderRedaction['warn']): Rewritten
   const path = join(folder, runFiles.history);
   if (!existsSync(path)) return [];
   const withSecretArguments = new Set<string>();
-  const rewritten = rewriteLines(path, (bytes) => {
-    if (!bytes.startsWith('{"index"') || !bytes.endsWith('\n') || isNumeric(bytes)) return bytes;
-    const line = Buffer.from(bytes, 'latin1').toString();
+  const rewritten = rewriteLines(path, (line) => {
+    if (!line.startsWith('{"index"') || !line.endsWith('\n') || isNumeric(line)) return line;
     const entry = JSON.parse(line) as Entry;
     const redacted = isClient(entry.process) ? encodeEntry(redactOperation(entry)) : line;
-    if (redacted === line) return bytes;
-    if (entry.type !== 'invoke') return Buffer.from(redacted).toString('latin1');
+    if (redacted === line) return line;
+    if (entry.type !== 'invoke') return redacted;
     withSecretArguments.add(entry.f);
-    return bytes;
+    return line;
   });
   for (const name of withSecretArguments)
-    warn(`the arguments of ${name} look secret, and histories and regression tests store arguments unredacted: add secrets in the client`);
+    warn(
+      `the arguments of ${name} look secret, and histories and regression tests store arguments unredacted: add secrets in the client`,
+    );
   return rewritten === undefined ? [] : [rewritten];
 }
 

@@ -11,7 +11,13 @@ import { addEnvironment, redactionScope, redactor } from '../core/redaction/curr
 import { redactRecord } from '../core/redaction/records.ts';
 import { topologyOf } from '../core/topology.ts';
 import type { CheckResult } from '../core/verdict.ts';
-import { builtIn, type Definitions, hasBuiltInClients, isBuiltIn, isOfMaelstrom } from './definitions.ts';
+import {
+  builtIn,
+  type Definitions,
+  hasBuiltInClients,
+  isBuiltIn,
+  isOfMaelstrom,
+} from './definitions.ts';
 
 /** False if all that runs is dsp's own code. */
 export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isOfMaelstrom(plan);
@@ -23,7 +29,14 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
   const { system, workload, seed, nemeses, options } = plan;
   const roles = systems[system]?.roles ?? {};
   redactor().names.add(redact);
-  redactor().addPublic([system, workload, seed, ...nemeses, ...Object.keys(roles), ...topologyOf(plan).nodes]);
+  redactor().addPublic([
+    system,
+    workload,
+    seed,
+    ...nemeses,
+    ...Object.keys(roles),
+    ...topologyOf(plan).nodes,
+  ]);
   const folders = Object.values(roles).flatMap(({ workingFolder }) => workingFolder ?? []);
   addEnvironment([process.cwd(), dirname(file), ...folders]);
   redactor().learn(options);
@@ -31,6 +44,15 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
     for (const secret of stepped?.secrets ?? []) redactor().addSecret(secret);
   return scope;
 }
+
+/** A plan must repeat its run, so it cannot be redacted. */
+export const secretOptionWarnings = (options: Plan['options']): string[] =>
+  Object.entries(options)
+    .filter(([name, value]) => redactor().data(value, redactor().names.secrecyOf(name)) !== value)
+    .map(
+      ([name]) =>
+        `the option ${name} looks secret, and plans and regression tests store options unredacted: pass it in an environment variable`,
+    );
 
 /** dsp's own workloads only write and read values that dsp has generated. */
 const hasUserValues = (plan: Plan, { workloads }: Definitions): boolean =>
@@ -74,9 +96,13 @@ export const quotesLogs = ({ checks }: Judged): boolean =>
   checks.some(({ findings }) => findings.some(({ type }) => type === 'log-pattern'));
 
 /** Whether each check has the same verdict and the same types of findings. */
-export const isSameOutcome = (one: Judged, other: Judged): boolean => outcomeOf(one) === outcomeOf(other);
+export const isSameOutcome = (one: Judged, other: Judged): boolean =>
+  outcomeOf(one) === outcomeOf(other);
 
 const outcomeOf = ({ checks }: Judged): string =>
   JSON.stringify(
-    checks.map(({ verdict, findings }) => [verdict, [...new Set(findings.map(({ type }) => type))].toSorted()]),
+    checks.map(({ verdict, findings }) => [
+      verdict,
+      [...new Set(findings.map(({ type }) => type))].toSorted(),
+    ]),
   );

@@ -7,17 +7,14 @@
  * history has a safety violation, which nothing may hide.
  */
 import { join } from 'node:path';
-import { binFlagOf } from '../core/bin-flag.ts';
 import { firstFailure, harnessError, messageOf } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
 import type { Plan } from '../core/plan.ts';
-import { redactor } from '../core/redaction/current.ts';
 import { redactRecord } from '../core/redaction/records.ts';
 import { openJudge } from '../judge/judge.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import type { Delivery } from '../runtimes/sim/network/medium.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
-import { replayFolderCommand } from '../store/run-commands.ts';
 import { openRunLog, type RunLog } from '../store/run-log.ts';
 import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
@@ -92,7 +89,12 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   };
   const judged = await judgeAndRedact({ folder, plan, definitions, warn }, async (isFirst) => {
     if (isFirst) options.stopNow.throwIfAborted();
-    options.onProgress?.({ step: 'check', elapsedSeconds: 0, progress: undefined, leader: undefined });
+    options.onProgress?.({
+      step: 'check',
+      elapsedSeconds: 0,
+      progress: undefined,
+      leader: undefined,
+    });
     return judgeRun(folder, {
       config: definitions.file,
       ...(isFirst && { prepared: judge }),
@@ -110,8 +112,6 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
     if (plan.runtime === 'sim') verdict = await withCalls(verdict, folder, plan, options);
   }
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
-  if (redactor().text(verdict.replay) !== verdict.replay)
-    verdict = { ...verdict, replay: replayFolderCommand(folder) + binFlagOf(plan) };
   writeVerdict(folder, verdict);
   return { folder, verdict };
 }

@@ -55,7 +55,8 @@ function compareLines(recorded: Iterable<string>, replayed: Iterable<string>) {
   for (const one of recorded) {
     const other = others.next();
     const text = other.done === true ? undefined : other.value;
-    if (text === undefined || !equalButForSecrets(one, text)) return { line, difference: { recorded: one, replayed: text } };
+    if (text === undefined || !equalButForSecrets(one, text))
+      return { line, difference: { recorded: one, replayed: text } };
     line++;
   }
   const { done, value } = others.next();

@@ -23,7 +23,14 @@ import { budgetOf, specsOf } from './judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
 import { resolvePlan } from './plan.ts';
-import { beginRedaction, entryRedaction, isSameOutcome, judgesUserValues, mayHaveSecrets, quotesLogs } from './redaction.ts';
+import {
+  beginRedaction,
+  entryRedaction,
+  isSameOutcome,
+  judgesUserValues,
+  mayHaveSecrets,
+  quotesLogs,
+} from './redaction.ts';
 import { interceptUncaughtErrors } from './uncaught-errors.ts';
 import { verdictFrom, type RunVerdict } from './verdict-from.ts';
 import { withFailure } from './with-failure.ts';
@@ -102,7 +109,8 @@ export async function judgeSimulated(
   const verdict = await judgeAsItIs(plan, run, definitions);
   if (!mayHaveSecrets(plan)) return verdict;
   if (verdict.verdict !== 'valid' && judgesUserValues(plan, definitions))
-    for (const { process, value } of run.history.entries) if (isClient(process)) redactor().learn(value);
+    for (const { process, value } of run.history.entries)
+      if (isClient(process)) redactor().learn(value);
   if (!quotesLogs(verdict)) return redactRecord(verdict);
   // Titles must be those that the same run has in a folder, where they come from redacted lines.
   const logs = (run.logs?.() ?? []).map(({ node, file, lines }) => ({
@@ -114,7 +122,11 @@ export async function judgeSimulated(
   return redactRecord(isSameOutcome(verdict, again) ? again : verdict);
 }
 
-async function judgeAsItIs(plan: Plan, run: SimulatedRun, { workloads }: Definitions): Promise<RunVerdict> {
+async function judgeAsItIs(
+  plan: Plan,
+  run: SimulatedRun,
+  { workloads }: Definitions,
+): Promise<RunVerdict> {
   const beganMs = performance.now();
   const checks: CheckResult[] = [];
   await runChecks(

@@ -59,7 +59,8 @@ const chanceLines = (runtime: string): string =>
 `;
 
 /** A summary may contain text from a node. */
-const comment = (text: string): string => visibleLine(redactor().text(text)).replaceAll('*/', '* /');
+const comment = (text: string): string =>
+  visibleLine(redactor().text(text)).replaceAll('*/', '* /');
 
 /** Generous, because the run's duration depends on the machine. */
 const timeoutMs = (plan: Plan): number =>

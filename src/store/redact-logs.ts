@@ -6,7 +6,7 @@ import { timesPathOf } from './log-times.ts';
 import { rewriteLines, type Rewritten } from './rewrite-lines.ts';
 import { readStamps } from './stamped-log.ts';
 
-const outputs = ['{nodes,clients}/*/std{out,err}.log', 'nodes/*/assertions/*.jsonl'];
+const outputs = ['{nodes,clients}/*/std{out,err}.log', 'nodes/*/assertions/*.jsonl', 'docker.log'];
 
 /** Yields the files that have changed. Every line keeps its number and its time. */
 export function* redactLogs(folder: string): Generator<Rewritten, void> {
@@ -21,12 +21,12 @@ function* redactLog(path: string): Generator<Rewritten, void> {
   const sizes = times !== path && existsSync(times) ? readStamps(times).sizes : [];
   const moved = new Map<number, number>();
   let [read, written] = [0, 0];
-  const log = rewriteLines(path, (line) => {
+  const log = rewriteLines(path, (line, encoding) => {
     const text = line.replace(/\r?\n$/, '');
     const redacted = redactor().text(text) + line.slice(text.length);
-    read += line.length;
-    written += redacted.length;
-    for (let size; (size = sizes[moved.size] ?? Infinity) <= read; )
+    read += Buffer.byteLength(line, encoding);
+    written += Buffer.byteLength(redacted, encoding);
+    for (let size; (size = sizes[moved.size] ?? Infinity) <= read;)
       moved.set(size, size === read ? written : written - 1);
     return redacted;
   });

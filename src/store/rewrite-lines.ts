@@ -1,5 +1,8 @@
 /** Rewrites a file line by line, in constant memory, and in a way that can be undone. */
+import { isUtf8 } from 'node:buffer';
 import * as fs from 'node:fs';
+
+type Change = (line: string, encoding: 'utf8' | 'latin1') => string;
 
 export interface Rewritten {
   /** Deletes the original. */
@@ -8,16 +11,16 @@ export interface Rewritten {
 }
 
 /**
- * `change` gets each line with its line end, one character a byte, so that binary output survives.
+ * `change` gets each line with its line end. Bytes that are not UTF-8 survive.
  * Undefined if no line has changed; then nothing was written.
  */
-export function rewriteLines(path: string, change: (line: string) => string): Rewritten | undefined {
+export function rewriteLines(path: string, change: Change): Rewritten | undefined {
   const [draft, original] = [`${path}.tmp`, `${path}.original`];
   let unchangedBytes = 0;
   let hasChanged = false;
   try {
     for (const piece of piecesOf(path)) {
-      const changed = piece.replaceAll(/[^\n]*\n|[^\n]+/g, (line) => change(line));
+      const changed = piece.replaceAll(/[^\n]*\n|[^\n]+/g, (bytes) => changeBytes(bytes, change));
       if (!hasChanged && changed !== piece) {
         hasChanged = true;
         fs.copyFileSync(path, draft, fs.constants.COPYFILE_EXCL);
@@ -35,6 +38,13 @@ export function rewriteLines(path: string, change: (line: string) => string): Re
   return { commit: () => fs.rmSync(original), undo: () => fs.renameSync(original, path) };
 }
 
+/** Takes and returns one character for each byte. */
+function changeBytes(bytes: string, change: Change): string {
+  const buffer = /[\u0080-\u00ff]/.test(bytes) ? Buffer.from(bytes, 'latin1') : undefined;
+  if (buffer === undefined || !isUtf8(buffer)) return change(bytes, 'latin1');
+  return Buffer.from(change(buffer.toString(), 'utf8')).toString('latin1');
+}
+
 /** A longer line is passed on in parts. */
 const lineBytesMax = 2 ** 26;
 
@@ -43,7 +53,7 @@ function* piecesOf(path: string): Generator<string, void> {
   try {
     const buffer = Buffer.allocUnsafe(2 ** 16);
     let rest = '';
-    for (let bytes; (bytes = fs.readSync(file, buffer)) > 0; ) {
+    for (let bytes; (bytes = fs.readSync(file, buffer)) > 0;) {
       const text = buffer.toString('latin1', 0, bytes);
       const end = rest.length > lineBytesMax ? bytes : text.lastIndexOf('\n') + 1;
       if (end > 0) yield rest + text.slice(0, end);

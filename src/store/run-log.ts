@@ -13,7 +13,11 @@ export interface RunLog extends AsyncDisposable {
 export function openRunLog(path: string): RunLog {
   const descriptor = openSync(path, 'a');
   return {
-    say: (line) => void writeSync(descriptor, `${new Date().toISOString()} ${visibleText(redactor().text(line))}\n`),
+    say: (line) =>
+      void writeSync(
+        descriptor,
+        `${new Date().toISOString()} ${visibleText(redactor().text(line))}\n`,
+      ),
     [Symbol.asyncDispose]: async () => closeSync(descriptor),
   };
 }

@@ -11,6 +11,7 @@ import { runCampaign } from '../../campaign/run-campaign.ts';
 import type { CampaignSummary, Counts } from '../../campaign/summary.ts';
 import { describeCluster } from '../../core/cluster-size.ts';
 import { DspError, exitStatus } from '../../core/errors.ts';
+import { secretOptionWarnings } from '../../run/redaction.ts';
 import { gateStatus } from '../gate-status.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { print, printCommands, printJson, say } from '../output.ts';
@@ -34,6 +35,8 @@ const progressMs = 500;
 
 /** Resolves to the exit status of the worst run, including earlier runs of a resumed campaign. */
 export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
+  const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
+  say(Array.from(new Set(warnings), (line) => `warning: ${line}`));
   const { summary, interruptedBy, failure } = await followed(campaign, options);
   if (options.json) printJson(summary);
   else print(campaignClosing(summary, options.folder, options.origin.resumeFlags));

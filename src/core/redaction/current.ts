@@ -31,7 +31,9 @@ export function addEnvironment(folders: readonly string[], to: Redactor = curren
 function variablesIn(path: string): NodeJS.Dict<string> {
   try {
     // Password managers mount a pipe here, which would block.
-    return statSync(path, { throwIfNoEntry: false })?.isFile() ? parseEnv(readFileSync(path, 'utf8')) : {};
+    return statSync(path, { throwIfNoEntry: false })?.isFile()
+      ? parseEnv(readFileSync(path, 'utf8'))
+      : {};
   } catch {
     // The nodes cannot read it either.
     return {};

@@ -2,7 +2,7 @@
 import type { Secrecy, SecretNames } from './names.ts';
 import { looksGenerated } from './values.ts';
 
-/** Returns a placeholder, or the value itself if it is no secret. */
+/** Returns a placeholder, or the value itself if it is not secret. */
 export type Hide = (value: string, secrecy: Secrecy) => string;
 
 const urlPassword = /(:\/\/[^\s:/@"]{0,100}:)([^\s/"]{1,500}(?=@)|(?!\d+…)[^\s/"@]{1,500}(?=…))/g;
@@ -12,7 +12,8 @@ const keyInQuery = /([?&](?:key|code)=)([\w-]+)/g;
 /** JSON Web Tokens, and the keys of Stripe, GitHub, Slack and AWS. */
 const formats =
   /(?<![\w-])(?:eyJ[\w-]{10,}\.[\w.-]+|(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|xox[abp]-)[\w-]{10,}|AKIA[A-Z\d]{16})/g;
-const anyFormat = /:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
+const anyFormat =
+  /:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
 
 export function hideFormats(text: string, hide: Hide): string {
   if (!anyFormat.test(text)) return text;
@@ -58,9 +59,10 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
       const isLeft = sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
       const hidden = isLeft ? value : hide(value, isData ? secrecy : 'if-random');
       const end: number = start + quote.length + value.length;
-      if (hidden !== value) {
+      // Searching inside every long value would take quadratic time on `token:token:…`.
+      if (hidden !== value || (quote === '' && value.length > 200)) {
         result += text.slice(copied, start + quote.length);
-        result += isJsonNumber ? closing + hidden + closing : hidden;
+        result += isJsonNumber && hidden !== value ? closing + hidden + closing : hidden;
         copied = end;
       }
       const comma = list && /^\\?["'], ?(?=\\?["'])/.exec(text.slice(end, end + 6))?.[0];

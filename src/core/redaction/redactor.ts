@@ -7,19 +7,28 @@ import { unescape } from 'node:querystring';
 import { KnownValues } from './known-values.ts';
 import { type Secrecy, SecretNames } from './names.ts';
 import { type Hide, hideFormats, hideNamed } from './patterns.ts';
-import { hasPlaceholder, placeholder } from './placeholder.ts';
+import { hasPlaceholder, placeholder, placeholders } from './placeholder.ts';
 import { hideLiteral, hideQuotedSql } from './sql.ts';
-import { isSearchable, isSecret, looksGenerated, looksRandom, partsOf, secretsInUrl } from './values.ts';
+import {
+  isSearchable,
+  isSecret,
+  looksGenerated,
+  looksRandom,
+  partsOf,
+  secretsInUrl,
+} from './values.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
 const depthMax = 200;
+const scheme = /^(?:bearer|basic) /i;
 
 export class Redactor {
   readonly names = new SecretNames();
   readonly #known = new KnownValues();
   readonly #numbers = new Map<string, number>();
   readonly #public = new Set<string>();
+  #lastNumber = 0;
 
   /** Names that must stay readable, such as a role's, even if a password is the same. */
   addPublic(words: Iterable<string>): void {
@@ -29,17 +38,18 @@ export class Redactor {
   /** From here on it is hidden wherever it occurs, unless it is too common for that. */
   addSecret(value: string): void {
     if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value)) return;
-    // `Bearer x` is left out, so that x has one placeholder with and without its scheme.
-    const whole = /^(?:bearer|basic) \S{13,}$/i.test(value) ? [] : [value];
-    for (const each of [...whole, ...partsOf(value)])
+    // Without its scheme, so that x has the same placeholder alone and in `Bearer x`.
+    for (const each of [value.replace(scheme, ''), ...partsOf(value)])
       if (isSearchable(each) && !this.#public.has(each)) this.#known.add(each);
   }
 
-  /** A shell has many generated values that are no secrets, such as commits and host names. */
+  /** A shell has many generated values that are not secret, such as commits and host names. */
   addVariables(variables: Variables, source: 'shell' | 'project'): void {
     for (const [name, value] of Object.entries(variables)) {
       if (typeof value !== 'string' || name === 'PWD') continue;
-      const isNamed = this.names.secrecyOf(name) !== undefined || /(?:^|_)(?:key|salt)$/i.test(name);
+      const isNamed =
+        this.names.secrecyOf(name) !== undefined ||
+        (/(?:^|_)(?:key|salt)$/i.test(name) && looksRandom(value));
       if (isNamed || (source === 'project' && looksGenerated(value))) this.addSecret(value);
       for (const secret of secretsInUrl(value)) this.addSecret(secret);
       if (source === 'project') this.learn(value);
@@ -56,10 +66,18 @@ export class Redactor {
         if (typeof value !== 'number') this.learn(value, this.#within(secrecy, name), depth + 1);
   }
 
-  readonly hide: Hide = (value, secrecy) =>
-    isSecret(value, secrecy) && !/^\w+[ =]\[secret-\d+\]$/.test(value)
-      ? this.#placeholderOf(this.#remember(value, secrecy))
-      : value;
+  /** For output that already has the placeholders of another process. */
+  skipPlaceholdersIn(text: string): void {
+    for (const [found] of text.matchAll(placeholders))
+      this.#lastNumber = Math.max(this.#lastNumber, Number(found.replaceAll(/\D/g, '')));
+  }
+
+  readonly hide: Hide = (whole, secrecy) => {
+    if (secrecy === undefined) return whole;
+    const value = whole.replace(scheme, '');
+    if (!isSecret(value, secrecy)) return whole;
+    return whole.slice(0, -value.length) + this.#placeholderOf(this.#remember(value, secrecy));
+  };
 
   text(text: string): string {
     // Known values go first: only they can be followed past a space or a quote.
@@ -112,7 +130,7 @@ export class Redactor {
 
   readonly #placeholderOf = (form: string): string => {
     const secret = this.#known.secretOf(form) ?? form;
-    if (!this.#numbers.has(secret)) this.#numbers.set(secret, this.#numbers.size + 1);
+    if (!this.#numbers.has(secret)) this.#numbers.set(secret, ++this.#lastNumber);
     return placeholder(this.#numbers.get(secret)!);
   };
 }

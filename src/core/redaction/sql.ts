@@ -48,7 +48,10 @@ export function redactSql(sql: string, names: SecretNames, hide: Hide): Redacted
     } else if (named !== undefined && /^as$/i.test(before))
       aliases.set(word.replaceAll(/["`]/g, '').toLowerCase(), named);
     else if (named === undefined && after !== '.' && !/^(?:into|table|from|update)$/i.test(before))
-      [named, namedDepth] = [/^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word), depth];
+      [named, namedDepth] = [
+        /^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word),
+        depth,
+      ];
   }
   return { text: text + sql.slice(copied), parameters, aliases };
 }
@@ -71,7 +74,8 @@ function byPosition(words: readonly string[], names: SecretNames): Map<number, S
   const found = new Map<number, Secrecy>();
   for (let i = 0, open = 0; i < words.length; i++) {
     if (words[i] === '(') open = i;
-    if (words[i] !== ')' || !/^(?:values?|select|overriding|=|in)$/i.test(words[i + 1] ?? '')) continue;
+    if (words[i] !== ')' || !/^(?:values?|select|overriding|=|in)$/i.test(words[i + 1] ?? ''))
+      continue;
     const list = words.slice(open + 1, i).join('');
     const columns = list.split(',').map((name) => names.secrecyOf(name));
     const ofAny = strictest(columns);
@@ -79,12 +83,13 @@ function byPosition(words: readonly string[], names: SecretNames): Map<number, S
     if (ofAny === undefined) continue;
     // Where rows are computed, any value may end up in the secret column.
     const isComputed = !/^(?:values?|=)$/i.test(words[++i]!);
-    for (let depth = 0, column = 0; ++i < words.length && words[i] !== ';'; ) {
+    const isQuery = isComputed && !/^in$/i.test(words[i]!);
+    for (let depth = 0, column = 0; ++i < words.length && words[i] !== ';';) {
       const word = words[i]!;
       if (word === '(' || word === '[') column = depth++ === 0 ? 0 : column;
       else if (word === ')' || word === ']') depth--;
       else if (word === ',') column += Number(depth === 1);
-      else if (depth <= 0 && !isComputed) break;
+      else if (depth <= 0 && !isQuery) break;
       else if (!isComputed || word[0] !== '"') found.set(i, isComputed ? ofAny : columns[column]);
     }
   }
@@ -99,9 +104,13 @@ const keyDetail = /(Key \(([^=\n]{1,200})\)=\()(.{1,2000})(?=\))/g;
 export function hideQuotedSql(line: string, names: SecretNames, hide: Hide): string {
   const text = line.replace(keyDetail, (_, before: string, columns: string, values: string) => {
     const all = columns.split(',').map((name) => names.secrecyOf(name));
-    const hidden = values.split(', ').map((value, i) => hide(value, all[Math.min(i, all.length - 1)]));
+    const hidden = values
+      .split(', ')
+      .map((value, i) => hide(value, all[Math.min(i, all.length - 1)]));
     return before + hidden.join(', ');
   });
   const start = text.search(statementStart);
-  return start === -1 ? text : text.slice(0, start) + redactSql(text.slice(start), names, hide).text;
+  return start === -1
+    ? text
+    : text.slice(0, start) + redactSql(text.slice(start), names, hide).text;
 }

@@ -6,7 +6,7 @@ import { hasPlaceholder } from './placeholder.ts';
 /** Whether a value under a name of this secrecy must be hidden. */
 export const isSecret = (value: string, secrecy: Secrecy): boolean =>
   secrecy === 'always'
-    ? !/^(?:null|nil|none|undefined|true|false|\?|\$\d+|\**|…|\[secret-\d+\]…?)$/i.test(value)
+    ? !/^(?:null|nil|none|undefined|true|false|[?_]|\$\d+|\**|…|\[secret-\d+\]…?)$/i.test(value)
     : secrecy === 'if-random' && looksRandom(value);
 
 /** Not a word, a number, a date, a host with its port, or the name of an error. */
@@ -27,12 +27,17 @@ export const isSearchable = (value: string): boolean =>
 /** Whether a value is taken for a generated key without any name that says so. */
 export const looksGenerated = (value: string): boolean =>
   /^(?:\w[\w.:=-]*|[a-z\d][a-z\d+/]+=*)$/i.test(value) &&
-  (value.match(/[a-z\d]{12,}/gi) ?? []).some(looksRandom);
+  (value.match(/[a-z\d]{12,}/gi) ?? []).some((run) => looksRandom(run) && !camelCase.test(run));
 
-/** As it is, in a URL, a form, JSON, JSON within JSON, SQL, base64, and read as single bytes. */
+const camelCase = /^[A-Z]?[a-z]+(?:[A-Z][a-z]+)*\d{0,2}$/;
+
+/** As it is, in a URL, a form, JSON, JSON within JSON, SQL and base64. */
 export function encodingsOf(value: string): ReadonlySet<string> {
+  const base64 = Buffer.from(value)
+    .toString('base64')
+    .replace(/={1,2}$/, '');
+  if (/^[\w.-]+$/.test(value)) return new Set([value, base64]);
   const json = JSON.stringify(value).slice(1, -1);
-  const bytes = Buffer.from(value);
   return new Set([
     value,
     encodeURIComponent(value.toWellFormed()),
@@ -42,8 +47,7 @@ export function encodingsOf(value: string): ReadonlySet<string> {
     json.replaceAll('/', '\\/'),
     JSON.stringify(json).slice(1, -1),
     value.replaceAll("'", "''"),
-    bytes.toString('base64').replace(/={1,2}$/, ''),
-    bytes.toString('latin1'),
+    base64,
   ]);
 }
 

@@ -58,5 +58,9 @@ function atomsIn(value: unknown, depth: number): (number | string)[] {
   return Object.entries(value)
     .slice(0, atomsMax)
     .filter(([name]) => !/^(n|count|total|sum|balance)$/i.test(name))
-    .flatMap(([name, inner]) => atomsIn(inner, depth - 1).map((atom) => redactor().data(atom, redactor().names.secrecyOf(name)) as typeof atom));
+    .flatMap(([name, inner]) =>
+      atomsIn(inner, depth - 1).map(
+        (atom) => redactor().data(atom, redactor().names.secrecyOf(name)) as typeof atom,
+      ),
+    );
 }

@@ -36,7 +36,11 @@ export class RequestNumbers {
   get numbers(): number[] {
     const found = this.#requests.flatMap(
       (bytes) =>
-        new Redactor().text(Buffer.from(bytes).toString('latin1')).replace(placeholders, '_').replace(notValues, ' ').match(wholeNumber) ?? [],
+        new Redactor()
+          .text(Buffer.from(bytes).toString('latin1'))
+          .replace(placeholders, '_')
+          .replace(notValues, ' ')
+          .match(wholeNumber) ?? [],
     );
     const all = [...new Set(found.map(Number))];
     return all.toSpliced(numbersMax / 2, Math.max(0, all.length - numbersMax));

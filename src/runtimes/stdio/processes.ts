@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { redactor } from '../../core/redaction/current.ts';
 import type { ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { hostClock } from '../../core/time.ts';
 import { visibleLine } from '../../core/visible-text.ts';
@@ -30,7 +31,8 @@ export const withStdioNodes = (runtime: Runtime, onDelivery: OnDelivery): Runtim
       : startCluster(spec, async (resources) => openBackend(spec, onDelivery, resources), signal),
 });
 
-export const echo = (line: string): void => void process.stderr.write(`${visibleLine(line)}\n`);
+export const echo = (line: string): void =>
+  void process.stderr.write(`${visibleLine(redactor().text(line))}\n`);
 
 function openBackend(
   spec: ClusterSpec,

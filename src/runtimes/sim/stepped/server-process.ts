@@ -162,8 +162,7 @@ export class ServerProcess {
     if (end === -1) return;
     // PostgreSQL continues an entry, such as a statement, on lines that begin with a tab.
     for (const entry of all.slice(0, end).split(/\n(?!\t)/))
-      for (const line of redactor().text(entry).split('\n'))
-        this.#env.log(line);
+      for (const line of redactor().text(entry).split('\n')) this.#env.log(line);
   }
 
   /** `what` continues "the server …"; without it the server has computed for too long. */

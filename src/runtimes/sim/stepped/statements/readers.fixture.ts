@@ -14,15 +14,13 @@ export function readAll(
 ): string[] {
   using _ = redactionScope();
   const lines: string[] = [];
-  const reader = new readers[protocol](
-    {
-      identified() {},
-      began({ text, parameters }) {
-        const at = lines.push(`${text} [${parameters.join(', ')}]`) - 1;
-        return (result) => void (lines[at] += ` → ${result.isError ? '!' : ''}${result.text}`);
-      },
+  const reader = new readers[protocol]({
+    identified() {},
+    began({ text, parameters }) {
+      const at = lines.push(`${text} [${parameters.join(', ')}]`) - 1;
+      return (result) => void (lines[at] += ` → ${result.isError ? '!' : ''}${result.text}`);
     },
-  );
+  });
   const chunksOf = (bytes: Buffer): Buffer[] => {
     const size = Math.min(chunkBytes, bytes.length) || 1;
     const length = Math.ceil(bytes.length / size);

@@ -24,6 +24,8 @@ export function redactStatement(sent: Sent, isSql: boolean): RedactedStatement {
       current.text(hideLiteral(current.knownValues(value), sql?.parameters.get(index), hide)),
     ),
     inError: (message) =>
-      current.text(message.replaceAll(/(?<=["'])[^"']+/g, (quoted) => hidden.get(quoted) ?? quoted)),
+      current.text(
+        message.replaceAll(/(?<=["'])[^"']+/g, (quoted) => hidden.get(quoted) ?? quoted),
+      ),
   };
 }

@@ -70,7 +70,9 @@ export class RedisReader implements Reader {
   #textOf({ type, bytes, items }: Value, depth: number, secrecy: Secrecy): string {
     if (items === undefined) {
       if (bytes === undefined) return 'nil';
-      return '$='.includes(type) ? redactor().literal(valueText(bytes), secrecy) : redactor().text(bytes.toString());
+      return '$='.includes(type)
+        ? redactor().literal(valueText(bytes), secrecy)
+        : redactor().text(bytes.toString());
     }
     if (depth === 3) return '[…]';
     const shown = items.slice(0, itemsMax).map((item, index) =>
@@ -83,7 +85,9 @@ export class RedisReader implements Reader {
 
 /** Any part of a key may name its content, as in `password:7`. */
 const secrecyOf = (key: string): Secrecy =>
-  /[\s"]/.test(key) ? undefined : strictest(key.split(':').map((part) => redactor().names.secrecyOf(part)));
+  /[\s"]/.test(key)
+    ? undefined
+    : strictest(key.split(':').map((part) => redactor().names.secrecyOf(part)));
 
 const toBuffer = (text: string): Buffer => Buffer.from(text);
 

@@ -21,7 +21,10 @@ export class Rows {
     const { aliases } = redactSql(this.#sql, secretNames, (value) => value);
     const fields = values.slice(0, columnsMax).map((value, index) => {
       const name = names[index];
-      const secrecy = name === undefined ? 'always' : (secretNames.secrecyOf(name) ?? aliases.get(name.toLowerCase()));
+      const secrecy =
+        name === undefined
+          ? 'always'
+          : (secretNames.secrecyOf(name) ?? aliases.get(name.toLowerCase()));
       return `${name ?? '?'}=${redactor().literal(value, secrecy)}`;
     });
     this.#shown.push([...fields, ...(values.length > columnsMax ? ['…'] : [])].join(', '));

@@ -1,0 +1,20 @@
+/**
+ * Redacts the parts of a report that quote a run's files. Those still have secrets if the run was
+ * killed, was recorded without redaction, or needs them to be judged or replayed.
+ */
+import { redactor } from '../core/redaction/current.ts';
+import { redactStored } from '../core/redaction/records.ts';
+import type { Report } from './model.ts';
+
+export function redactReport(report: Report): Report {
+  const { verdict, checks, findings, faults, marks, operations } = report;
+  const quoting = { verdict, checks, findings, faults, marks, texts: operations.texts };
+  const { texts, ...redacted } = redactStored(quoting);
+  const plan = report.plan.map(({ name, value }) => ({
+    name,
+    value: name.startsWith('options.')
+      ? redactor().literal(value, redactor().names.secrecyOf(name))
+      : value,
+  }));
+  return { ...report, ...redacted, plan, operations: { ...operations, texts } };
+}
