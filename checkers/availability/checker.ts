@@ -14,6 +14,7 @@ import { grouped } from '../../src/core/numbers.ts';
 import { type CheckResult, combine, unknown, valid } from '../../src/core/verdict.ts';
 import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
+import { blockedCallNotes } from './blocked-calls.ts';
 import { brokenRequestNotes } from './broken-requests.ts';
 import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
@@ -54,7 +55,7 @@ export const availability: NamedChecker = {
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(faults.idle)];
-    const broken = brokenRequestNotes(marks, history, nodes);
+    const broken = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,

@@ -65,7 +65,7 @@ async function makeOnce(
     ...(keep === 'none' ? {} : { outFolder: join(folder, campaignFiles.runs) }),
   };
   if (!isVirtual(plan) || keep === 'all') {
-    const outcome = await worker.run({ ...inFolder, coverage }, signal);
+    const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
     return await kept(rowOf(run, outcome), outcome, options);
   }
   const outcome = await worker.run({ mode: 'simulate', plan, secondsMax, coverage }, signal);

@@ -39,7 +39,7 @@ export const configSchema = z.strictObject({
     .enum(networkChoices)
     .default('auto')
     .describe(
-      "the network of your servers: own for each node its own, host for the host's (or Docker's), auto for what works here",
+      "the network of your servers: own for each node its own, host for the host's (or Docker's), where they can reach your databases and the internet, auto for what works here",
     ),
   image: z
     .record(z.string(), name)

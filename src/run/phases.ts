@@ -11,6 +11,7 @@ import { notSettled } from '../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../checkers/leaks.ts';
 import { nodeExited } from '../../checkers/unexpected-exits.ts';
 import { measured } from '../../nemeses/measured.ts';
+import { callsBlocked } from '../core/blocked-calls.ts';
 import { classify } from '../core/error-registry.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { present } from '../core/present.ts';
@@ -75,6 +76,8 @@ export async function runPhases(stage: Stage): Promise<void> {
       await refuseMistakes(run, neverSettled, stage.ofUser.unanswered);
     interpreter.note(notSettled, neverSettled);
   }
+  const calls = cluster.blockedCalls && !cluster.lost.aborted ? await cluster.blockedCalls() : [];
+  if (calls.length > 0) interpreter.note(callsBlocked, { calls });
   stage.host?.flush();
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
   stage.program?.gate.flush();

@@ -13,6 +13,7 @@ export interface Stops {
   /** Aborts to heal, end the run, and judge the recorded history. */
   readonly signal: AbortSignal;
   readonly stopNow: AbortSignal;
+  readonly onWarning?: (line: string) => void;
 }
 
 /**

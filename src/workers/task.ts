@@ -88,5 +88,7 @@ export type ToWorker =
   | { readonly kind: 'stop-now' };
 
 export type FromWorker =
+  /** Any number of these precede the result. */
+  | { readonly kind: 'warning'; readonly line: string }
   | ({ readonly kind: 'judged' } & Performance)
   | { readonly kind: 'failed'; readonly message: string };

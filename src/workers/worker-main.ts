@@ -37,7 +37,8 @@ async function answer(task: Task): Promise<void> {
   stopNow = new AbortController();
   await watched;
   try {
-    const stops = { signal: stop.signal, stopNow: stopNow.signal };
+    const onWarning = (line: string): void => say({ kind: 'warning', line });
+    const stops = { signal: stop.signal, stopNow: stopNow.signal, onWarning };
     say({ kind: 'judged', ...(await perform(task, stops)) });
   } catch (thrown) {
     say({ kind: 'failed', message: messageOf(thrown) });

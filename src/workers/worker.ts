@@ -9,14 +9,15 @@
 import { harnessError } from '../core/errors.ts';
 import { type Child, startChild, timerMsMax } from '../judge/child.ts';
 import type { FromWorker, Judged, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
+import { toStderr, type Warn, warnOnce } from './warnings.ts';
 
 export interface Worker extends AsyncDisposable {
   /**
    * Only one task at a time. Never rejects because of the run's result. When the signal aborts, a
    * simulated run is abandoned at once; any other run heals and ends, and its recorded history is
-   * judged.
+   * judged. `warn` gets each warning once, however many runs repeat it.
    */
-  run(task: Task, signal?: AbortSignal): Promise<TaskOutcome>;
+  run(task: Task, signal?: AbortSignal, warn?: Warn): Promise<TaskOutcome>;
 }
 
 export interface WorkerOptions {
@@ -39,21 +40,25 @@ export function openWorker(options: WorkerOptions): Worker {
     started = undefined;
     await ending?.end();
   };
-  const work = async (task: Task, signal: AbortSignal | undefined): Promise<TaskOutcome> => {
+  const work = async (
+    task: Task,
+    signal: AbortSignal | undefined,
+    warn: Warn,
+  ): Promise<TaskOutcome> => {
     const beganMs = performance.now();
     // A process that ended between two tasks has not affected any run.
     if (started?.process.connected === false) await end();
     started ??= startProcess(options);
-    const answer = await converse(started, task, signal);
+    const answer = await converse(started, task, signal, warn);
     if (answer.how !== 'judged' && answer.how !== 'failed') await end();
     return { ...answer, wallSeconds: (performance.now() - beganMs) / 1000 };
   };
   return {
-    async run(task, signal) {
+    async run(task, signal, warn = toStderr) {
       if (busy !== undefined) throw harnessError('a worker has one task at a time');
       if (disposed || signal?.aborted === true) return { ...stopped, wallSeconds: 0 };
       try {
-        busy = { task, outcome: work(task, signal) };
+        busy = { task, outcome: work(task, signal, warn) };
         return await busy.outcome;
       } finally {
         busy = undefined;
@@ -109,9 +114,11 @@ function converse(
   { process: child, tell, lastLine }: WorkerProcess,
   task: Task,
   signal: AbortSignal | undefined,
+  warn: Warn,
 ): Promise<Answer> {
   return new Promise((resolve) => {
-    const onMessage = (message: unknown) => settle(answerOf(message as FromWorker));
+    const onMessage = (message: FromWorker) =>
+      message.kind === 'warning' ? warnOnce(warn, message.line) : settle(answerOf(message));
     const onClose = (status: number | null, by: string | null) =>
       settle({
         how: 'crashed',
@@ -135,7 +142,7 @@ function converse(
   });
 }
 
-function answerOf(said: FromWorker): Answer {
+function answerOf(said: Exclude<FromWorker, { kind: 'warning' }>): Answer {
   if (said.kind === 'failed') return { how: 'failed', message: said.message };
   const { kind: _, ...judged } = said;
   return { how: 'judged', ...judged };

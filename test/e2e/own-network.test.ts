@@ -109,7 +109,7 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     expect(await why('unshare', '--map-root-user', ...program)).toContain('not permitted');
   });
 
-  test('what they need outside is named, and by default they use the host’s network', async () => {
+  test('what they need outside is named, and never gets them the host’s network', async () => {
     const database = createServer((_, response) => response.end()).listen(0, '127.0.0.1');
     await once(database, 'listening');
     const { port } = database.address() as AddressInfo;
@@ -118,14 +118,11 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
       const script = `fetch('http://localhost:${port}').then(() => import('${program}'))`;
       return [node!, '-e', script, '--', ...args];
     };
-    await expect(start({ command })).rejects.toMatchObject({
+    await expect(start({ command }, 'auto')).rejects.toMatchObject({
       code: 'environment',
       message: expect.stringMatching(/^node n\d exited during startup/),
-      hint: expect.stringMatching(`localhost:${port}, outside its own network; --network host`),
+      hint: expect.stringContaining(`outside: ['localhost:${port}']`),
     });
-    await using cluster = await start({ command }, 'auto');
-    expect(cluster.network).toContain(`localhost:${port}`);
-    await untilAnswered(cluster, n1, { [n2]: [true, false], [n3]: [true, false] });
     database.close();
   });
 });

@@ -64,6 +64,7 @@ describe.runIf(hasNetworksAsRoot)('on a host with policy routing', () => {
   test('they share the host’s network by default if theirs is diverted', async () => {
     const { exitCode, said } = await run(beforeAll, 'auto');
     expect(exitCode, said).toBe(0);
+    expect(said).toContain('this run is not isolated');
     expect(said).toMatch(/all nodes use the host's network: .* rules send 198\.\S+ to vpn/);
   });
 

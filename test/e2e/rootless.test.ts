@@ -77,7 +77,7 @@ describe.runIf(hasNetworks && hasUserNamespaces())('without root', () => {
     const path = [bin, '/usr/bin', '/bin'].join(delimiter);
     const { exitCode, stderr } = await dspTest('--nemesis none', path);
     expect(exitCode).toBe(69);
-    expect(stderr).toContain('EADDRINUSE');
+    expect(stderr).toMatch(/this run is not isolated.*EADDRINUSE/s);
     expect(stderr).toMatch(/Operation not supported.*listenHost.*nftables/s);
   });
 });

@@ -3,6 +3,7 @@
  * It gives access to the nodes and links of a cluster, to clocks and disks where it can, and
  * declares which faults it supports.
  */
+import type { BlockedCall } from '../blocked-calls.ts';
 import type { Injected } from '../simulated-record.ts';
 import type { Clock } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../ids.ts';
@@ -111,6 +112,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
    * nodes' network has to do with it. Absent where the network has no influence.
    */
   explain?(error: unknown): Promise<unknown>;
+  /** What nodes have tried to reach outside the cluster. Absent where nothing blocks them. */
+  blockedCalls?(): Promise<readonly BlockedCall[]>;
   /** Pairs of nodes that are connected without a link. Absent where that cannot happen. */
   directlyConnected?(): Promise<readonly (readonly [NodeId, NodeId])[]>;
   /**

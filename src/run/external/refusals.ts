@@ -4,6 +4,7 @@ import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/plan.ts';
 import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
 import { topologyOf } from '../../core/topology.ts';
+import { exposure } from '../../runtimes/network/exposure.ts';
 import type { ResolvedPlan } from '../resolved-plan.ts';
 import { previewOf } from './preview.ts';
 import { whyNoPrefix } from './key-prefix.ts';
@@ -28,7 +29,10 @@ export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
   if (plan.runtime !== 'process')
     throw usageError(`--runtime ${plan.runtime}: ${running}`, '--runtime process');
   if (plan.network === 'own')
-    throw usageError(`--network own: ${running}, outside any such network`, '--network host');
+    throw usageError(
+      `--network own: ${running}, outside any such network`,
+      `leave it out; then ${exposure}`,
+    );
   const why = system.keyPrefix === false ? undefined : whyNoPrefix(workload, system);
   if (why !== undefined)
     throw usageError(

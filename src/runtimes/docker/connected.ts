@@ -1,4 +1,5 @@
 /** How a run's containers are connected: by a gate in a network of Docker, or directly. */
+import type { NodeId } from '../../core/ids.ts';
 import { probeScripts } from '../../core/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/topology.ts';
@@ -10,6 +11,7 @@ import type { Agent } from './agent.ts';
 import { hostedNodes } from './connections.ts';
 import { type DockerRun, nameOf } from './docker-run.ts';
 import { startGate } from './gate.ts';
+import { closeBridge, keeperName } from './keepers.ts';
 import { label } from './labels.ts';
 import { createNetwork } from './network.ts';
 import { type ContainerPlaces, type NodeContainers, placesBehind } from './node-containers.ts';
@@ -22,17 +24,26 @@ export interface Connected extends AsyncDisposable {
   /** Changes the clocks and disks of dsp's own nodes. */
   readonly agent?: Agent;
   /** Members of the cluster that depend on the network. */
-  members(containers: NodeContainers): Pick<Cluster, 'directlyConnected' | 'network' | 'explain'>;
+  members(
+    containers: NodeContainers,
+  ): Pick<Cluster, 'directlyConnected' | 'network' | 'explain' | 'blockedCalls'>;
 }
 
 /** A Toxiproxy container has an address for each link, and names lead there. */
-export async function connectByGate(run: DockerRun, signal: AbortSignal): Promise<Connected> {
+export async function connectByGate(
+  run: DockerRun,
+  isClosed: boolean,
+  signal: AbortSignal,
+): Promise<Connected> {
   const { docker, runId, labels, spec, images } = run;
   const named = { ...labels, [label.role]: 'network' };
   const network = await createNetwork(docker, nameOf(runId, 'network'), named);
   const networked = { ...run, network };
   await using starting = new AsyncDisposableStack();
-  const gate = starting.use(await startGate(networked, signal));
+  const containerOf = (node: NodeId) => (isClosed ? keeperName(run, node) : nameOf(runId, node));
+  const gate = starting.use(await startGate(networked, containerOf, signal));
+  const places = placesBehind(gate, networked);
+  const closed = isClosed ? starting.use(await closeBridge(networked, places)) : undefined;
   const call: CallRelay = (asked) => gate.agent.ask('/relay', asked);
   const links = starting.use(
     await openLinks({
@@ -47,12 +58,16 @@ export async function connectByGate(run: DockerRun, signal: AbortSignal): Promis
   const started = starting.move();
   return {
     links,
-    places: placesBehind(gate, networked),
+    places: closed?.places ?? places,
     toxiproxy: `toxiproxy ${gate.version} (${images.toxiproxy})`,
     agent: gate.agent,
     members: ({ all }) => ({
+      ...closed?.members,
       async directlyConnected() {
-        const running = serviceNodes(spec.topology).map((node) => [node, all.get(node)!] as const);
+        const owners = closed?.keepers ?? all;
+        const running = serviceNodes(spec.topology).map(
+          (node) => [node, owners.get(node)!] as const,
+        );
         return directlyConnected(await hostedNodes(new Map(running), network));
       },
     }),

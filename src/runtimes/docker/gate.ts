@@ -22,7 +22,6 @@ import {
   type DockerRun,
   type NetworkedRun,
   everyAddress,
-  nameOf,
   publishedAt,
   runFile,
   sidecarSpec,
@@ -49,8 +48,15 @@ const apiPort = 8474;
 const agentPort = 8475;
 const clientPortFirst = 30_001;
 
-/** Resolves when Toxiproxy and the agent answer and all addresses exist. */
-export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise<Gate> {
+/**
+ * Resolves when Toxiproxy and the agent answer and all addresses exist. `containerOf` names the
+ * container that has a node's address.
+ */
+export async function startGate(
+  run: NetworkedRun,
+  containerOf: (node: NodeId) => string,
+  signal: AbortSignal,
+): Promise<Gate> {
   const { docker, spec, network, images } = run;
   const addresses = linkAddresses(
     network.subnet,
@@ -93,7 +99,7 @@ export async function startGate(run: NetworkedRun, signal: AbortSignal): Promise
           link.from === clientsHost
             ? { host, port: gatePort(link.to, port) }
             : { host: addresses.get(linkName(link))!, port },
-        upstream: { host: nameOf(run.runId, link.to), port },
+        upstream: { host: containerOf(link.to), port },
       })),
     clientAddress: (node) =>
       publishedAt(roleAt(spec, node).ports, (port) => toxiproxy.hostPort(gatePort(node, port))),

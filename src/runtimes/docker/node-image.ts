@@ -36,10 +36,15 @@ export function pathInImage(module: URL): string {
 export const userOfNodes = `${process.getuid?.() ?? 0}:${process.getgid?.() ?? 0}`;
 
 /** Builds the image if necessary and returns its name. `base` replaces the public base image. */
-export async function nodeImage(docker: Docker, base: string = publicImages.base): Promise<string> {
+export async function nodeImage(
+  docker: Docker,
+  base: string = publicImages.base,
+  hasFirewall = false,
+): Promise<string> {
   const [baseId, context] = await Promise.all([presentImage(docker, 'base', base), contextFiles()]);
-  const tag = `dsp-node:${digestOf(context, baseId)}`;
-  if ((await imageId(docker, tag)) === undefined) await build(docker, context, tag, base);
+  const tag = `dsp-node:${digestOf(context, baseId)}${hasFirewall ? '-nft' : ''}`;
+  if ((await imageId(docker, tag)) === undefined)
+    await build(docker, context, tag, base, hasFirewall);
   return tag;
 }
 
@@ -96,20 +101,26 @@ function digestOf(context: Context, baseId: string): string {
   return hash.digest('hex').slice(0, 16);
 }
 
-async function build(docker: Docker, context: Context, tag: string, base: string): Promise<void> {
+async function build(
+  docker: Docker,
+  context: Context,
+  tag: string,
+  base: string,
+  hasFirewall: boolean,
+): Promise<void> {
   // Imported here, because every run loads this module and few build an image.
   const { pack } = await import('tar-stream');
   const archive = pack();
   for (const [name, content] of context) archive.entry({ name }, content);
   archive.finalize();
   try {
-    const buildargs = { BASE: base, USER_OF_NODES: userOfNodes };
+    const buildargs = { BASE: base, USER_OF_NODES: userOfNodes, HAS_FIREWALL: String(hasFirewall) };
     const options = { t: tag, buildargs, networkmode: 'host', forcerm: true };
     await followed(docker, await docker.buildImage(Readable.from(archive), options));
   } catch (cause) {
     throw environmentError(
       `the image of dsp's nodes cannot be built on ${base}: ${daemonSaid(cause)}`,
-      'its base needs Node 24 and iproute2 or apt; --image base=IMAGE names another',
+      `its base needs Node 24 and iproute2${hasFirewall ? ' with nftables,' : ''} or apt; --image base=IMAGE names another`,
       cause,
     );
   }

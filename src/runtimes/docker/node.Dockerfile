@@ -4,6 +4,9 @@
 ARG BASE
 FROM ${BASE}
 RUN command -v ip >/dev/null || (apt-get update && apt-get install --yes --no-install-recommends iproute2 && rm -rf /var/lib/apt/lists/*)
+# Only the guards of servers need nftables.
+ARG HAS_FIREWALL
+RUN [ "$HAS_FIREWALL" != true ] || command -v nft >/dev/null || (apt-get update && apt-get install --yes --no-install-recommends nftables && rm -rf /var/lib/apt/lists/*)
 RUN install -d -m 1777 /data
 WORKDIR /dsp
 COPY . .

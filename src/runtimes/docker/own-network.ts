@@ -1,7 +1,6 @@
 /**
  * Servers in containers with the same networks of their own as servers that are processes of this
- * host. Docker gives a container a new network at each start, so one that does nothing keeps it for
- * each node.
+ * host.
  */
 import type { NodeId } from '../../core/ids.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
@@ -10,8 +9,9 @@ import { openNetwork } from '../network/namespaces/network.ts';
 import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { Connected } from './connected.ts';
-import { type RunningContainer, startContainer } from './container.ts';
-import { type DockerRun, nameOf, sidecarSpec, hostEntries } from './docker-run.ts';
+import type { RunningContainer } from './container.ts';
+import { type DockerRun, hostEntries } from './docker-run.ts';
+import { startKeeper } from './keepers.ts';
 import { pidOf } from './pid.ts';
 
 export async function connectDirectly(
@@ -24,21 +24,16 @@ export async function connectDirectly(
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
   const keepers = new Map<NodeId, RunningContainer>();
   const openNodes = async (addresses: NetworkAddresses): Promise<ReadonlyMap<NodeId, number>> => {
+    const hosts = hostEntries(spec, spec.topology.nodes, (each) => addresses.of(each));
     const opened = spec.topology.nodes.map(async (node) => {
-      const keeper = await startKeeper(run, node, addresses);
+      const keeper = await startKeeper(run, node, { network: 'none', hosts });
       keepers.set(node, keeper);
       return [node, await pidOf(keeper)] as const;
     });
     return new Map(await Promise.all(opened));
   };
   const network = starting.use(
-    await openNetwork({
-      topology: spec.topology,
-      system: spec.system,
-      asLocalhost: false,
-      onSpawn,
-      openNodes,
-    }),
+    await openNetwork({ ...spec, asLocalhost: false, onSpawn, openNodes }),
   );
   const { places } = network;
   const { links, toxiproxy } = starting.use(
@@ -54,23 +49,7 @@ export async function connectDirectly(
       client: (node) => places.client(node),
     },
     toxiproxy,
-    members: () => inOwnNetwork(network, spec),
+    members: () => inOwnNetwork(network),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }
-
-/** Its hosts file is that of all containers that share its network. */
-const startKeeper = (
-  run: DockerRun,
-  node: NodeId,
-  addresses: NetworkAddresses,
-): Promise<RunningContainer> =>
-  startContainer(run.docker, {
-    ...sidecarSpec(run, `network of ${node}`),
-    name: nameOf(run.runId, `${node}-network`),
-    image: run.images.node,
-    command: ['sleep', 'infinity'],
-    network: 'none',
-    hostname: node,
-    hosts: hostEntries(run.spec, run.spec.topology.nodes, (each) => addresses.of(each)),
-  });

@@ -1,6 +1,6 @@
 /** Finds the processes of containers among those of this host. */
 import { readFileSync } from 'node:fs';
-import { NeedsUsualNetwork } from '../network/namespaces/needs-usual-network.ts';
+import { NoSeparateNetworks } from '../network/namespaces/no-separate-networks.ts';
 import type { RunningContainer } from './container.ts';
 
 /**
@@ -11,9 +11,9 @@ export async function pidOf({ container }: RunningContainer): Promise<number> {
   const { State } = await container.inspect();
   if (!State.Running || isOfContainer(State.Pid, container.id)) return State.Pid;
   const why = 'the processes of containers cannot be seen from here';
-  throw new NeedsUsualNetwork(
+  throw new NoSeparateNetworks(
     `containers get neither separate networks nor clock skew: ${why}`,
-    'run dsp on the host of the Docker daemon; --network host leaves them in a network of Docker',
+    'run dsp on the host of the Docker daemon, or without --network own and --nemesis clock',
     why,
   );
 }

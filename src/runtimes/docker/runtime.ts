@@ -24,7 +24,7 @@ import { clocksOfServers } from '../clocks/clocks.ts';
 import { needServedDisks, refuseWithoutDisks } from '../disks/served/disks-of-servers.ts';
 import { noDisksInContainers } from '../disks/served/no-disks.ts';
 import { noContainerNetworks } from '../network/namespaces/available.ts';
-import { inBestNetwork } from '../network/namespaces/choice.ts';
+import { type ChosenNetwork, inBestNetwork } from '../network/namespaces/choice.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
 import type { Agent } from './agent.ts';
 import { connectByGate } from './connected.ts';
@@ -64,19 +64,23 @@ export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<Addre
   clock: hostClock,
   isVirtual: false,
   date: hostDate,
-  start: (spec, signal) =>
-    inBestNetwork(
+  start(spec, signal) {
+    const open = inBestNetwork(
       spec,
       network,
-      (choice) =>
-        startCluster(spec, (resources) => openBackend(spec, choice, resources, signal), signal),
+      (choice, resources) => openBackend(spec, choice, resources, signal),
       { usual: 'a network of Docker', whyNot: noContainerNetworks },
-    ),
+    );
+    for (const address of spec.system.outside ?? [])
+      if ('path' in address)
+        spec.warn?.(`${address.path} is in outside, but containers can only reach TCP addresses`);
+    return startCluster(spec, open, signal);
+  },
 });
 
 async function openBackend(
   spec: ClusterSpec,
-  choice: 'own' | 'host',
+  choice: ChosenNetwork,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
@@ -104,7 +108,7 @@ async function openBackend(
   const { links, places, agent, ...connected } = resources.use(
     choice === 'own'
       ? await connectDirectly(run, supervisor!, signal)
-      : await connectByGate(run, signal),
+      : await connectByGate(run, choice === 'shared', signal),
   );
   const host = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
@@ -121,7 +125,7 @@ async function openBackend(
       clocks?.started(node, await pidOf(containers.all.get(node)!));
       return started;
     },
-    isolated: choice === 'own',
+    isolated: choice !== 'host',
     health: atTheirAddresses(spec),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
     clocks: clocks ?? host?.clocks,
@@ -166,11 +170,14 @@ async function removeAll(record: RunRecord, reaper: Reaper): Promise<void> {
 async function presentImages(
   docker: Docker,
   spec: ClusterSpec,
-  choice: 'own' | 'host',
+  choice: ChosenNetwork,
   signal: AbortSignal,
 ): Promise<RunImages> {
   const { base = publicImages.base, toxiproxy = publicImages.toxiproxy } = spec.images;
-  const own = choice === 'own' ? presentImage(docker, 'base', base) : nodeImage(docker, base);
+  const own =
+    choice === 'own'
+      ? presentImage(docker, 'base', base)
+      : nodeImage(docker, base, choice === 'shared');
   const [node, roles] = await Promise.all([
     own,
     roleImages(docker, spec, own, signal),

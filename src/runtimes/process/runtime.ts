@@ -29,7 +29,8 @@ import { disksOfServers } from '../disks/served/disks-of-servers.ts';
 import { refuseFewFiles } from './file-limit.ts';
 import { noHostsFile } from './hosts-file.ts';
 import { startNode, type NodeProcess } from './node-process.ts';
-import { inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
+import { addOutsideHosts } from './outside-hosts.ts';
+import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
 import { loopbackPerNode, type Places, portsOfOneHost } from '../network/places.ts';
 import { startLinks } from '../network/start-links.ts';
@@ -67,14 +68,10 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
     date: hostDate,
     async start(spec, signal) {
       refuseFewFiles(spec.topology.links.length, plan.concurrency ?? 0);
-      const network = hasExternalRoles(spec.system) ? 'host' : (plan.network ?? 'auto');
-      return inBestNetwork(spec, network, (choice) =>
-        startCluster(
-          spec,
-          (resources) => openBackend(spec, plan, choice, resources, signal),
-          signal,
-        ),
+      const open = inBestNetwork(spec, plan.network ?? 'auto', (choice, resources) =>
+        openBackend(spec, plan, choice, resources, signal),
       );
+      return startCluster(spec, open, signal);
     },
   };
 }
@@ -82,7 +79,7 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
 async function openBackend(
   spec: ClusterSpec,
   { toxiproxy, network: asked }: Planned,
-  choice: 'own' | 'host',
+  choice: ChosenNetwork,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
@@ -95,7 +92,7 @@ async function openBackend(
   const asLocalhost = asked !== 'own';
   const network =
     choice === 'own'
-      ? resources.use(await openNetwork({ system, topology, asLocalhost, onSpawn }))
+      ? resources.use(await openNetwork({ ...spec, asLocalhost, onSpawn }))
       : undefined;
   const places = network?.places ?? (await placesOnHost(spec));
   const { links, toxiproxy: proxy } = resources.use(
@@ -112,6 +109,7 @@ async function openBackend(
     async launch(node) {
       if (roleAt(spec, node).external) return launchExternal(node);
       const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
+      if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
       const started = startNode(mounted, supervisor, clocks?.launcher);
@@ -131,7 +129,7 @@ async function openBackend(
       assertions,
       hasOtherStorage: !usesEnv(system),
       // In a separate network, a node has no way around the links.
-      ...(network ? inOwnNetwork(network, spec) : besideLinks(spec, places, processes)),
+      ...(network ? inOwnNetwork(network) : besideLinks(spec, places, processes)),
       toxiproxy: proxy,
       ...clientsBy(spec, (node) => places.client(node)),
       lost: neverLost,

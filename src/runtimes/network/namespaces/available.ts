@@ -1,5 +1,6 @@
 /** Whether this host can give nodes separate networks, found out by trying it. */
 import { spawnSync } from 'node:child_process';
+import { egressRules } from '../egress/rules.ts';
 import { namespaceFailure } from '../namespace-failure.ts';
 import { addressesOf, nodesMax, prefixOf } from './addresses.ts';
 import { hubSettings } from './namespaces.ts';
@@ -44,5 +45,6 @@ const trial = [
 
 function trialRules(): string {
   const addresses = addressesOf(prefixOf(0), []);
-  return hubRules(addresses, [], []) + nodeRules(addresses, addresses.clients, true);
+  const egress = egressRules({ subnet: addresses.subnet, hostAddress: addresses.clients }, 53, []);
+  return egress + hubRules(addresses, [], []) + nodeRules(addresses, addresses.clients, true);
 }

@@ -8,7 +8,7 @@ import type { OpenLinks } from '../../../links/links.ts';
 import { createMutex } from '../../../links/mutex.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
-import { elementsOf } from './outside.ts';
+import { elementsOf } from './set-elements.ts';
 import { addPair, type FirewallSet, removeAll, removePair } from './rules.ts';
 
 /** The set of the firewall that a fault of this kind belongs to. */

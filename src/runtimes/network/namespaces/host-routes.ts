@@ -7,8 +7,9 @@
  */
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
+import { hostNetworkHint } from '../exposure.ts';
 import type { NetworkAddresses } from './addresses.ts';
-import { NeedsUsualNetwork } from './needs-usual-network.ts';
+import { NoSeparateNetworks } from './no-separate-networks.ts';
 
 /** `own` is this host's interface. Throws if packets for the network would go elsewhere. */
 export async function configureHost(own: string, addresses: NetworkAddresses): Promise<void> {
@@ -38,9 +39,9 @@ async function refuseDiversion(own: string, { hub, subnet }: NetworkAddresses): 
     device === undefined
       ? `this host's routing rules reject ${subnet} (${stderr.trim()})`
       : `this host's routing rules send ${subnet} to ${device}`;
-  throw new NeedsUsualNetwork(
+  throw new NoSeparateNetworks(
     `cannot give each node a separate network: ${why}`,
-    'ip rule lists them: exempt 198.18.0.0/15 from the VPN or proxy that made them, or use --network host',
+    `ip rule lists them: exempt 198.18.0.0/15 from the VPN or proxy that made them; ${hostNetworkHint}`,
     why,
   );
 }

@@ -7,6 +7,7 @@ import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/r
 import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
+import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
 import { type Places, toxiproxyPort } from '../places.ts';
 import type { Gateway } from '../rootless/gateway.ts';
 import { exposeNodes } from '../rootless/expose.ts';
@@ -19,8 +20,8 @@ import {
   type Namespaces,
   openNamespaces,
 } from './namespaces.ts';
-import { outsideAttempts } from './outside.ts';
 import { hubRules, nodeRules } from './rules.ts';
+import { spawnGuard } from './spawn-guard.ts';
 
 export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
@@ -28,11 +29,10 @@ export interface Network extends AsyncDisposable {
   readonly namespaces: Namespaces;
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
-  /** What nodes have tried to reach outside the network: `localhost:5432`. */
-  outside(): Promise<readonly string[]>;
+  readonly egress: Egress;
 }
 
-export interface NetworkSpec extends Deployment {
+export interface NetworkSpec extends EgressSpec {
   /** Whether nodes see all connections as coming from localhost. */
   readonly asLocalhost: boolean;
   readonly onSpawn: (pid: number, what: string) => void;
@@ -61,6 +61,12 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
       inNetwork(pid, ['nft', '-f', '-'], nodeRules(addresses, addresses.of(node), asLocalhost)),
     ),
   );
+  const boundary = { subnet: addresses.subnet, hostAddress: addresses.clients };
+  const egress = starting.use(
+    await closeEgress(spec, boundary, (node, argument) =>
+      spawnGuard(namespaces.nodes.get(node)!, argument, (pid) => onSpawn(pid, `guard of ${node}`)),
+    ),
+  );
   const inside: Places = {
     toxiproxy: { host: addresses.hub, port: toxiproxyPort },
     toxiproxyIn: inNetworkOf(namespaces.hub),
@@ -81,7 +87,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     namespaces,
     gateway,
     places,
-    outside: () => outsideAttempts(namespaces),
+    egress,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

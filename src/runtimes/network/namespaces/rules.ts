@@ -39,7 +39,6 @@ export function hubRules(
   return `table ip ${table} {
   set cut { type ipv4_addr . ipv4_addr; counter; }
   set refused { type ipv4_addr . ipv4_addr; }
-  set outside { type ipv4_addr . ipv4_addr . inet_service; flags dynamic; size 1024; }
   ${map('proxies', 'ipv4_addr . ipv4_addr . inet_service : ipv4_addr . inet_service', led)}
   ${map('receivers', 'ipv4_addr : ipv4_addr', [...behind('to'), ...direct])}
   ${map('senders', 'ipv4_addr : ipv4_addr', [...behind('from'), ...viaHub])}
@@ -56,7 +55,7 @@ export function hubRules(
     ct direction original meta l4proto tcp ip saddr . ct original ip daddr @refused reject with tcp reset
     ct direction original ip saddr . ct original ip daddr @refused reject
     ip daddr ${subnet} accept
-    add @outside { ip saddr . ip daddr . th dport } reject with icmp type net-unreachable
+    reject with icmp type net-unreachable
   }
   chain lead {
     type nat hook prerouting priority dstnat;
@@ -76,23 +75,19 @@ export function hubRules(
 }
 
 /**
- * A node's own rules record the hosts that it contacts, except by probes, and the ports at which it
- * was refused on its own loopback address. With `asLocalhost`, it sees all connections as coming
- * from there, as in the host's network: many servers let clients in without a password from there
- * only.
+ * A node's own rules record the hosts that it contacts, except by probes. With `asLocalhost`, it
+ * sees all connections as coming from there, as in the host's network: many servers let clients in
+ * without a password from there only.
  */
 export const nodeRules = (
   { subnet }: NetworkAddresses,
   address: string,
   asLocalhost: boolean,
 ): string => `table inet ${table} {
-  set refused { type inet_service; flags dynamic; size 256; }
   set contacted { type ipv4_addr; flags dynamic; size 256; }
   chain leaving {
     type filter hook output priority filter;
     ct state new ip daddr ${subnet} ip saddr != ${probeSource} add @contacted { ip daddr }
-    oifname "lo" ct original ip saddr 127.0.0.0/9 ${isRefusal} add @refused { tcp sport }
-    oifname "lo" ct original ip6 saddr ::1 ${isRefusal} add @refused { tcp sport }
   }
   chain probing {
     type nat hook postrouting priority srcnat;
@@ -106,8 +101,6 @@ export const nodeRules = (
 `;
 
 export type FirewallSet = 'cut' | 'refused';
-
-const isRefusal = 'tcp flags & (rst | ack) == rst | ack';
 
 /** Adding what is there is no error, removing what is not there is one. */
 export const addPair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>

@@ -9,7 +9,10 @@ const waysAround: readonly (readonly [RegExp, string])[] = [
   [/sqlite/i, "node:sqlite works with ':memory:', and node:fs on the simulated disk"],
   [/native add-on/, 'use a package in plain JavaScript or WebAssembly for this test'],
   [/TLS|^tls\.|https|http2|HTTP\/2/, 'use plain HTTP/1 or TCP for this test'],
-  [/out of the cluster/, 'add a mock of that host as a role, with its name in aliases'],
+  [
+    /out of the cluster/,
+    'the simulator cannot reach any real address, not even those in `outside`: add a mock of that host as a role, with its name in aliases',
+  ],
   [/^(worker_threads|child_process)\./, 'do that work in the main thread for this test'],
   [/global WebSocket/, 'use the package ws'],
   [/Unix socket/, 'use a TCP port for this test'],

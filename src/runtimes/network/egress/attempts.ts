@@ -1,0 +1,41 @@
+/** Reads from a node's firewall what it has blocked. */
+import type { BlockedTarget } from '../../../core/blocked-calls.ts';
+import type { OutsideNames } from './names.ts';
+import type { EgressPolicy } from './policy.ts';
+
+interface Listing {
+  readonly nftables: readonly {
+    readonly set?: { readonly name: string; readonly elem?: readonly unknown[] };
+  }[];
+}
+
+interface Destination {
+  readonly concat: readonly [address: string, port: number];
+}
+
+/** `json` is the table of `egressRules`, as `nft --json --numeric` lists it. */
+export function attemptsIn(
+  json: string,
+  names: OutsideNames,
+  { hostAddress, ownPorts }: EgressPolicy,
+): readonly BlockedTarget[] {
+  const { nftables } = JSON.parse(json) as Listing;
+  const elements = (name: string): readonly unknown[] =>
+    nftables.find(({ set }) => set?.name === name)?.set?.elem ?? [];
+  const targets = (name: string, udp?: { readonly isUdp: true }): BlockedTarget[] =>
+    (elements(name) as readonly Destination[]).map(({ concat: [address, port] }) => ({
+      host: address === hostAddress ? 'localhost' : (names.nameOf(address) ?? address),
+      port,
+      ...udp,
+    }));
+  const remote = [...targets('blocked'), ...targets('discarded', { isUdp: true })];
+  // A node that polls one of its own ports while it starts is refused there too.
+  const own = new Set([...ownPorts, ...elements('accepted')]);
+  const local = (elements('refused') as readonly number[]).filter((port) => !own.has(port));
+  const lookedUp = names.unknown.difference(new Set(remote.map(({ host }) => host)));
+  return [
+    ...remote,
+    ...local.map((port) => ({ host: 'localhost', port })),
+    ...Array.from(lookedUp, (host) => ({ host })),
+  ];
+}

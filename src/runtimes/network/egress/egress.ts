@@ -1,0 +1,92 @@
+/** Closes the networks of all nodes to the outside, except for `outside` of their system. */
+import { type BlockedCall, describeBlocked } from '../../../core/blocked-calls.ts';
+import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
+import type { NodeId } from '../../../core/ids.ts';
+import { clientPortsOf, roleAt } from '../../../core/roles.ts';
+import type { Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
+import { isUnknownHost } from '../../failed-start.ts';
+import { hostNetworkHint } from '../exposure.ts';
+import { attachGuard, type Guard, type GuardProcess } from './guard.ts';
+import { type Boundary, egressPolicy } from './policy.ts';
+
+export type EgressSpec = Pick<ClusterSpec, 'system' | 'topology' | 'warn'>;
+
+export interface Egress extends AsyncDisposable {
+  readonly members: Required<Pick<Cluster, 'blockedCalls' | 'explain'>>;
+}
+
+/** Runs `guardProgram` with this argument in the node's network, with the right to configure it. */
+type StartGuard = (node: NodeId, argument: string) => Promise<GuardProcess>;
+
+/** Resolves when the firewall of every node has been read back. */
+export async function closeEgress(
+  spec: EgressSpec,
+  boundary: Boundary,
+  start: StartGuard,
+): Promise<Egress> {
+  const warned = new Set<string>();
+  const warn = (line: string): void => {
+    if (!warned.has(line)) spec.warn?.(line);
+    warned.add(line);
+  };
+  await using starting = new AsyncDisposableStack();
+  const guards = new Map<NodeId, Guard>();
+  for (const node of spec.topology.nodes) {
+    const { ports } = roleAt(spec, node);
+    const ownPorts = [...clientPortsOf(ports), ...(ports?.peers ?? [])];
+    const policy = egressPolicy(spec.system.outside ?? [], boundary, ownPorts);
+    const running = await start(node, JSON.stringify(policy));
+    guards.set(node, starting.use(attachGuard(running, policy.routes, warn)));
+  }
+  await callsOf(guards, (node, why) => {
+    throw environmentError(
+      `cannot close the network of ${node} to the outside: ${why}`,
+      `that needs a kernel with nftables; ${hostNetworkHint}`,
+    );
+  });
+  let isReported = false;
+  // Always a warning too: a failed run shows no notes, and a campaign neither notes nor hints.
+  const report = async (onFailure: OnFailure): Promise<readonly BlockedCall[]> => {
+    isReported = true;
+    const calls = await callsOf(guards, onFailure);
+    if (calls.length > 0) warn(describeBlocked(calls));
+    return calls;
+  };
+  const blockedCalls = (): Promise<readonly BlockedCall[]> =>
+    report((node, why) => warn(`cannot list the blocked calls of ${node}: ${why}`));
+  starting.defer(async () => {
+    if (!isReported) await report(() => {});
+  });
+  const started = starting.move();
+  return {
+    members: { blockedCalls, explain: (error) => withBlocked(error, blockedCalls) },
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  };
+}
+
+type OnFailure = (node: NodeId, why: string) => void;
+
+async function callsOf(
+  guards: ReadonlyMap<NodeId, Guard>,
+  onFailure: OnFailure,
+): Promise<readonly BlockedCall[]> {
+  const calls = Array.from(guards, async ([node, guard]) => {
+    const targets = await guard.blocked().catch((error) => onFailure(node, messageOf(error)));
+    return Array.from(targets ?? [], (target) => ({ node, ...target }));
+  });
+  return (await Promise.all(calls)).flat();
+}
+
+/** Only an error of the environment can be caused by a blocked call; an interruption cannot. */
+async function withBlocked(
+  thrown: unknown,
+  blockedCalls: () => Promise<readonly BlockedCall[]>,
+): Promise<unknown> {
+  if (!(thrown instanceof DspError) || thrown.code !== 'environment') return thrown;
+  const calls = await blockedCalls();
+  if (calls.length === 0) return thrown;
+  // The error's own hint stays, because the blocked call may be harmless telemetry.
+  const hints = [describeBlocked(calls), ...(thrown.hint === undefined ? [] : [thrown.hint])];
+  if (isUnknownHost(thrown.message)) hints.reverse();
+  return environmentError(thrown.message, hints.join('; '), thrown);
+}

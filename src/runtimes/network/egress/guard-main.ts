@@ -1,0 +1,67 @@
+/**
+ * The guard, which runs in one node's network. It installs the firewall, answers the node's DNS
+ * queries, and passes allowed connections to the controller, as JSON lines on standard input and
+ * output. Exits with its input; the firewall stays.
+ */
+import { execFileSync } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { type AddressInfo, createServer, isIPv6 } from 'node:net';
+import { hostname, networkInterfaces } from 'node:os';
+import { createInterface } from 'node:readline';
+import { attemptsIn } from './attempts.ts';
+import { dnsResponse } from './dns.ts';
+import type { FromGuard, ToGuard } from './guard.ts';
+import { OutsideNames } from './names.ts';
+import { type EgressPolicy, isLoopback, type Route } from './policy.ts';
+import { egressRules, egressTable, type Redirect } from './rules.ts';
+import { Tunnel } from './tunnel.ts';
+
+const send = (message: FromGuard): void =>
+  void process.stdout.write(`${JSON.stringify(message)}\n`);
+const run = (file: string, ...args: readonly string[]): string =>
+  execFileSync(file, args, { encoding: 'utf8', stdio: 'pipe' });
+
+process.on('uncaughtException', (error: NodeJS.ErrnoException & { stderr?: string }) => {
+  const why = error.code === 'ENOENT' ? `${error.path} is not installed` : error.stderr;
+  process.stderr.write(why || error.message, () => process.exit(1));
+});
+
+const policy = JSON.parse(process.argv[2]!) as EgressPolicy;
+const resolvConf = existsSync('/etc/resolv.conf') ? readFileSync('/etc/resolv.conf', 'utf8') : '';
+const names = new OutsideNames(policy.names, resolvConf, hostname());
+const tunnel = new Tunnel(send);
+let connections = 0;
+
+const resolver = createSocket('udp4', (query, { address, port }) => {
+  const response = dnsResponse(query, (name) => names.resolve(name));
+  if (response !== undefined) resolver.send(response, port, address, () => {});
+});
+await once(resolver.bind(0, '127.0.0.1'), 'listening');
+const redirects = await Promise.all(policy.routes.map(listenFor));
+run('nft', egressRules(policy, resolver.address().port, redirects.flat()));
+
+for await (const line of createInterface(process.stdin)) {
+  const message = JSON.parse(line) as ToGuard;
+  if (message.kind === 'report') {
+    const table = run('nft', '--json', '--numeric', 'list', 'table', 'inet', egressTable);
+    send({ kind: 'blocked', targets: attemptsIn(table, names, policy) });
+  } else tunnel.receive(message);
+}
+process.exit();
+
+async function listenFor(route: Route, index: number): Promise<readonly Redirect[]> {
+  const { address } = route;
+  if (address === '::1' && !networkInterfaces()['lo']?.some(({ family }) => family === 'IPv6'))
+    return [];
+  // The network has no IPv6 route, without which a connection would fail before the firewall.
+  if (isIPv6(address) && !isLoopback(address))
+    run('ip', 'address', 'replace', address, 'dev', 'lo');
+  const server = createServer((socket) => {
+    send({ kind: 'open', id: ++connections, route: index });
+    tunnel.join(connections, socket);
+  });
+  await once(server.listen(0, isIPv6(address) ? '::1' : '127.0.0.1', 4096), 'listening');
+  return [{ ...route, listenPort: (server.address() as AddressInfo).port }];
+}

@@ -1,0 +1,73 @@
+/** The controller's side of one guard; see `guard-main.ts`. */
+import { connect } from 'node:net';
+import { extname } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import type { BlockedTarget } from '../../../core/blocked-calls.ts';
+import { formatOutside } from '../../../core/outside.ts';
+import type { Route } from './policy.ts';
+import { Tunnel, type TunnelMessage } from './tunnel.ts';
+
+export const guardProgram = new URL(`./guard-main${extname(import.meta.url)}`, import.meta.url);
+
+export type ToGuard = TunnelMessage | { readonly kind: 'report' };
+
+export type FromGuard =
+  | TunnelMessage
+  | { readonly kind: 'open'; readonly id: number; readonly route: number }
+  | { readonly kind: 'blocked'; readonly targets: readonly BlockedTarget[] };
+
+export interface GuardProcess {
+  readonly stdin: Writable;
+  readonly stdout: Readable;
+  readonly stderr: Readable;
+}
+
+export interface Guard extends Disposable {
+  /** Reads the firewall back. Rejects if the guard has exited or does not respond. */
+  blocked(): Promise<readonly BlockedTarget[]>;
+}
+
+const responseMsMax = 30_000;
+
+export function attachGuard(
+  { stdin, stdout, stderr }: GuardProcess,
+  routes: readonly Route[],
+  warn: (line: string) => void,
+): Guard {
+  stdin.on('error', () => {});
+  const send = (message: ToGuard): void => void stdin.write(`${JSON.stringify(message)}\n`);
+  const tunnel = new Tunnel(send);
+  const open = (id: number, { target }: Route): void => {
+    const onFailure = ({ code }: NodeJS.ErrnoException): void =>
+      warn(`${formatOutside(target)} is in outside, but this host cannot connect to it: ${code}`);
+    const socket = connect(target, () => socket.off('error', onFailure));
+    tunnel.join(id, socket.once('error', onFailure));
+  };
+  const waiting: ((targets: readonly BlockedTarget[]) => void)[] = [];
+  const lines = createInterface(stdout).on('line', (line) => {
+    // A guard that is killed may leave half a line.
+    if (stdout.readableEnded) return;
+    const message = JSON.parse(line) as FromGuard;
+    if (message.kind === 'open') open(message.id, routes[message.route]!);
+    else if (message.kind === 'blocked') waiting.shift()?.(message.targets);
+    else tunnel.receive(message);
+  });
+  const exited = text(stderr).catch(() => '');
+  return {
+    blocked: () =>
+      new Promise((resolve, reject) => {
+        waiting.push(resolve);
+        send({ kind: 'report' });
+        void exited.then((log) => reject(new Error(log.split('\n')[0] || 'its guard exited')));
+        setTimeout(() => reject(new Error('its guard does not respond')), responseMsMax).unref();
+      }),
+    [Symbol.dispose]() {
+      lines.close();
+      stdout.resume();
+      tunnel[Symbol.dispose]();
+      stdin.end();
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** Translates `outside` of a system into the destinations that one node may connect to. */
+import { isIP } from 'node:net';
+import type { OutsideAddress } from '../../../core/outside.ts';
+import type { Address } from '../../../core/seams/system.ts';
+import { placeholder } from './names.ts';
+
+export interface Boundary {
+  /** The addresses of the run. */
+  readonly subnet: string;
+  /** The one among them that belongs to the host. */
+  readonly hostAddress: string;
+}
+
+export interface EgressPolicy extends Boundary {
+  /** Allowed host names; see `OutsideNames`. */
+  readonly names: readonly string[];
+  readonly routes: readonly Route[];
+  /** The declared ports of the node itself. */
+  readonly ownPorts: readonly number[];
+}
+
+/** Connections to `address` in the node's network, at the target's port, continue on this host. */
+export interface Route {
+  readonly address: string;
+  readonly target: Address;
+}
+
+const dockerHost = 'host.docker.internal';
+const localhost = ['localhost', '127.0.0.1', '::1'];
+
+export const isLoopback = (address: string): boolean =>
+  address === '::1' || address.startsWith('127.');
+
+export function egressPolicy(
+  outside: readonly OutsideAddress[],
+  boundary: Boundary,
+  ownPorts: readonly number[],
+): EgressPolicy {
+  const names = allowedNames(outside);
+  const addressOf = (host: string): string =>
+    isIP(host) === 0 ? placeholder(names.indexOf(host)) : host;
+  const addressesOf = (host: string): readonly string[] => {
+    if (localhost.includes(host)) return ['127.0.0.1', '::1', ...addressesOf(dockerHost)];
+    return [addressOf(host), ...(host === dockerHost ? [boundary.hostAddress] : [])];
+  };
+  const routes = tcpAddresses(outside).flatMap(({ host, port }) => {
+    const target = { host: host === dockerHost ? 'localhost' : host, port };
+    // A database that sets itself up through localhost:5432 must not reach the developer's.
+    return addressesOf(host)
+      .filter((address) => !(isLoopback(address) && ownPorts.includes(port)))
+      .map((address) => ({ address, target }));
+  });
+  return { ...boundary, names, routes, ownPorts };
+}
+
+export function allowedNames(outside: readonly OutsideAddress[]): readonly string[] {
+  const hosts = tcpAddresses(outside).map(({ host }) =>
+    localhost.includes(host) ? dockerHost : host,
+  );
+  return [...new Set(hosts.filter((host) => isIP(host) === 0))];
+}
+
+const tcpAddresses = (outside: readonly OutsideAddress[]): readonly Address[] =>
+  outside.flatMap((each) =>
+    'host' in each ? { ...each, host: each.host.replace(/\.$/, '') } : [],
+  );

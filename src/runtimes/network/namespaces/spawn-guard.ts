@@ -1,0 +1,27 @@
+/** Starts the guard of a node's network as a process of this host. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { environmentError, messageOf } from '../../../core/errors.ts';
+import { nodeFlags } from '../../node-flags.ts';
+import { type GuardProcess, guardProgram } from '../egress/guard.ts';
+import { inNetworkOf } from './namespaces.ts';
+import { toolsEnvironment } from './privileges.ts';
+
+/** `keeper` is a process in the node's namespace. */
+export async function spawnGuard(
+  keeper: number,
+  argument: string,
+  onSpawn: (pid: number) => void,
+): Promise<GuardProcess> {
+  const program = [process.execPath, ...nodeFlags, fileURLToPath(guardProgram)];
+  const [file, ...args] = [...inNetworkOf(keeper), ...program, argument] as const;
+  // A module that the user preloads could write to standard output, or call out itself.
+  const env = { ...process.env, ...toolsEnvironment(), NODE_OPTIONS: '' };
+  const child = spawn(file, args, { env, detached: true });
+  await once(child, 'spawn').catch((cause: unknown) => {
+    throw environmentError(`cannot start the guard of a network: ${messageOf(cause)}`);
+  });
+  onSpawn(child.pid!);
+  return child;
+}
