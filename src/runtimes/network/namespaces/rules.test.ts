@@ -60,12 +60,12 @@ describe("the hub's rules", () => {
       expect(rules).toContain(`hook ${hook};\n    ip saddr . ip daddr @cut drop\n`);
   });
 
-  test('reject refused pairs, accept the rest of the subnet, and record what would leave it', () => {
+  test('reject refused pairs, accept the rest of the subnet, and reject what would leave it', () => {
     expect(chainOf(rules, 'filter', 'forward')).toEqual([
       expect.stringMatching(/l4proto tcp .*@refused reject with tcp reset$/),
       expect.stringMatching(/@refused reject$/),
       'ip daddr 198.18.7.0/24 accept',
-      expect.stringMatching(/^add @outside .* reject/),
+      expect.stringMatching(/^reject/),
     ]);
   });
 
