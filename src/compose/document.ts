@@ -1,10 +1,12 @@
 /** Reads the YAML of one Compose file: anchors, merge keys, `!reset` and `!override`. */
-import { readFileSync } from 'node:fs';
-import { isNode, isScalar, Pair, parseDocument, Scalar, visit, type Document } from 'yaml';
+import { readFileSync, statSync } from 'node:fs';
+import { isNode, isScalar, Pair, Scalar, visit, type Document } from 'yaml';
 import { decodeText } from '../core/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
 import { interpolate, type Variables } from './interpolate.ts';
+import { checkLimit } from './limits.ts';
 import { asMapping, at, isMapping, type Mapping } from './values.ts';
+import { parseYaml } from './yaml.ts';
 
 export type KeyPath = readonly string[];
 
@@ -15,8 +17,11 @@ export interface ComposeDocument {
   readonly replaced: readonly KeyPath[];
 }
 
-export function readText(path: string): string {
+export function readText(path: string, { isLimited = true } = {}): string {
   try {
+    const stats = statSync(path);
+    const isEndless = stats.isCharacterDevice() && path !== '/dev/null';
+    if (isLimited) checkLimit('fileBytes', isEndless ? Infinity : stats.size);
     return decodeText(readFileSync(path));
   } catch (cause) {
     const isMissing = (cause as NodeJS.ErrnoException).code === 'ENOENT';
@@ -26,48 +31,31 @@ export function readText(path: string): string {
 
 export function parseComposeDocument(text: string, variables: Variables): ComposeDocument {
   const replaced: KeyPath[] = [];
-  const convert = (value: unknown, path: KeyPath): unknown => {
+  const convert = (value: unknown, path: KeyPath, ancestors: readonly unknown[]): unknown => {
     // An alias inside its own anchor has no end.
-    if (path.length > depthMax) throw usageError(`${path[0]} is nested too deeply`);
+    if (ancestors.includes(value)) throw usageError(`${path[0]} contains itself`);
+    const inner = [...ancestors, value];
     if (typeof value === 'string') return at(path.join('.'), () => interpolate(value, variables));
     if (['number', 'bigint', 'boolean'].includes(typeof value)) return String(value);
-    if (Array.isArray(value)) return value.map((item, i) => convert(item, [...path, String(i)]));
+    if (Array.isArray(value))
+      return value.map((item, i) => convert(item, [...path, String(i)], inner));
     if (!isMapping(value)) return null;
     const entries = Object.entries(value).flatMap(([written, field]) => {
       const key = isFormatKey(path) ? written.toLowerCase() : written;
       if (path.length === 0 && key.startsWith('x-')) return [];
-      if (!key.startsWith(marker)) return [[key, convert(field, [...path, key])]];
+      if (!key.startsWith(marker)) return [[key, convert(field, [...path, key], inner)]];
       replaced.push([...path, key.slice(marker.length)]);
       return [];
     });
     return Object.fromEntries(entries);
   };
-  return { content: asMapping(convert(parseYaml(text), [])), replaced };
+  const parsed = parseYaml(text, { intAsBigInt: true, uniqueKeys: true, edit: markReplaced });
+  return { content: asMapping(convert(parsed, [], [])), replaced };
 }
-
-const depthMax = 40;
 
 /** Keys that the format defines may have any case; the names that users choose keep theirs. */
 const isFormatKey = (parent: KeyPath): boolean =>
   parent.length === 0 || (parent.length === 2 && parent[0] === 'services');
-
-function parseYaml(text: string): unknown {
-  const options = { merge: true, intAsBigInt: true, logLevel: 'error' } as const;
-  let document = parseDocument(text, options);
-  // YAML forbids tabs as indentation, but their meaning is clear.
-  if (document.errors.length > 0)
-    document = parseDocument(
-      text.replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length)),
-      options,
-    );
-  try {
-    if (document.errors.length > 0) throw document.errors[0]!;
-    markReplaced(document);
-    return document.toJS({ maxAliasCount: 10_000 });
-  } catch (cause) {
-    throw usageError(messageOf(cause).replace(/:?\n[^]*/, ''), undefined, cause);
-  }
-}
 
 /** A tag becomes an extra key beside the tagged one, so that it follows aliases and merge keys. */
 function markReplaced(document: Document): void {

@@ -11,6 +11,8 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
   const parsed = new Map<string, string>();
   const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? parsed.get(name) };
   const lines = text.split('\n');
+  let offset = -1;
+  const ends = lines.map(({ length }) => (offset += length + 1));
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index]!.trimStart();
     if (line === '' || line.startsWith('#')) continue;
@@ -20,9 +22,12 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
       const [, name = '', written] = match;
       let value = written ?? outer.get(name);
       if (written !== undefined && !raw) {
-        const quoted = quotedValue([written.trimStart(), ...lines.slice(index + 1)], variables);
+        const quoted = quotedValue(
+          text.slice(ends[index]! - written.trimStart().length),
+          variables,
+        );
         index += quoted?.extraLines ?? 0;
-        value = quoted?.value ?? interpolate(written.trim().replace(/ +#.*/, ''), variables);
+        value = quoted?.value ?? interpolate(written.trim().replace(/(?<! ) +#.*/, ''), variables);
       }
       if (value !== undefined) parsed.set(name, value);
     });
@@ -32,14 +37,12 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
 
 /** Undefined for a value without quotes. A quoted one may span lines. */
 function quotedValue(
-  lines: readonly string[],
+  rest: string,
   variables: Variables,
 ): { readonly value: string; readonly extraLines: number } | undefined {
-  const quote = lines[0]![0];
+  const quote = rest[0];
   if (quote !== '"' && quote !== "'") return undefined;
-  const body = new RegExp(String.raw`^.((?:\\.|[^\\${quote}])*)${quote}`, 's').exec(
-    lines.join('\n'),
-  )?.[1];
+  const body = new RegExp(String.raw`^.((?:\\.|[^\\${quote}])*)${quote}`, 's').exec(rest)?.[1];
   if (body === undefined) throw usageError(`the quote ${quote} is not closed`);
   const value =
     quote === "'"

@@ -3,14 +3,18 @@
  * `${A:?message}`, the last three also without the colon and nested, and `$$` for a dollar sign.
  */
 import { usageError } from '../core/errors.ts';
+import { checkLimit } from './limits.ts';
 
 export interface Variables {
   get(name: string): string | undefined;
   /** Called for a variable that has no value and no default, and so becomes an empty string. */
   onUnset?(name: string): void;
+  /** Gets the length of each result, and may throw. */
+  readonly countCharacters?: (length: number) => void;
 }
 
-export function interpolate(template: string, variables: Variables): string {
+export function interpolate(template: string, variables: Variables, depth = 0): string {
+  checkLimit('depth', depth);
   const reference = /\$(?:\$|([A-Za-z_]\w*)|\{)/g;
   let result = '';
   let end = 0;
@@ -21,10 +25,12 @@ export function interpolate(template: string, variables: Variables): string {
     else if (match[1] !== undefined) result += valueOf(match[1], variables);
     else {
       const close = closingBrace(template, end);
-      result += evaluate(template.slice(end, close), variables);
+      result += evaluate(template.slice(end, close), variables, depth + 1);
       end = close + 1;
     }
+    checkLimit('valueLength', result.length);
   }
+  variables.countCharacters?.(result.length + template.length - end);
   return result + template.slice(end);
 }
 
@@ -40,7 +46,7 @@ function closingBrace(template: string, start: number): number {
   throw usageError('"${" is not closed', dollarHint);
 }
 
-function evaluate(expression: string, variables: Variables): string {
+function evaluate(expression: string, variables: Variables, depth: number): string {
   const match = /^([A-Za-z_]\w*)(?:(:?)([-+?])([^]*))?$/.exec(expression);
   if (match === null)
     throw usageError(`${JSON.stringify(`\${${expression}}`)} is not a valid variable`, dollarHint);
@@ -48,9 +54,9 @@ function evaluate(expression: string, variables: Variables): string {
   if (operator === undefined) return valueOf(name, variables);
   const value = variables.get(name);
   const isSet = value !== undefined && (colon === '' || value !== '');
-  if (operator === '+') return isSet ? interpolate(operand, variables) : '';
+  if (operator === '+') return isSet ? interpolate(operand, variables, depth) : '';
   if (isSet) return value;
-  const fallback = interpolate(operand, variables);
+  const fallback = interpolate(operand, variables, depth);
   if (operator === '-') return fallback;
   throw usageError(
     `the variable ${name} is required${fallback === '' ? '' : ` (${fallback})`}`,

@@ -7,6 +7,7 @@ import { parseComposeDocument, readText, type ComposeDocument } from './document
 import { parseEnvFile } from './env-file.ts';
 import { readFields, type ServiceFields } from './fields.ts';
 import type { Variables } from './interpolate.ts';
+import { checkLimit } from './limits.ts';
 import { merge, pathsBelow, without } from './merge.ts';
 import { hostPath } from './mounts.ts';
 import {
@@ -35,6 +36,7 @@ export interface Scope {
   readonly root: string;
   /** The includes and extended services that led here, to detect a cycle. */
   readonly trail: readonly string[];
+  readonly countIncludes?: (count: number) => void;
 }
 
 export const loadModel = (paths: readonly string[], scope: Scope): Model =>
@@ -82,7 +84,16 @@ function applyFile(earlier: Model, path: string, scope: Scope): Model {
   });
 }
 
-function readFile(path: string, { root, variables }: Scope): ComposeFile {
+/** Many services may extend those of one file. */
+const parsedFiles = new WeakMap<Variables, Map<string, ComposeFile>>();
+
+function readFile(path: string, scope: Scope): ComposeFile {
+  const files = parsedFiles.get(scope.variables) ?? new Map<string, ComposeFile>();
+  if (!files.has(path)) parsedFiles.set(scope.variables, files.set(path, parseFile(path, scope)));
+  return files.get(path)!;
+}
+
+function parseFile(path: string, { root, variables }: Scope): ComposeFile {
   const name = relative(root, path);
   const document = at(name, () => parseComposeDocument(readText(path), variables));
   const services = at(`${name}: services`, () => asMapping(document.content['services']));
@@ -105,6 +116,8 @@ function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
   const folder = optional(include['project_directory'], pathsOf)?.[0] ?? dirname(paths[0] ?? from);
   const trail = [...scope.trail, from];
   if (paths.some((path) => trail.includes(path))) throw usageError('the file includes itself');
+  scope.countIncludes?.(1);
+  checkLimit('depth', trail.length);
   const envFiles = optional(include['env_file'], pathsOf);
   return loadModel(paths, withEnvFiles({ ...scope, folder, trail }, envFiles));
 }
@@ -117,6 +130,7 @@ function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFiel
   const base = at(`${location}.extends`, () => {
     const id = `${file.path}#${name}`;
     if (scope.trail.includes(id)) throw usageError('the service extends itself');
+    checkLimit('depth', scope.trail.length);
     return loadParent(parent, file, { ...scope, trail: [...scope.trail, id] });
   });
   return merge(without(base, pathsBelow(file.replaced, 'services', name)), fields);

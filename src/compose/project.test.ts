@@ -88,7 +88,7 @@ test.each([
     'depends_on has a cycle: a → b → a',
   ],
   [['a: { extends: b }'], 'services.a.extends: compose.yaml has no service b'],
-  [['a: &a { image: a, labels: *a }'], 'services is nested too deeply'],
+  [['a: &a { image: a, labels: *a }'], 'services contains itself'],
   [[], 'there are no services'],
 ])('%j is a usage error', (lines, message) => {
   expect(() => read(withServices(...lines))).toThrow(

@@ -7,6 +7,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { usageError } from '../core/errors.ts';
 import { fields } from '../core/fields.ts';
 import { nearestHint } from '../core/nearest.ts';
+import { checkLimit, counterFor } from './limits.ts';
 import { loadModel, withEnvFiles, type Model, type Scope } from './model.ts';
 import { enabledServices } from './profiles.ts';
 import { resolveService, type Service } from './service.ts';
@@ -60,6 +61,7 @@ export function readProject(
       throw usageError(`${file} has no service ${name} to exclude`, nearestHint(name, names));
   const fromVariable = scope.variables.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
   const enabled = at(file, () => enabledServices(model, options, fromVariable));
+  at(file, () => checkLimit('services', Object.keys(enabled.services).length));
   const services = Object.keys(enabled.services).map((name) =>
     at(`${file}: services.${name}`, () => resolveService(name, enabled, scope)),
   );
@@ -89,12 +91,17 @@ function load(
   const folder = dirname(paths[0]!);
   const shell = new Map(Object.entries(environment));
   const onUnset = (name: string): void => void unset.add(name);
-  const variables = { get: (name: string) => shell.get(name), onUnset };
+  const variables = {
+    get: (name: string) => shell.get(name),
+    onUnset,
+    countCharacters: counterFor('characters'),
+  };
   const outer = withEnvFiles({ folder, root, trail: [], variables });
   const named = (project: string): Scope => ({
     ...outer,
+    countIncludes: counterFor('includes'),
     variables: {
-      onUnset,
+      ...variables,
       get: (name) =>
         outer.variables.get(name) ?? (name === 'COMPOSE_PROJECT_NAME' ? project : undefined),
     },

@@ -12,7 +12,9 @@ export function at<T>(location: string, read: () => T): T {
     return read();
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
-    throw usageError(`${location}: ${thrown.message}`, thrown.hint, thrown);
+    // A long chain of includes keeps its start and its end.
+    const inner = thrown.message.replace(/^.*(?=(: [^:]*){10}$)/, '…');
+    throw usageError(`${location}: ${inner}`, thrown.hint, thrown);
   }
 }
 

@@ -112,10 +112,11 @@ function clientRoles(
     }
     return named;
   }
-  const needs = (name: string, other: string): boolean =>
-    (roles[name]!.dependsOn ?? []).some((each) => each === other || needs(each, other));
-  const unneededBy = (others: readonly string[]) =>
-    listening.filter((name) => !others.some((other) => needs(other, name)));
+  const unneededBy = (others: readonly string[]): string[] => {
+    const needed = new Set(others.flatMap((other) => roles[other]!.dependsOn ?? []));
+    for (const name of needed) for (const next of roles[name]!.dependsOn ?? []) needed.add(next);
+    return listening.filter((name) => !needed.has(name));
+  };
   const unneeded = unneededBy(Object.keys(roles));
   return unneeded.length > 0 ? unneeded : unneededBy(listening);
 }

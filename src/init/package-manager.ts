@@ -1,7 +1,7 @@
 /** Finds a project's package manager, and the commands with which CI installs and runs dsp. */
 import { existsSync } from 'node:fs';
 import { join, matchesGlob, normalize, relative } from 'node:path';
-import { parseDocument } from 'yaml';
+import { parseYaml } from '../compose/yaml.ts';
 import { quoted } from '../core/shell-quoting.ts';
 import { dependenciesIn, packageManagerIn, workspacesIn } from './package-json.ts';
 import { fieldsOf, foldersUp, readProjectFile } from './project-files.ts';
@@ -84,7 +84,7 @@ function isMember(member: string, workspace: string): boolean {
 
 function yamlIn(path: string): unknown {
   try {
-    return parseDocument(readProjectFile(path) ?? '').toJS();
+    return parseYaml(readProjectFile(path) ?? '');
   } catch {
     return undefined;
   }

@@ -1,8 +1,8 @@
 /** Reads an OpenAPI or Swagger file, and follows its `$ref`s within the project. */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
-import { parse } from 'yaml';
 import { readText } from '../../compose/document.ts';
+import { parseYaml } from '../../compose/yaml.ts';
 import { DspError, messageOf, usageError } from '../../core/errors.ts';
 import { strictJson } from '../../core/json-comments.ts';
 import { fieldsOf, lowerCaseFields } from '../project-files.ts';
@@ -63,18 +63,10 @@ function parseFile(path: string): unknown {
   const stats = existsSync(path) ? statSync(path) : undefined;
   if (stats !== undefined && (!stats.isFile() || stats.size > bytesMax))
     throw usageError('it is not a file of at most 50 MB');
-  const text = readText(path);
-  const options = {
-    merge: true,
-    uniqueKeys: false,
-    logLevel: 'error',
-    maxAliasCount: 1e4,
-  } as const;
+  const text = readText(path, { isLimited: false });
   const parsers = [
     ...(/^\s*[{/]/.test(text) ? [(): unknown => JSON.parse(strictJson(text))] : []),
-    (): unknown => parse(text, options),
-    // YAML forbids tabs as indentation, but their meaning is clear.
-    (): unknown => parse(text.replaceAll(/^\t+/gm, twoSpacesEach), options),
+    (): unknown => parseYaml(text),
   ];
   const errors: unknown[] = [];
   for (const parser of parsers) {
@@ -86,8 +78,6 @@ function parseFile(path: string): unknown {
   }
   throw usageError(messageOf(errors[0]).replace(/:?\n[^]*/, ''), undefined, errors[0]);
 }
-
-const twoSpacesEach = (tabs: string): string => '  '.repeat(tabs.length);
 
 /** Each once: with aliases, a YAML value may contain itself. */
 function objectsIn(value: unknown): ReadonlySet<object> {
