@@ -23,7 +23,7 @@ test.each<[string, string, number, (size: number) => Files]>([
   ['aliases of a value', '20,000 anchors', 40, (n) => aliases('[x]', n)],
   ['aliases of an empty list', '20,000 anchors', 40, (n) => aliases('[]', n)],
   ['merge keys', '20,000 anchors', 40, (n) => aliases('{}', n, (list) => `{ <<: ${list} }`)],
-  ['aliases of a long list', '500,000 values', 10, (n) => aliases(`[${'x,'.repeat(999)}]`, n)],
+  ['aliases of a long list', '100,000 values', 10, (n) => aliases(`[${'x,'.repeat(999)}]`, n)],
   ['aliases of a long string', '20,000,000 characters', 10, (n) => aliases('x'.repeat(1e5), n)],
   ['nested lists', '100 levels', 101, (n) => compose(`x-a: ${'['.repeat(n)}${']'.repeat(n)}`)],
   ['very deep lists', '100 levels', 5000, (n) => compose(`x-a: ${'['.repeat(n)}${']'.repeat(n)}`)],

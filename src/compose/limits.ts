@@ -5,7 +5,7 @@ const limits = {
   fileBytes: [1_000_000, 'bytes in a file'],
   depth: [100, 'levels of nesting'],
   aliases: [20_000, 'anchors and expanded aliases'],
-  aliasedValues: [500_000, 'values from aliases'],
+  aliasedValues: [100_000, 'values from aliases'],
   valueLength: [1_000_000, 'characters in a value'],
   characters: [20_000_000, 'characters after expansion'],
   includes: [500, 'includes'],

@@ -2,8 +2,16 @@
  * Parses YAML within limits. The library's `maxAliasCount` is not enough: it gives an empty list no
  * weight, so aliases of aliases of `[]` expand without bound.
  */
-import { isAlias, isCollection, isNode, isPair, isScalar, parseDocument, visit } from 'yaml';
-import type { Document } from 'yaml';
+import {
+  isAlias,
+  isCollection,
+  isNode,
+  isPair,
+  isScalar,
+  parseDocument,
+  visit,
+  type Document,
+} from 'yaml';
 import { messageOf, usageError } from '../core/errors.ts';
 import { checkLimit, counterFor, exceeded } from './limits.ts';
 

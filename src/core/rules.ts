@@ -13,6 +13,6 @@
  * 5. The nodes' assertions are recorded and judged, and so are the bounds of a calm cluster. A node
  *    that answered none of the final reads is read once more.
  */
-export const currentRules = 5;
+export const currentRules = 6;
 
 export const rulesOf = ({ rules = 1 }: { readonly rules?: number | undefined }): number => rules;

@@ -227,6 +227,34 @@ describe('the host', () => {
       { 'a.conf': '', 'data/precious': '' },
     );
     expect(role('a').dataFolder).toBe('/srv/data');
-    expect(role('a').container?.files).toEqual({ '/etc/a.conf': join(folder, 'a.conf') });
+    expect(role('a').container?.copies).toEqual({ '/etc/a.conf': join(folder, 'a.conf') });
+  });
+});
+
+describe('outside containers', () => {
+  test.each([
+    ['./data:/app/data', 'disk of ./data, shared, at ./data /app/data'],
+    ['db:/app/data', 'disk of db, shared, at ./data /app/data'],
+    ['db:/srv/named', 'disk of db, at /srv/named'],
+    ['venv:/app/.venv', 'copy of ./.venv, shared, at ./.venv /app/.venv'],
+    ['/app/.venv', 'copy of ./.venv, at ./.venv /app/.venv'],
+    ['./logs:/var/log/a', 'empty of ./logs, shared, at ./logs /var/log/a'],
+    ['./a.db:/app/b.db', 'copy of ./a.db, shared, at ./a.db ./b.db /app/b.db'],
+    ['./data:/etc', 'copy of ./data, shared, at ./data'],
+    ['./.env:/app/.env', ''],
+    ['/:/host', ''],
+  ])('the volume %s becomes "%s"', (volume, expected) => {
+    const { role, folder } = converted(
+      'process',
+      `\n  a: { build: ., volumes: ['${volume}'], environment: [DB=/srv/named/db] }`,
+      { 'data/ids': '', '.venv/python': '', 'a.db': '' },
+    );
+    const shown = role('a').mounts!('a')
+      .slice(2)
+      .map(
+        ({ content, source, isShared, paths }) =>
+          `${content} of ${source}, ${isShared ? 'shared, ' : ''}at ${paths.join(' ')}`,
+      );
+    expect(shown.join().replaceAll(folder, '.')).toBe(expected);
   });
 });

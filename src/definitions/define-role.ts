@@ -2,6 +2,7 @@
 import type { NodeCommandName } from '../core/seams/external.ts';
 import type {
   ContainerSettings,
+  HostMount,
   ImageBuild,
   PrepareContext,
   RoleNode,
@@ -52,6 +53,13 @@ export interface RoleDefinition<
   readonly aliases?: readonly string[];
   /** The working folder of its command outside containers [that of dsp]. */
   readonly workingFolder?: string;
+  /**
+   * As a process, each node writes to a copy of its working folder, which lasts until the run ends
+   * [true for the services of a Compose file, otherwise false].
+   */
+  readonly privateFiles?: boolean;
+  /** Set for the services of a Compose file: their volumes outside containers, by node. */
+  readonly mounts?: (node: string) => readonly HostMount[];
   /** What applies in containers only. */
   readonly container?: ContainerSettings | ((node: RoleNode<Option>) => ContainerSettings);
   /** Builds its image from a Dockerfile, in place of `image`. */

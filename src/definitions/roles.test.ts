@@ -59,3 +59,10 @@ test.each<[definition: object, message: string]>([
 ])('a wrong definition is refused: %j', (definition, message) => {
   expect(() => systemOf(definition)).toThrow(message);
 });
+
+test('a role has private files only if it asks for them, or has mounts and does not decline', () => {
+  const mounts = () => [];
+  const settings = [{}, { privateFiles: true }, { mounts }, { mounts, privateFiles: false }];
+  const roles = settings.map((each) => systemOf({ roles: { api: { ...server, ...each } } }).roles);
+  expect(roles.map(({ api }) => api!.mounts !== undefined)).toEqual([false, true, true, false]);
+});

@@ -212,6 +212,8 @@ const roleSchema = z.strictObject(
     ).optional(),
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),
+    privateFiles: flag,
+    mounts: func('left as a Compose file sets it').optional(),
     container: is(
       'an object, or a function that returns one',
       (value) => isFunction(value) || isObject(value),

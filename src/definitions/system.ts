@@ -111,7 +111,9 @@ function roleFrom(
     definition;
   const probe = scriptOf(definition.probe ?? 'http');
   const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
+  const { mounts, privateFiles = mounts !== undefined } = definition;
   const asGiven = present({
+    mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
     build,
     workingFolder,
     dependsOn,

@@ -30,6 +30,11 @@ export interface Role extends Program {
   container?(node: RoleNode): ContainerSettings;
   /** The working folder outside containers [that of dsp]. */
   readonly workingFolder?: string;
+  /**
+   * Outside containers. If present, the node also has a copy of its working folder; if absent, a
+   * process uses the real files.
+   */
+  readonly mounts?: (node: string) => readonly HostMount[];
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
   /** Absent for a role that nothing connects to. */
@@ -61,6 +66,18 @@ export interface Role extends Program {
    * example, whether all know a leader.
    */
   readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
+}
+
+/** Storage of the run that a node finds in place of this host's files. */
+export interface HostMount {
+  /** Absolute paths, all of which lead to it. They need not exist on this host. */
+  readonly paths: readonly string[];
+  /** The node's disk, a folder that starts empty, or a writable copy of `source`. */
+  readonly content: 'disk' | 'empty' | 'copy';
+  /** An absolute path of this host, or the name of a volume. */
+  readonly source: string;
+  /** Processes that mount the same `source` see each other's changes. */
+  readonly isShared: boolean;
 }
 
 /**
@@ -115,6 +132,10 @@ export interface ContainerSettings {
   readonly entrypoint?: readonly string[];
   /** Files and folders of this host, by their path in the container. They are read-only there. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Like `files`, but writable: a run has one copy of each, for all nodes that mount it. */
+  readonly copies?: Readonly<Record<string, string>>;
+  /** The node's disk starts without what the image has in the data folder [false]. */
+  readonly emptyDataFolder?: boolean;
   readonly user?: string;
   readonly workingFolder?: string;
   /** A starting node is not ready until this command exits with 0 in its container. */

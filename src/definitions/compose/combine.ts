@@ -12,6 +12,9 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
     ...(all.every(({ command }) => command) && {
       command: (node: RoleNode) => valueFor(memberOf(node).command!, node),
     }),
+    ...(all.some(({ mounts }) => mounts) && {
+      mounts: (id: string) => (members.get(id) ?? all[0]!).mounts?.(id) ?? [],
+    }),
     environment: (node) => valueFor(memberOf(node).environment ?? {}, node),
     container: (node) => valueFor(memberOf(node).container ?? {}, node),
   };

@@ -9,9 +9,10 @@ import type { Service } from '../../compose/service.ts';
 import { plainWords } from '../../core/shell-words.ts';
 import { mapValues } from '../../compose/values.ts';
 import { fields } from '../../core/fields.ts';
+import { isWithin } from '../../core/paths.ts';
 import type { RoleNode } from '../../core/seams/role.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import { isWithin, type Storage } from './storage.ts';
+import type { Storage } from './storage.ts';
 
 /** Undefined if neither the service nor its Dockerfile has a command. */
 export function builtOnHost(
@@ -54,9 +55,9 @@ export function builtOnHost(
 }
 
 /** At the start of a word or value, or after `file:` or `sqlite://`, but not the path of a URL. */
-const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?]+/g;
+export const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?]+/g;
 
-/** Only a read-only mount is translated, because nothing keeps a process from writing to it. */
+/** A writable mount keeps its path, at which the node finds a copy. */
 function hostPathOf(path: string, storage: Storage, node: RoleNode): string | undefined {
   const { dataFolder, files, readOnly } = storage;
   const [target, source] =

@@ -2,14 +2,17 @@
  * How one service of a Compose file is started: as written in a container, and otherwise as a
  * ready-made role or by its Dockerfile's command.
  */
+import { existsSync } from 'node:fs';
 import { buildOf } from '../../compose/build.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
 import { knownImage, readyMadeFor } from '../../compose/images.ts';
 import type { Project } from '../../compose/project.ts';
 import type { Service } from '../../compose/service.ts';
+import { isWithin } from '../../core/paths.ts';
 import { present } from '../../core/present.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { valueFor } from './combine.ts';
+import { hostMountsOf } from './host-mounts.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
 import { storageOf, type Storage } from './storage.ts';
@@ -37,11 +40,15 @@ export function serviceRole(
   const onHost = readyMade?.role ?? (stage && builtOnHost(service, stage, storage));
   const inContainers = [...service.ignored, ...storage.ignored];
   const { healthCheck, user, environment } = service;
-  const writable = Object.keys(storage.files).filter((path) => !storage.readOnly.includes(path));
+  // A ready-made server writes only to its disk.
+  const mounts = readyMade ? undefined : hostMountsOf(service, stage, storage, project.folder);
+  const isMounted = (key: string): boolean =>
+    mounts?.some(({ paths }) => paths.some((path) => key.startsWith(`volume ${path} (`))) === true;
   return {
     role: {
       ...onHost,
       ...asWritten(service, storage),
+      ...(mounts && { mounts: () => mounts }),
       ...present({
         stopSignal: service.stopSignal ?? stage?.stopSignal,
         stopGraceSeconds: service.stopGraceSeconds,
@@ -55,20 +62,36 @@ export function serviceRole(
     ignored: {
       inContainers,
       onHost: [
-        ...inContainers.filter((key) => !(healthCheck && key.startsWith('healthcheck.'))),
+        ...inContainers.filter(
+          (key) => !isMounted(key) && !(healthCheck && key.startsWith('healthcheck.')),
+        ),
         ...Object.keys(present({ healthcheck: healthCheck, user })),
-        ...(readyMade?.ignored ?? writable.map((path) => `volume ${path}`)),
+        ...(readyMade?.ignored ?? []),
       ],
     },
   };
 }
 
-function asWritten(service: Service, { dataFolder, files }: Storage): RoleDefinition {
+function asWritten(service: Service, { dataFolder, files, readOnly }: Storage): RoleDefinition {
   const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;
+  const { lent = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
+    readOnly.includes(target) ? 'lent' : 'copied',
+  );
+  // `COPY . .` puts the user's data into the image, from which Docker fills a new volume.
+  const mayHaveData = service.mounts.some(
+    ({ source, target }) =>
+      target === dataFolder && build && isWithin(source, build.context) && existsSync(source),
+  );
   return {
     ...(build ? { build: { ...present(build), context: build.context } } : { image: image! }),
     // A node's disk is mounted in any case, by default at /data.
     ...present({ dataFolder: dataFolder ?? ('/data' in files ? '/dsp-data' : undefined) }),
-    container: { command, files, ...present({ entrypoint, user, workingFolder, healthCheck }) },
+    container: {
+      command,
+      files: Object.fromEntries(lent),
+      ...(mayHaveData && { emptyDataFolder: true }),
+      ...(copied && { copies: Object.fromEntries(copied) }),
+      ...present({ entrypoint, user, workingFolder, healthCheck }),
+    },
   };
 }

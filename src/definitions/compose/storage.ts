@@ -1,14 +1,15 @@
 /**
  * Decides what becomes of a service's mounts. One is its data and goes on the node's empty disk.
- * Files of this host are mounted read-only. Nothing else is mounted, so a run cannot write into the
- * user's volumes.
+ * Files of this host are mounted read-only or as copies, so a run cannot write into the user's
+ * volumes.
  */
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { knownImage, readyMadeFor } from '../../compose/images.ts';
 import type { Mount } from '../../compose/mounts.ts';
 import type { Service } from '../../compose/service.ts';
+import { isWithin, realPath } from '../../core/paths.ts';
 
 export interface Storage {
   /** Its path in the container. */
@@ -39,10 +40,7 @@ export function storageOf(service: Service, declared: readonly string[], project
   return { dataFolder, files, readOnly, ignored };
 }
 
-export const isWithin = (path: string, folder: string): boolean =>
-  path === folder || path.startsWith(folder.replace(/\/?$/, '/'));
-
-const looksLikeData = (target: string): boolean =>
+export const looksLikeData = (target: string): boolean =>
   /data$|\/data\/|^\/(var\/lib|bitnami)\//.test(target);
 
 const mayHoldData = (target: string): boolean => !/node_modules|initdb\.d|^\/tmp$/.test(target);
@@ -71,7 +69,7 @@ function whyNotMounted(mount: Mount, service: Service, project: string): string 
 }
 
 /** A socket accepts connections on a read-only mount too, also in a folder further down. */
-function reachesHost(source: string, project: string): boolean {
+export function reachesHost(source: string, project: string): boolean {
   const path = realPath(source);
   const stats = existsSync(path) ? statSync(path) : undefined;
   if (path.endsWith('.sock') || (stats && !stats.isFile() && !stats.isDirectory())) return true;
@@ -90,8 +88,6 @@ function reachesHost(source: string, project: string): boolean {
 }
 
 const systemFolders = ['/run', '/var/run', '/proc', '/sys', '/dev', '/var/lib/docker'];
-
-const realPath = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
 
 function defaultDataFolder({ image, environment }: Service): string | undefined {
   if (readyMadeFor(image) !== 'postgres') return knownImage(image)?.dataFolder;

@@ -25,8 +25,9 @@ import {
   startContainer,
   stateOf,
 } from './container.ts';
+import { copiesFor } from './copies.ts';
 import { defaultDataFolder, temporaryFolder } from './data-folder.ts';
-import { diskName } from './disks.ts';
+import { diskName, emptyDiskOf } from './disks.ts';
 import {
   type DockerRun,
   type NetworkedRun,
@@ -100,6 +101,7 @@ export function nodeContainers(
   const { docker, spec } = run;
   const containers = new Map<NodeId, RunningContainer>();
   const created = new Map<NodeId, Version>();
+  const copiesOf = copiesFor(run);
   const startOnDisk = async (node: NodeId, start: () => Promise<RunningContainer>) => {
     try {
       return await start();
@@ -113,8 +115,14 @@ export function nodeContainers(
       const isOther = created.has(node) && created.get(node) !== version;
       if (isOther) await containers.get(node)!.container.remove({ force: true, v: true });
       const before = isOther ? undefined : containers.get(node);
-      const { healthCheck, startPeriodMs, ...container } = containerOf(run, places, node, version);
-      const wanted: ContainerSpec = { ...container, beforeStart: async () => disks?.show(node) };
+      const settings = containerOf(run, places, node, version);
+      const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...own } = settings;
+      const mounts = { ...(await copiesOf(copies, own.image)), ...own.mounts };
+      const beforeStart = async (): Promise<void> => {
+        if (emptyDataFolder && !containers.has(node)) await emptyDiskOf(run, node, new Date(0));
+        await disks?.show(node);
+      };
+      const wanted: ContainerSpec = { ...own, mounts, beforeStart };
       created.set(node, version);
       const started = await startOnDisk(node, () =>
         before === undefined ? startContainer(docker, wanted) : startAgain(before, wanted),
@@ -159,7 +167,8 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
   };
 }
 
-type NodeContainer = ContainerSpec & Pick<ContainerSettings, 'healthCheck' | 'startPeriodMs'>;
+type NodeContainer = ContainerSpec &
+  Pick<ContainerSettings, 'healthCheck' | 'startPeriodMs' | 'copies' | 'emptyDataFolder'>;
 
 function containerOf(
   run: DockerRun,
@@ -230,9 +239,14 @@ function serverContainer(
     ipAddressOf: (to) => places.ipAddress({ from: node, to }),
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
-  const { command: given, ...settings } = container;
+  const { command: given, copies = {}, ...settings } = container;
+  // The configuration may replace a mount of the Compose file.
+  const copied = Object.entries(copies).filter(
+    ([to]) => to !== dataFolder && !settings.files?.[to],
+  );
   return {
     ...settings,
+    copies: Object.fromEntries(copied),
     ...present({ command, arguments: given }),
     environment,
     mounts: { [dataFolder]: diskName(run, node) },

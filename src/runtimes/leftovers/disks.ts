@@ -4,18 +4,22 @@
  * file they are kept, as `--keep` asks.
  */
 import { globSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { isGone, thisController } from './controller.ts';
 
 const markOf = (runFolder: string): string => join(runFolder, 'nodes', 'controller');
+
+/** The copies of single files that containers mount. They may hold secrets, so none is kept. */
+export const copiesFolder = (runFolder: string): string => resolve(runFolder, '.copies');
 
 /** Marks the run's disks for removal, by this controller or by a later dsp. */
 export const markDisks = (runFolder: string): void =>
   writeFileSync(markOf(runFolder), `${thisController()}\n`);
 
-/** Removes the marked disks. The rest of the run's folder is kept. */
+/** Removes the marked disks and the copies. The rest of the run's folder is kept. */
 export function removeDisks(runFolder: string): void {
   for (const disk of disksIn(runFolder)) rmSync(disk, { recursive: true, force: true });
+  rmSync(copiesFolder(runFolder), { recursive: true, force: true });
   rmSync(markOf(runFolder), { force: true });
 }
 

@@ -8,6 +8,7 @@ import { hostNamesOf, roleAt } from '../../core/roles.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { receiversOf } from '../../core/topology.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
+import type { PrivateFiles } from '../files/private-files.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
@@ -30,13 +31,14 @@ export function commandOf(
   node: NodeId,
   temporaryFolder: string,
   version?: Version,
+  files?: PrivateFiles,
 ): NodeCommand {
   const folder = nodeFolder(spec.runFolder, node);
   const common = { node, folder, dataFolder: dataFolderOf(spec, node), address: places.node(node) };
   const { module } = roleAt(spec, node);
   const command =
     module === undefined
-      ? serverCommand(spec, places, common, join(temporaryFolder, node), version)
+      ? serverCommand(spec, places, common, join(temporaryFolder, node), version, files)
       : demoCommand(module, spec, places, common);
   const shared = assertionsFolder(spec.runFolder, node);
   const environment = withAssertions(spec, shared, command.environment, process.env);
@@ -72,6 +74,7 @@ function serverCommand(
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
   version: Version | undefined,
+  files: PrivateFiles | undefined,
 ): Command {
   rmSync(temporaryFolder, { recursive: true, force: true });
   mkdirSync(temporaryFolder, { recursive: true });
@@ -96,12 +99,13 @@ function serverCommand(
     [ipAddressOf(to), ...hostNamesOf(spec, to)].join(' '),
   );
   writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
-  const [file, ...args] = underHostsFile(hostsFile, command);
+  const root = files?.roots.get(node);
+  const [file, ...args] = underHostsFile(hostsFile, [...(root ?? []), ...command]);
   return {
     file: file!,
     arguments: args,
     environment,
-    networkPrefix: prefix,
+    networkPrefix: root ? [...prefix, ...files!.namespace] : prefix,
     ...present({ workingFolder }),
   };
 }

@@ -17,6 +17,7 @@ import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { externalLauncher } from '../external/node.ts';
 import { placesWithExternal } from '../external/places.ts';
+import { type PrivateFiles, privateFilesOf } from '../files/private-files.ts';
 import { atTheirAddresses } from '../health.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
@@ -25,7 +26,7 @@ import { besideLinks } from './beside-links.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
 import { commandOf, dataFolderOf } from './commands.ts';
-import { disksOfServers } from '../disks/served/disks-of-servers.ts';
+import { type DisksOfServers, disksOfServers } from '../disks/served/disks-of-servers.ts';
 import { refuseFewFiles } from './file-limit.ts';
 import { noHostsFile } from './hosts-file.ts';
 import { startNode, type NodeProcess } from './node-process.ts';
@@ -34,7 +35,7 @@ import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/name
 import { openNetwork } from '../network/namespaces/network.ts';
 import { loopbackPerNode, type Places, portsOfOneHost } from '../network/places.ts';
 import { startLinks } from '../network/start-links.ts';
-import { superviseRun } from '../supervisor/supervisor.ts';
+import { type Supervisor, superviseRun } from '../supervisor/supervisor.ts';
 
 /** Why this system's nodes cannot run as processes on this host; undefined if they can. */
 export function notAProcess(
@@ -101,14 +102,15 @@ async function openBackend(
   const processes = new Map<NodeId, NodeProcess>();
   const host = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
-  const disks = resources.use(await disksOfServers(spec, supervisor, places.toxiproxyIn, signal));
+  const { files, disks } = await openStorage(spec, supervisor, places, resources, signal);
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
   const launchExternal = externalLauncher(spec);
   return {
     async launch(node) {
       if (roleAt(spec, node).external) return launchExternal(node);
-      const command = commandOf(spec, places, node, supervisor.temporaryFolder, versions.of(node));
+      const version = versions.of(node);
+      const command = commandOf(spec, places, node, supervisor.temporaryFolder, version, files);
       if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
@@ -135,6 +137,18 @@ async function openBackend(
       lost: neverLost,
     },
   };
+}
+
+async function openStorage(
+  spec: ClusterSpec,
+  supervisor: Supervisor,
+  { toxiproxyIn }: Places,
+  resources: AsyncDisposableStack,
+  signal: AbortSignal,
+): Promise<{ readonly files: PrivateFiles; readonly disks: DisksOfServers | undefined }> {
+  const files = await privateFilesOf(spec, supervisor, toxiproxyIn, (id) => dataFolderOf(spec, id));
+  const prefix = [...toxiproxyIn, ...files.namespace];
+  return { files, disks: resources.use(await disksOfServers(spec, supervisor, prefix, signal)) };
 }
 
 const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined =>

@@ -138,7 +138,8 @@ async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCo
     const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
     const call = { words: command ?? [], env: { ...process.env, ...environment } };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
-    return [id, { bundle: await bundleFor(entry), ...parsed, cwd, ...folders }];
+    const mounts = rulesOf(spec) < 6 ? [] : (roleAt(spec, id).mounts?.(id) ?? []);
+    return [id, { bundle: await bundleFor(entry), ...parsed, cwd, mounts, ...folders }];
   });
   return new Map(await Promise.all(commands));
 }

@@ -118,7 +118,11 @@ export class FileTree {
   /** The files that programs have opened, by path. One with several names has the first. */
   files(): ReadonlyMap<string, SimulatedFile> {
     const found = new Map<SimulatedFile, string>();
+    // A folder may be mounted below itself.
+    const visited = new Set<FolderInode>();
     const visit = (folder: FolderInode, path: string): void => {
+      if (visited.has(folder)) return;
+      visited.add(folder);
       for (const [name, inode] of folder.entries) {
         if (inode?.kind === 'folder') visit(inode, `${path}/${name}`);
         else if (inode?.isLoaded === true && !found.has(inode.content()))

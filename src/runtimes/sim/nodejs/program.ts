@@ -8,9 +8,11 @@ import { isBuiltin } from 'node:module';
 import type { Readable } from 'node:stream';
 import type { Env } from '../../../../nodes/sdk/env.ts';
 import type { NodeId } from '../../../core/ids.ts';
+import type { HostMount } from '../../../core/seams/role.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import type { Bundle } from './bundle.ts';
 import { withCpuTime } from './cpu-time.ts';
+import { mountAll } from './fs/mounts.ts';
 import type { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
@@ -23,6 +25,7 @@ export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'en
   readonly bundle: Bundle;
   readonly dataFolder: string;
   readonly temporaryFolder: string;
+  readonly mounts?: readonly HostMount[];
 }
 
 /** The status of a program that ends while a top-level `await` is pending. */
@@ -39,10 +42,11 @@ export const nodeJsProgram =
     pipes?: Pipes,
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
-    const { bundle, dataFolder, temporaryFolder, ...command } = commandOf(env.node);
+    const { bundle, dataFolder, temporaryFolder, mounts = [], ...command } = commandOf(env.node);
     const host = withHandles(withCpuTime(hostOf(env, process)));
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
+    if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow());
     tree.provideFolder(temporaryFolder, host.wallNow(), true);
     const { uncaught, ...program } = processOf(host, {
       ...command,

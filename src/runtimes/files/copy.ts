@@ -1,0 +1,64 @@
+/** Lists and copies the user's files, for nodes that may write to them. */
+import * as fs from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { isWithin, realPath } from '../../core/paths.ts';
+
+export interface Entry {
+  /** Relative to the source; `.` for the source itself. */
+  readonly name: string;
+  readonly stats: fs.Stats;
+}
+
+const gigabytesMax = 4;
+
+/**
+ * Files, folders and links, each folder before its content. It leaves out sockets and devices, and
+ * what the user may not read, such as the data folder of a database in a container.
+ */
+export function entriesOf(source: string, excluded: readonly string[]): readonly Entry[] {
+  const entries: Entry[] = [];
+  const names = ['.'];
+  let bytes = 0;
+  for (const name of names) {
+    const path = join(source, name);
+    const stats = fs.lstatSync(path, { throwIfNoEntry: false });
+    if (stats === undefined) continue;
+    if (name !== '.' && (excluded.includes(path) || !canBeCopied(path, stats))) continue;
+    if ((bytes += stats.size) > gigabytesMax * 1e9)
+      throw environmentError(
+        `nodes need a copy of ${source}, which exceeds the limit of ${gigabytesMax} GB`,
+        'mount it with :ro; outside containers, privateFiles: false lets a role write to the original',
+      );
+    entries.push({ name, stats });
+    if (stats.isDirectory()) for (const each of fs.readdirSync(path)) names.push(join(name, each));
+  }
+  return entries;
+}
+
+export function copyFiles(source: string, target: string, excluded: readonly string[] = []): void {
+  for (const { name, stats } of entriesOf(source, excluded)) {
+    const [from, to] = [join(source, name), join(target, name)];
+    // The owner needs every right to a folder in order to remove it.
+    if (stats.isDirectory()) fs.mkdirSync(to, { recursive: true, mode: stats.mode | 0o700 });
+    else if (stats.isSymbolicLink()) fs.symlinkSync(fs.readlinkSync(from), to);
+    else fs.copyFileSync(from, to, fs.constants.COPYFILE_FICLONE);
+    fs.lutimesSync(to, stats.atime, stats.mtime);
+  }
+}
+
+/** The folder with this run and the earlier ones of its name, which no copy needs. */
+export function resultsAround(runFolder: string): string {
+  const runs = dirname(realPath(resolve(runFolder)));
+  return isWithin(process.cwd(), runs) ? realPath(resolve(runFolder)) : runs;
+}
+
+function canBeCopied(path: string, stats: fs.Stats): boolean {
+  if (!stats.isFile() && !stats.isDirectory()) return stats.isSymbolicLink();
+  try {
+    fs.accessSync(path, fs.constants.R_OK | (stats.isFile() ? 0 : fs.constants.X_OK));
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,54 @@
+/** Decides which storage of the run is behind each mount of the nodes that are processes. */
+import { join, relative } from 'node:path';
+import type { NodeId } from '../../core/ids.ts';
+import { isWithin } from '../../core/paths.ts';
+import type { HostMount } from '../../core/seams/role.ts';
+
+/** A file or folder that lasts as long as the run. */
+export interface Store {
+  readonly path: string;
+  /** Undefined for a folder that starts empty. */
+  readonly copyOf: string | undefined;
+}
+
+export interface Bind {
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface Layout {
+  readonly stores: readonly Store[];
+  readonly binds: ReadonlyMap<NodeId, readonly Bind[]>;
+}
+
+/** The stores get paths in `folder`. */
+export function layoutOf(
+  mounts: ReadonlyMap<NodeId, readonly HostMount[]>,
+  folder: string,
+  diskOf: (node: NodeId) => string,
+): Layout {
+  const stores = new Map<string, Store>();
+  const storeFor = (key: string, copyOf?: string): string => {
+    if (!stores.has(key)) stores.set(key, { path: join(folder, String(stores.size)), copyOf });
+    return stores.get(key)!.path;
+  };
+  const shared = [...mounts.values()].flat().filter(({ isShared }) => isShared);
+  const storageOf = (node: NodeId, { content, source, isShared }: HostMount): string => {
+    const owner = isShared ? '' : node;
+    const peers = isShared ? shared : mounts.get(node)!.filter((each) => !each.isShared);
+    const users = peers.filter((each) => each.source === source);
+    // A disk fails with its node, so it cannot hold what other nodes use too.
+    if (content === 'disk' && (!isShared || users.length === 1)) return diskOf(node);
+    if (users.some((each) => each.content !== 'copy')) return storeFor(`${owner} empty ${source}`);
+    // `./uploads` of one service is a part of the `.` of another.
+    const outermost = peers
+      .filter((each) => each.content === 'copy')
+      .reduce((outer, each) => (isWithin(outer, each.source) ? each.source : outer), source);
+    return join(storeFor(`${owner} copy ${outermost}`, outermost), relative(outermost, source));
+  };
+  const binds = [...mounts].map(([node, own]): [NodeId, Bind[]] => {
+    const byPath = new Map(own.flatMap((mount) => mount.paths.map((to) => [to, mount])));
+    return [node, [...byPath].map(([to, mount]) => ({ from: storageOf(node, mount), to }))];
+  });
+  return { stores: [...stores.values()], binds: new Map(binds) };
+}

@@ -1,0 +1,88 @@
+/**
+ * Gives a process a root folder that shows this host's files with the node's mounts on top. It is
+ * no sandbox: all other paths lead to the real files.
+ *
+ * A mount point such as `/var/lib/shop` must not be created on the host. So the nearest folder that
+ * exists, `/var/lib`, gets a stand-in: a folder of the run, in which each real entry is mounted.
+ */
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { isWithin, realPath } from '../../core/paths.ts';
+import type { Bind } from './layout.ts';
+
+/**
+ * Returns the prefix of a command, which needs a private mount namespace and may be run many times.
+ * `folder` is created for the node, and has no symbolic link in its path.
+ */
+export function nodeRoot(folder: string, given: readonly Bind[], workingFolder: string): string[] {
+  const root = join(folder, 'root');
+  fs.mkdirSync(root, { recursive: true });
+  const binds = given
+    .map(({ from, to }) => ({ from, to: realPath(to) }))
+    .toSorted((a, b) => a.to.length - b.to.length);
+  const parents = binds
+    .filter(({ to }) => !fs.existsSync(to))
+    .filter(({ to }) => !binds.some((outer) => outer.to !== to && isWithin(to, outer.to)))
+    .map(({ to }) => existingParent(to));
+  const table = [...new Set(['/', ...parents])]
+    .toSorted()
+    .flatMap((real, index) => standIn(real, join(folder, String(index)), root));
+  fs.writeFileSync(join(folder, 'fstab'), table.join(''));
+  const pairs = binds.flatMap(({ from, to }) => [from, to]);
+  return ['sh', '-ec', script, 'dsp', folder, workingFolder, ...pairs, '--'];
+}
+
+/** A link in a copy is resolved against the host's root here, so a mount point may lead out. */
+const script = `root=$1/root cwd=$2 searched=$PATH
+PATH=$PATH:/usr/bin:/bin
+mount -n --all --fstab "$1/fstab"
+shift 2
+while [ "$1" != -- ]; do
+  point=$(realpath -m "$root$2")
+  case $point in "$root"/*) ;; *) point=$root$point; [ -e "$point" ] || { shift 2; continue; } ;; esac
+  if [ -e "$point" ]; then :
+  elif [ -d "$1" ]; then mkdir -p "$point"
+  else mkdir -p "\${point%/*}"; : > "$point"
+  fi
+  mount -n --rbind "$1" "$point"
+  shift 2
+done
+unshare=$(command -v unshare) PATH=$searched
+export PWD="$cwd"
+exec "$unshare" --root="$root" --wd="$cwd" "$@"`;
+
+const existingParent = (path: string): string =>
+  fs.existsSync(path) ? path : existingParent(dirname(path));
+
+/** Fills `folder` with mount points, and returns the lines of an fstab. */
+function standIn(real: string, folder: string, root: string): string[] {
+  fs.mkdirSync(folder);
+  const lines = entriesIn(real).flatMap((entry) => {
+    const [from, point] = [join(real, entry.name), join(folder, entry.name)];
+    if (entry.isSymbolicLink()) {
+      fs.symlinkSync(fs.readlinkSync(from), point);
+      return [];
+    }
+    if (entry.isDirectory()) fs.mkdirSync(point);
+    else fs.writeFileSync(point, '');
+    return [fstabLine(from, join(root, from), 'rbind,nofail')];
+  });
+  // If the root could be bound, it would appear again below /tmp, where a script that clears
+  // temporary files would reach all files of the host.
+  return [fstabLine(folder, join(root, real), 'bind,unbindable'), ...lines];
+}
+
+function entriesIn(folder: string): fs.Dirent[] {
+  try {
+    return fs.readdirSync(folder, { withFileTypes: true });
+  } catch {
+    // A volume at /root/.cache, for a user who may not read /root.
+    return [];
+  }
+}
+
+const fstabLine = (from: string, to: string, options: string): string =>
+  `${escaped(from)} ${escaped(to)} none ${options}\n`;
+
+const escaped = (path: string): string =>
+  path.replaceAll(/[ \t\n\\]/g, (sign) => `\\${sign.codePointAt(0)!.toString(8).padStart(3, '0')}`);

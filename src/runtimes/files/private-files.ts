@@ -1,0 +1,62 @@
+/** Keeps nodes that are processes from writing to the user's files (docs/compose.md#files). */
+import { mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { NodeId } from '../../core/ids.ts';
+import { isWithin, realPath } from '../../core/paths.ts';
+import { roleAt } from '../../core/roles.ts';
+import type { HostMount } from '../../core/seams/role.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import type { Supervisor } from '../supervisor/supervisor.ts';
+import { resultsAround } from './copy.ts';
+import { layoutOf } from './layout.ts';
+import { nodeRoot } from './node-root.ts';
+import { createStores } from './stores.ts';
+
+/** Prefixes of commands. They are empty where there are no private files. */
+export interface PrivateFiles {
+  /** Enters the namespace with the run's copies. The namespaces of disks must be nested in it. */
+  readonly namespace: readonly string[];
+  /** Changes to the node's root and working folder, within a private mount namespace. */
+  readonly roots: ReadonlyMap<NodeId, readonly string[]>;
+}
+
+export async function privateFilesOf(
+  spec: ClusterSpec,
+  supervisor: Supervisor,
+  networkPrefix: readonly string[],
+  diskOf: (node: NodeId) => string,
+): Promise<PrivateFiles> {
+  const nodes = spec.topology.nodes.filter((node) => roleAt(spec, node).mounts !== undefined);
+  if (nodes.length === 0) return { namespace: [], roots: new Map() };
+  const temporary = realPath(resolve(supervisor.temporaryFolder));
+  // No node has a name that starts with a dot.
+  const folder = join(temporary, '.files');
+  mkdirSync(folder, { recursive: true });
+  const mounts = new Map(nodes.map((node) => [node, mountsOf(spec, node)]));
+  const { stores, binds } = layoutOf(mounts, folder, diskOf);
+  const excluded = [temporary, resultsAround(spec.runFolder)];
+  const roots = [...binds].map(([node, own]): [NodeId, string[]] => {
+    // The run's folder is usually in the project, and has the node's disk and assertions.
+    const kept = [realPath(resolve(spec.runFolder)), join(temporary, node)]
+      .filter((path) => own.some(({ to }) => isWithin(path, realPath(to))))
+      .map((path) => ({ from: path, to: path }));
+    const home = join(folder, 'nodes', node);
+    return [node, nodeRoot(home, [...own, ...kept], workingFolderOf(spec, node))];
+  });
+  const namespace = await createStores(stores, excluded, supervisor, networkPrefix);
+  return { namespace, roots: new Map(roots) };
+}
+
+const workingFolderOf = (spec: ClusterSpec, node: NodeId): string =>
+  resolve(roleAt(spec, node).workingFolder ?? '.');
+
+const withRealSource = (mount: HostMount): HostMount =>
+  mount.source.startsWith('/') ? { ...mount, source: realPath(mount.source) } : mount;
+
+function mountsOf(spec: ClusterSpec, node: NodeId): readonly HostMount[] {
+  const mounts = roleAt(spec, node).mounts!(node).map(withRealSource);
+  const source = realPath(workingFolderOf(spec, node));
+  const isCovered = mounts.some(({ paths }) => paths.some((to) => isWithin(source, realPath(to))));
+  if (isCovered) return mounts;
+  return [{ content: 'copy', source, paths: [source], isShared: false }, ...mounts];
+}
