@@ -23,7 +23,7 @@ export function attemptsIn(
   const elements = (name: string): readonly unknown[] =>
     nftables.find(({ set }) => set?.name === name)?.set?.elem ?? [];
   const targets = (name: string, udp?: { readonly isUdp: true }): BlockedTarget[] =>
-    (elements(name) as readonly Destination[]).map(({ concat: [address, port] }) => ({
+    Array.from(elements(name) as readonly Destination[], ({ concat: [address, port] }) => ({
       host: address === hostAddress ? 'localhost' : (names.nameOf(address) ?? address),
       port,
       ...udp,

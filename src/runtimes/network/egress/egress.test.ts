@@ -25,7 +25,10 @@ test('a damaged DNS query neither throws nor yields an unprintable name', () => 
   const property = fc.property(edits, fc.nat(2 * query.length), (changes, length) => {
     const damaged = Buffer.from(query);
     for (const [index, byte] of changes) damaged[index] = byte;
-    dnsResponse(damaged.subarray(0, length), (name) => void expect(name).toMatch(/^[\w.-]+$/));
+    dnsResponse(damaged.subarray(0, length), (name) => {
+      expect(name).toMatch(/^[\w.-]+$/);
+      return '240.0.0.1';
+    });
   });
   fc.assert(property, { numRuns: 2000 });
 });

@@ -26,7 +26,7 @@ export interface Route {
 }
 
 const dockerHost = 'host.docker.internal';
-const localhost = ['localhost', '127.0.0.1', '::1'];
+const localhost = new Set(['localhost', '127.0.0.1', '::1']);
 
 export const isLoopback = (address: string): boolean =>
   address === '::1' || address.startsWith('127.');
@@ -40,7 +40,7 @@ export function egressPolicy(
   const addressOf = (host: string): string =>
     isIP(host) === 0 ? placeholder(names.indexOf(host)) : host;
   const addressesOf = (host: string): readonly string[] => {
-    if (localhost.includes(host)) return ['127.0.0.1', '::1', ...addressesOf(dockerHost)];
+    if (localhost.has(host)) return ['127.0.0.1', '::1', ...addressesOf(dockerHost)];
     return [addressOf(host), ...(host === dockerHost ? [boundary.hostAddress] : [])];
   };
   const routes = tcpAddresses(outside).flatMap(({ host, port }) => {
@@ -54,9 +54,7 @@ export function egressPolicy(
 }
 
 export function allowedNames(outside: readonly OutsideAddress[]): readonly string[] {
-  const hosts = tcpAddresses(outside).map(({ host }) =>
-    localhost.includes(host) ? dockerHost : host,
-  );
+  const hosts = tcpAddresses(outside).map(({ host }) => (localhost.has(host) ? dockerHost : host));
   return [...new Set(hosts.filter((host) => isIP(host) === 0))];
 }
 
