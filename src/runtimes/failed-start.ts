@@ -6,6 +6,7 @@ import { usesEnv } from '../core/roles.ts';
 import type { System } from '../core/seams/system.ts';
 import { StartError } from '../core/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
+import { hasPlaceholder } from './network/egress/names.ts';
 
 /** One failed start of a node, as described in messages. */
 export interface FailedStart {
@@ -45,7 +46,8 @@ export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): D
 const unknownHost =
   /\bENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
 
-export const isUnknownHost = (line: string): boolean => unknownHost.test(line);
+export const isUnknownHost = (line: string): boolean =>
+  unknownHost.test(line) || hasPlaceholder(line);
 
 /** As Python, Node.js and Ruby report it. */
 const missingPackage =

@@ -6,6 +6,8 @@
 /** From 240.0.0.0/4, which is reserved and never routed. */
 export const placeholder = (index: number): string => `240.${index >>> 8}.${index & 255}.1`;
 
+export const hasPlaceholder = (line: string): boolean => /\b240\.\d\.\d+\.1\b/.test(line);
+
 const namesMax = 1024;
 
 export class OutsideNames {
