@@ -9,12 +9,15 @@ export const composeCommand = [['docker', 'compose'], ['docker-compose']].find(
   ([program, ...words]) => spawnSync(program!, [...words, 'version']).status === 0,
 );
 
-type Comparable = Omit<Service, 'name' | 'ignored' | 'isJob' | 'stopSignal' | 'stopGraceSeconds'>;
+type Comparable = Omit<
+  Service,
+  'name' | 'envFiles' | 'ignored' | 'isJob' | 'stopSignal' | 'stopGraceSeconds'
+>;
 
 export const readByDsp = (options: ComposeOptions, folder: string, env: NodeJS.ProcessEnv) =>
   Object.fromEntries(
     readProject(options, folder, env).services.map((service) => {
-      const { name, ignored: _ignored, isJob: _isJob, ...rest } = service;
+      const { name, envFiles: _files, ignored: _ignored, isJob: _isJob, ...rest } = service;
       const { stopSignal: _signal, stopGraceSeconds: _grace, ...comparable } = rest;
       return [name, sorted(comparable)];
     }),

@@ -19,6 +19,8 @@ export interface Service {
   readonly command: readonly string[] | undefined;
   readonly entrypoint: readonly string[] | undefined;
   readonly environment: Readonly<Record<string, string>>;
+  /** The absolute paths of its `env_file`s. */
+  readonly envFiles: readonly string[];
   readonly dependsOn: readonly string[];
   /** Another service waits until it has completed. */
   readonly isJob: boolean;
@@ -66,6 +68,7 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
     command: service.command,
     entrypoint: service.entrypoint,
     environment: environmentOf(service, scope),
+    envFiles: (service.env_file ?? []).map(({ path }) => path),
     dependsOn: dependenciesOf(service).filter((other) => Object.hasOwn(model.services, other)),
     isJob: Object.values(model.services).some(
       (other) => own(other.depends_on ?? {}, name)?.condition === 'service_completed_successfully',

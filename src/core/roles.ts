@@ -1,4 +1,5 @@
 /** Looks up what a system's roles say about one node or link of its cluster. */
+import { isDatabasePort } from './database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
 import type { Role, ServerPorts } from './seams/role.ts';
 import type { NodeAddress, NodeStatus, ProbeScript, System } from './seams/system.ts';
@@ -88,3 +89,7 @@ export const areSettled = (
     const own = statuses.filter(({ node }) => nodes.includes(node));
     return job || system.roles[name]!.settled(own, count);
   });
+
+/** A database or broker: ready-made, or at the usual port of one. */
+export const isDatabase = ({ readyMade, ports }: Role): boolean =>
+  ports !== undefined && (readyMade === true || isDatabasePort(ports.client));

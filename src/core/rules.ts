@@ -12,6 +12,8 @@
  *    busy waits take time, and they exit when they are idle.
  * 5. The nodes' assertions are recorded and judged, and so are the bounds of a calm cluster. A node
  *    that answered none of the final reads is read once more.
+ * 6. A run ends before its load if no role has used a database, and a simulation does not start if
+ *    a role's definition names a database outside it. Simulated Compose services have mounts.
  */
 export const currentRules = 6;
 

@@ -2,6 +2,7 @@
  * Turns the services of a Compose project into roles. Only the keys that `src/compose` reads can
  * have an effect, so `privileged`, `network_mode` and the like never reach a container.
  */
+import { join } from 'node:path';
 import { stageOf } from '../compose/build.ts';
 import { groupServices, type Group } from '../compose/groups.ts';
 import { listeningOf } from '../compose/listening.ts';
@@ -9,13 +10,15 @@ import { readProject, type ComposeSource, type Project } from '../compose/projec
 import { at, own, unique } from '../compose/values.ts';
 import { usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/nearest.ts';
-import type { RuntimeName } from '../core/seams/role.ts';
+import type { ComposeService, RuntimeName } from '../core/seams/role.ts';
 import { clusterRole, overridden } from './compose/combine.ts';
 import { serviceRole } from './compose/service-role.ts';
 import type { RoleDefinition } from './define-role.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
+  /** By role; the configuration may add other roles. */
+  readonly services: ReadonlyMap<string, ComposeService>;
   /** Lines for the user that name every key without effect in a runtime. */
   readonly notes: (runtime: RuntimeName) => readonly string[];
 }
@@ -44,6 +47,7 @@ export function rolesFromCompose(
     items.length === 0 ? [] : [`${file}: ${start}: ${items.join(', ')}`];
   return {
     roles: Object.fromEntries(roles),
+    services: new Map(groups.map((group) => [group.name, serviceOf(group, project)])),
     notes: (runtime) => [
       ...note('not set, so empty', project.unset),
       ...note('ignored', project.ignored),
@@ -54,6 +58,12 @@ export function rolesFromCompose(
     ],
   };
 }
+
+const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeService => ({
+  file,
+  envFiles: unique([...members.flatMap(({ envFiles }) => envFiles), join(folder, '.env')]),
+  environment: members[0].environment,
+});
 
 function groupRole(group: Group, groups: readonly Group[], project: Project) {
   const { name, members } = group;

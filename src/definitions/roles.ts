@@ -21,8 +21,8 @@ export function rolesOf(
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
   if (compose === undefined) return { roles: checkedRoles(place, given) };
   for (const [name, role] of Object.entries(given)) checkRoleFields(`${place}.roles.${name}`, role);
-  const { roles, notes } = rolesFromCompose(compose, given, folder);
-  return { roles: checkedRoles(place, roles), notes };
+  const { roles, ...rest } = rolesFromCompose(compose, given, folder);
+  return { roles: checkedRoles(place, roles), ...rest };
 }
 
 function checkedRoles(place: string, roles: RoleDefinitions): RoleDefinitions {

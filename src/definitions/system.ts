@@ -87,10 +87,13 @@ function rolesFrom(
 ): Pick<System, 'roles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
   if (!hasRoles(definition))
     return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
-  const { roles: defined, notes } = rolesOf(place, definition, folder);
+  const { roles: defined, notes, services } = rolesOf(place, definition, folder);
   const roles = Object.entries(defined).map(([name, given]): [string, Role] => {
     const field = `${place}.roles.${name}`;
-    const role = roleFrom(field, given, surroundings);
+    const role = {
+      ...roleFrom(field, given, surroundings),
+      ...present({ service: services?.get(name) }),
+    };
     if (given.addresses === undefined) return [name, role];
     const external = externalNodes(field, name, given);
     return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];

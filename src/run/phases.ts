@@ -36,6 +36,7 @@ import type { ResolvedPlan } from './resolved-plan.ts';
 import { waitForQuiet } from './settle.ts';
 import type { Stage } from './stage.ts';
 import { recoveryTrials, type Trials, trialsOf } from './trials.ts';
+import { usesDatabases } from './unused-databases.ts';
 import { setUpMark } from './versions.ts';
 import { warmUp } from './warm-up.ts';
 
@@ -70,7 +71,10 @@ export async function runPhases(stage: Stage): Promise<void> {
   using assertions = recordAssertions(cluster.assertions, interpreter, stage.loadWatch);
   if (neverSettled === undefined) {
     await beforeLoad(run, exits);
-    if (actions?.hasProblem() !== true) await loadAndAfter(run);
+    const isSetUp =
+      actions?.hasProblem() !== true &&
+      (rulesOf(plan) < 6 || (await usesDatabases(run, interpreter)));
+    if (isSetUp) await loadAndAfter(run);
   } else {
     if (stage.ofUser !== undefined)
       await refuseMistakes(run, neverSettled, stage.ofUser.unanswered);

@@ -21,6 +21,7 @@ import { hostLate } from './host-lateness.ts';
 import { withOverload } from './overload.ts';
 import { replayCommand } from './replay.ts';
 import { uncaughtError, uncaughtErrorNote } from './uncaught-errors.ts';
+import { unusedDatabasesCheck } from './unused-databases.ts';
 import { decidingChecks } from './weigh.ts';
 
 /** The content of a verdict file, except for the run's location. */
@@ -44,7 +45,7 @@ export function verdictFrom(
   const waits = marks.filter(({ f }) => f === clientsWaited);
   const onThisHost = withOverload(withInsideStory(judgements), phases, late);
   const checks = withCompleteness(
-    withOverload(onThisHost, phases, waits, slowClientProgram),
+    [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
     phases,
     error,
   );

@@ -3,6 +3,8 @@ import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Deployment } from '../core/roles.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
+import type { ClusterSpec } from '../core/seams/runtime.ts';
+import { confineInitFiles } from './user-databases/init-scripts.ts';
 
 /** `start` resolves when a node is ready, or a job has finished. Rejects with the first error. */
 export async function startInOrder(
@@ -27,12 +29,12 @@ export async function startInOrder(
 
 /** Calls `prepare` of every role that has one. */
 export async function prepareRoles(
-  { system }: Deployment,
+  spec: ClusterSpec,
   context: Omit<PrepareContext, 'role'>,
 ): Promise<void> {
-  for (const [name, role] of Object.entries(system.roles)) {
+  for (const [name, role] of Object.entries(spec.system.roles)) {
     try {
-      await role.prepare?.({ ...context, role: name });
+      await role.prepare?.({ ...context, role: name, confine: confineInitFiles(spec) });
     } catch (thrown) {
       context.signal.throwIfAborted();
       throw thrown instanceof DspError

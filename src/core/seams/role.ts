@@ -48,6 +48,8 @@ export interface Role extends Program {
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
   readonly stepped?: SteppedServer;
+  /** Present if the role comes from a Compose file. */
+  readonly service?: ComposeService;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   url?(address: Address): string;
@@ -94,6 +96,21 @@ export interface SteppedServer {
   /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
   prepared(options: OptionValues): { readonly version: string; readonly template?: string };
 }
+
+/** Where the variables of a Compose file's role come from. */
+export interface ComposeService {
+  /** The Compose file, for messages. */
+  readonly file: string;
+  /** The absolute paths of its `env_file`s and of the project's `.env`. */
+  readonly envFiles: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns what goes before the commands that run these init files, to keep them from the user's
+ * databases. They then run as root of a namespace, unless it is empty.
+ */
+export type Confine = (initFiles: readonly string[]) => readonly string[];
 
 export type HealthRequest<Answer> = (
   address: NodeAddress,
@@ -148,6 +165,8 @@ export interface PrepareContext<Option extends string = string> {
   readonly runtime: RuntimeName;
   readonly role: string;
   readonly options: OptionValues<Option>;
+  /** For the ready-made databases. */
+  readonly confine?: Confine;
   /** Aborts when the run is interrupted. */
   readonly signal: AbortSignal;
 }

@@ -3,6 +3,7 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { scratchFolder } from '../../core/scratch-folder.ts';
+import type { Confine } from '../../core/seams/role.ts';
 import { cachedTemplate } from '../../core/template-cache.ts';
 import type { Environment } from '../define-server.ts';
 import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
@@ -27,10 +28,12 @@ export async function mysqlTemplate(
   server: string,
   content: Content,
   signal: AbortSignal,
+  confine?: Confine,
 ): Promise<string> {
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version };
   return cachedTemplate('mysql', inputs, async (dataFolder) => {
+    const prefix = confine?.(initFiles(content.init)) ?? [];
     using scratch = scratchFolder();
     const command = serverCommand(server, content.settings, dataFolder, scratch.path);
     const inScratch = { signal, workingFolder: scratch.path };
@@ -49,7 +52,7 @@ export async function mysqlTemplate(
       isReady: async () => (await runTool(['mysql', '--user=root'], setup)).ok,
       failure,
     };
-    await withServer(running, inScratch, () => populate(content, setup));
+    await withServer(running, inScratch, () => populate(content, { ...setup, prefix }));
   });
 }
 

@@ -47,14 +47,14 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     probe: 'mysql',
     readyMade: true,
     dataFolder: '/var/lib/mysql',
-    ...fromTemplate(given, stepped, async ({ settings: asked, isSimulated, signal }) => {
+    ...fromTemplate(given, stepped, async ({ settings: asked, isSimulated, signal, confine }) => {
       const server = findMysql(given.image);
       if (isSimulated) refuseUnsteppable(server);
       const settings = isSimulated ? { ...smallFiles, ...asked } : asked;
       const content = { accounts, settings, init, ...(isSimulated && { isSimulated }) };
       return {
         version: shortVersion(await versionOf(server, signal), 'MySQL'),
-        template: await mysqlTemplate(server, content, signal),
+        template: await mysqlTemplate(server, content, signal, confine),
         command: ({ listenHost, temporaryFolder }, dataFolder) => [
           ...serverCommand(server, settings, dataFolder, temporaryFolder),
           ...flagsOf({ 'bind-address': listenHost, port }),

@@ -5,6 +5,7 @@ import { environmentError, usageError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/installed.ts';
 import { asOtherUser } from '../../core/other-user.ts';
 import { scratchFolder } from '../../core/scratch-folder.ts';
+import type { Confine } from '../../core/seams/role.ts';
 import { cachedTemplate } from '../../core/template-cache.ts';
 import { steppingTools } from '../../stepping/build.ts';
 import type { Environment } from '../define-server.ts';
@@ -53,11 +54,13 @@ export async function postgresTemplate(
   server: string,
   content: Content,
   signal: AbortSignal,
+  confine?: Confine,
 ): Promise<string> {
   const locale = (hostLocale ??= await localeOfHost(signal));
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version, locale };
   return cachedTemplate('postgres', inputs, async (dataFolder) => {
+    const prefix = confine?.(initFiles(content.init)) ?? [];
     using scratch = scratchFolder();
     const { user, database } = content.account;
     const environment = {
@@ -72,7 +75,7 @@ export async function postgresTemplate(
     const setup = { signal, environment, path: [dirname(server)] };
     const clock = content.isSimulated ? await simulatedDate(scratch.path) : [];
     await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
-    await populate(content, scratch.path, setup, clock);
+    await populate(content, scratch.path, { ...setup, prefix }, clock);
   });
 }
 
@@ -95,7 +98,8 @@ export const variablesOf = ({ user, password, database }: Account): Environment 
 export const flagsOf = (settings: Settings): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
-const unlessRoot = (): readonly string[] => (process.getuid?.() === 0 ? asOtherUser : []);
+const unlessRoot = ({ prefix = [] }: Setup): readonly string[] =>
+  process.getuid?.() === 0 || prefix.length > 0 ? asOtherUser : [];
 
 /** Only names the socket. With 5432, `psql -h localhost` in a script could reach a real server. */
 const setupPort = '1';
@@ -119,7 +123,7 @@ async function initdb(
     // Each simulated run copies the template.
     ...(isSimulated ? ['--wal-segsize=1'] : []),
   ];
-  const { ok, output } = await runTool([...unlessRoot(), 'initdb', ...flags], setup);
+  const { ok, output } = await runTool([...unlessRoot(setup), 'initdb', ...flags], setup);
   if (!ok) throw environmentError(`PostgreSQL's initdb failed: ${errorIn(output)}`);
   appendFileSync(join(dataFolder, 'pg_hba.conf'), `host all all all ${method}\n`);
 }
@@ -135,7 +139,7 @@ async function populate(
   const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
   const server = {
-    command: [...unlessRoot(), 'env', '-C', socketFolder, ...variables, 'postgres', ...flags],
+    command: [...unlessRoot(setup), 'env', '-C', socketFolder, ...variables, 'postgres', ...flags],
     stopSignal: 'INT' as const,
     isReady: async () => (await runTool(inPostgres, setup)).ok,
     failure: (output: string) =>

@@ -44,14 +44,14 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     // As in the official image. After SIGTERM it would wait until all its clients have left.
     stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
-    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal }) => {
+    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine }) => {
       const server = findPostgres(given.image);
       if (isSimulated) refuseUnsteppable(server);
       const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
       const content = { account, settings, init, ...(isSimulated && { isSimulated }) };
       return {
         version,
-        template: await postgresTemplate(server, content, signal),
+        template: await postgresTemplate(server, content, signal, confine),
         command(node, dataFolder) {
           const own = { port, listen_addresses: node.listenHost, unix_socket_directories: '' };
           const command = [server, ...flagsOf(settings), ...flagsOf(own)];

@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../../core/errors.ts';
+import { withoutConnections } from '../../core/shell-variables.ts';
 import { shortened } from '../../core/visible-text.ts';
 import type { Environment } from '../define-server.ts';
 import { nameOf } from './init-files.ts';
@@ -14,6 +15,8 @@ export interface Setup {
   /** Folders that go before those of PATH. */
   readonly path?: readonly string[];
   readonly workingFolder?: string;
+  /** Goes before the command; see `Confine`. */
+  readonly prefix?: readonly string[];
 }
 
 export interface ProgramResult {
@@ -63,8 +66,11 @@ export function shortVersion(output: string, otherwise: string): string {
 /** Runs an init script with bash, as the images do. */
 export async function runInitScript(path: string, setup: Setup): Promise<void> {
   const { ok, output } = await runTool(['bash', '-e', path], setup);
-  if (!ok) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`);
+  if (!ok) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`, scriptHint);
 }
+
+const scriptHint =
+  'init scripts get no connection settings or credentials from the shell, and no network unless the system has outside addresses';
 
 export interface SetupServer {
   readonly command: readonly string[];
@@ -120,14 +126,12 @@ const untilStdinCloses = `exec 3<&0
 { read -r _ <&3; kill -s "$0" 0; } >/dev/null 2>&1 &
 exec "$@" </dev/null 3<&-`;
 
-function start(command: readonly string[], { environment, path = [], workingFolder }: Setup) {
-  // Variables such as PGHOST point to the user's own servers, which must not get the init files.
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(PG|MYSQL_|MARIADB_)/.test(name),
-  );
+function start(command: readonly string[], setup: Setup) {
+  const { environment, path = [], workingFolder, prefix = [] } = setup;
+  const [file, ...args] = [...prefix, ...command];
   const PATH = [...path, process.env['PATH']].join(delimiter);
-  const child = spawn(command[0]!, command.slice(1), {
-    env: { ...Object.fromEntries(inherited), PATH, ...environment },
+  const child = spawn(file!, args, {
+    env: { ...withoutConnections(process.env), PATH, ...environment },
     cwd: workingFolder,
     detached: true,
   });

@@ -1,7 +1,7 @@
 /** `prepare` and `command` of a role whose nodes start from a copy of a template. */
 import { join } from 'node:path';
 import { harnessError } from '../../core/errors.ts';
-import type { RuntimeName, ServerNode, SteppedServer } from '../../core/seams/role.ts';
+import type { Confine, RuntimeName, ServerNode, SteppedServer } from '../../core/seams/role.ts';
 import type { OptionValues } from '../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initFiles } from './init-files.ts';
@@ -23,6 +23,7 @@ export interface Preparation {
   /** The template is for the simulator, and must not contain the host's date. */
   readonly isSimulated: boolean;
   readonly signal: AbortSignal;
+  readonly confine: Confine | undefined;
 }
 
 export function fromTemplate(
@@ -41,11 +42,11 @@ export function fromTemplate(
   };
   return {
     stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
-    async prepare({ runtime, options, signal }) {
+    async prepare({ runtime, options, signal, confine }) {
       initFiles(given.init);
       const settings = settingsOf(given, options);
       if (runtime === 'docker') return;
-      const prepared = await prepare({ settings, isSimulated: runtime === 'sim', signal });
+      const prepared = await prepare({ settings, isSimulated: runtime === 'sim', signal, confine });
       all.set(keyOf(runtime, options), prepared);
     },
     command(node) {

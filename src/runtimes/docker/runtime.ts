@@ -15,6 +15,7 @@ import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
 import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
+import { refuseStrays } from '../user-databases/refuse-strays.ts';
 import { atTheirAddresses } from '../health.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
@@ -84,6 +85,7 @@ async function openBackend(
   resources: AsyncDisposableStack,
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
+  refuseStrays(spec, 'docker', choice !== 'host');
   for (const node of spec.topology.nodes)
     mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const docker = await connectDocker();

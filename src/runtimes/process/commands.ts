@@ -9,6 +9,8 @@ import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { receiversOf } from '../../core/topology.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import type { PrivateFiles } from '../files/private-files.ts';
+import { hidingSockets } from '../user-databases/host-sockets.ts';
+import { inheritedBy } from '../user-databases/role-settings.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
@@ -100,10 +102,15 @@ function serverCommand(
   );
   writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
   const root = files?.roots.get(node);
-  const [file, ...args] = underHostsFile(hostsFile, [...(root ?? []), ...command]);
+  const [file, ...args] = underHostsFile(hostsFile, [
+    ...hidingSockets(spec),
+    ...(root ?? []),
+    ...command,
+  ]);
   return {
     file: file!,
     arguments: args,
+    inherited: inheritedBy(roleAt(spec, node)),
     environment,
     networkPrefix: root ? [...prefix, ...files!.namespace] : prefix,
     ...present({ workingFolder }),

@@ -7,6 +7,7 @@ import { closeSync, createWriteStream, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { execa } from 'execa';
+import type { Variables } from '../../core/database-addresses.ts';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
@@ -31,6 +32,8 @@ export interface NodeCommand {
   readonly file: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
+  /** What it gets besides `environment` [all variables of dsp]. */
+  readonly inherited?: Variables;
   readonly workingFolder?: string;
   /** The address at which it will answer the controller. */
   readonly address: NodeAddress;
@@ -62,7 +65,8 @@ export function startNode(
   const prefix = [...launcher, ...(command.networkPrefix ?? [])];
   const [file, ...args] = [...prefix, command.file, ...command.arguments];
   const subprocess = execa(file!, args, {
-    env: command.environment,
+    env: { ...(command.inherited ?? process.env), ...command.environment },
+    extendEnv: false,
     cwd: command.workingFolder ?? process.cwd(),
     stdin: 'pipe',
     stdout: command.hasStdoutPipe

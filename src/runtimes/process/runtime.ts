@@ -18,6 +18,7 @@ import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { externalLauncher } from '../external/node.ts';
 import { placesWithExternal } from '../external/places.ts';
 import { type PrivateFiles, privateFilesOf } from '../files/private-files.ts';
+import { refuseStrays } from '../user-databases/refuse-strays.ts';
 import { atTheirAddresses } from '../health.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
@@ -85,6 +86,7 @@ async function openBackend(
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
   const { system, topology, runFolder } = spec;
+  refuseStrays(spec, 'process', choice === 'own');
   for (const node of topology.nodes) mkdirSync(nodeFolder(runFolder, node), { recursive: true });
   if (!spec.keepDisks) markDisks(runFolder);
   const supervisor = resources.use(superviseRun(runFolder));

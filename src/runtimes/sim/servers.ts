@@ -17,6 +17,8 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import { roleOf } from '../../core/topology.ts';
 import { probeLink, scriptFor } from '../../links/probe.ts';
 import { clientsBy } from '../addresses.ts';
+import { refuseStrays } from '../user-databases/refuse-strays.ts';
+import { inheritedBy } from '../user-databases/role-settings.ts';
 import { atTheirAddresses } from '../health.ts';
 import { launchSpec } from '../launch-spec.ts';
 import { parseCommand } from './command/command.ts';
@@ -42,6 +44,7 @@ import { ServerProcess } from './stepped/server-process.ts';
 /** `clients` is the host of the code that talks to the servers. */
 export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
   const { nodes } = spec.topology;
+  refuseStrays(spec, 'sim', true);
   const commands = await commandsOf(spec);
   const nodeNamed = nameResolver(spec);
   const lost = new AbortController();
@@ -136,7 +139,10 @@ async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCo
     });
     const cwd = resolve(workingFolder);
     const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
-    const call = { words: command ?? [], env: { ...process.env, ...environment } };
+    const call = {
+      words: command ?? [],
+      env: { ...inheritedBy(roleAt(spec, id)), ...environment },
+    };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
     const mounts = rulesOf(spec) < 6 ? [] : (roleAt(spec, id).mounts?.(id) ?? []);
     return [id, { bundle: await bundleFor(entry), ...parsed, cwd, mounts, ...folders }];

@@ -1,0 +1,24 @@
+/**
+ * The shell's variables for a program that is written for a container. It needs those that locate
+ * its tools, such as `PATH` and `VIRTUAL_ENV`. Connection settings and credentials lead to the
+ * user's own services, and a container would not get them.
+ */
+import { databaseAddresses, productIn, type Variables } from './database-addresses.ts';
+
+export const withoutConnections = (shell: Variables): Variables =>
+  Object.fromEntries(
+    Object.entries(shell).filter(([name, value = '']) => !isConnectionSetting(name, value)),
+  );
+
+export const isConnectionSetting = (name: string, value: string): boolean =>
+  !locatesTools.test(name) &&
+  (productIn(name) !== undefined ||
+    [ofService, ofAddress, ofCredential].some((names) => names.test(name)) ||
+    /:\/\/[^\s/@]+@/.test(value) ||
+    databaseAddresses(name, value).length > 0);
+
+const locatesTools = /^(ORACLE|KAFKA)_HOME$|^PRISMA_\w+_(BINARY|LIBRARY)$/;
+const ofService =
+  /^(PG|MYSQL|REDIS|MONGO|ETCD|KUBE|CONNECTIONSTRINGS|(AWS|AZURE|ARM|GOOGLE|GCP|GCLOUD|CLOUDSDK|CLOUDFLARE|S3|VAULT|SMTP|MAIL|STRIPE|TWILIO|SENTRY)_)/i;
+const ofAddress = /_(URL|URI|DSN|HOST|ENDPOINT|PROXY|CONNECTION_?STRING)S?$/i;
+const ofCredential = /PASSW|SECRET|CREDENTIAL|(TOKEN|APIKEY|_KEY|_PASS|_PWD|_AUTH)(_|$)/i;

@@ -1,0 +1,47 @@
+/** Keeps the init files of ready-made databases away from the user's own, in every runtime. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import type { Confine } from '../../core/seams/role.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import { envFilesIn } from './env-files.ts';
+import { hidingSockets } from './host-sockets.ts';
+import { describeStray, type Guarded, howToAllow, strayAddresses } from './stray-addresses.ts';
+
+type Spec = Guarded & Pick<ClusterSpec, 'warn'>;
+
+/** They reach their own server through a Unix socket, so they need no network and no firewall. */
+export const confineInitFiles =
+  (spec: Spec): Confine =>
+  (paths) => {
+    if (paths.length === 0) return [];
+    const needsNetwork = spec.system.outside?.some((address) => 'host' in address) === true;
+    const flags = [
+      '--mount',
+      ...(needsNetwork ? [] : ['--net']),
+      ...(process.getuid?.() === 0 ? [] : ['--map-root-user']),
+    ];
+    const hasNamespaces = spawnSync('unshare', [...flags, 'true']).status === 0;
+    if (needsNetwork || !hasNamespaces) {
+      const why = hasNamespaces ? 'the system has outside addresses' : 'namespaces are unavailable';
+      for (const path of paths) if (path.endsWith('.sh')) checkScript(spec, path, why);
+    }
+    return hasNamespaces ? ['unshare', ...flags, ...hidingSockets(spec)] : [];
+  };
+
+/** `source .env` overrides the environment, so every value in the file counts. */
+function checkScript(spec: Spec, path: string, whyNotIsolated: string): void {
+  const script = `the init script ${relative('.', path)}`;
+  const code = readFileSync(path, 'utf8').replaceAll(/^[ \t]*#.*/gm, '');
+  const sources = [...envFilesIn('.', {}), { name: 'its code', variables: { '': code } }];
+  const [stray] = sources.flatMap((source) => strayAddresses(spec, source));
+  if (stray !== undefined)
+    throw usageError(
+      `${script} is not isolated (${whyNotIsolated}), and ${describeStray(stray)}, which is not a role of this system`,
+      `remove that address, or use .sql files or --runtime docker; or, ${howToAllow(stray)}`,
+    );
+  spec.warn?.(
+    `${script} is not isolated (${whyNotIsolated}): it can reach this host's databases and the internet`,
+  );
+}

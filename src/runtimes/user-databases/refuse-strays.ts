@@ -1,0 +1,99 @@
+/**
+ * Refuses to start nodes that are set up for a database outside the run. In a system that brings
+ * its own database, any other is probably the developer's, and a migration would wipe it.
+ */
+import { usageError } from '../../core/errors.ts';
+import { isDatabase } from '../../core/roles.ts';
+import { rulesOf } from '../../core/rules.ts';
+import type { RuntimeName } from '../../core/seams/role.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Launched } from '../launch-spec.ts';
+import { type RoleStray, straysOf } from './role-settings.ts';
+import { describeStray, howToAllow } from './stray-addresses.ts';
+
+/** A system that is only a custom database, such as an etcd cluster, does not count. */
+export function hasDatabaseRole({ roles }: System): boolean {
+  const all = Object.values(roles);
+  return all.some(isDatabase) && all.some((role) => role.readyMade || !isDatabase(role));
+}
+
+type Found = RoleStray & { readonly role: string };
+
+/** `isolated`: TCP connections cannot leave the run. Throws a usage error. */
+export function refuseStrays(
+  spec: Launched & Pick<ClusterSpec, 'rules' | 'warn'>,
+  runtime: RuntimeName,
+  isolated: boolean,
+): void {
+  // A recorded simulation must replay, and can reach nothing.
+  if (!hasDatabaseRole(spec.system) || (runtime === 'sim' && rulesOf(spec) < 6)) return;
+  const found = straysOfRoles(spec, runtime);
+  const isReachable = ({ address }: Found): boolean =>
+    'path' in address ? runtime === 'process' : !isolated;
+  const refused = found.filter((stray) => stray.isWritten || isReachable(stray));
+  if (refused.length > 0)
+    throw usageError(
+      `${describe(refused)}, which is not a role of this system`,
+      `${howToFix(spec.system, refused)}; or, ${howToAllow(refused[0]!)}`,
+    );
+  if (found.length > 0)
+    spec.warn?.(
+      `${describe(found)}, which this run cannot reach; if it is used, ${howToFix(spec.system, found)}`,
+    );
+}
+
+function straysOfRoles(spec: Launched, runtime: RuntimeName): Found[] {
+  return spec.topology.roles.flatMap(({ name, nodes }) => {
+    const role = spec.system.roles[name]!;
+    // A database often shares the application's `env_file`, and does not connect to what it names.
+    if (role.external !== undefined || (role.readyMade && isDatabase(role))) return [];
+    const versions = role.next ? (['current', 'next'] as const) : (['current'] as const);
+    return nodes
+      .flatMap((node) => versions.flatMap((version) => straysOf(spec, node, runtime, version)))
+      .map((stray) => ({ ...stray, role: name }));
+  });
+}
+
+/** The first address, with all roles that get it. */
+function describe(strays: readonly Found[]): string {
+  const first = describeStray(strays[0]!);
+  const roles = strays.filter((each) => describeStray(each) === first).map(({ role }) => role);
+  return `${[...new Set(roles)].join(', ')}: ${first}`;
+}
+
+/** One line for all variables, so that the next attempt is not refused for another. */
+function howToFix(system: System, strays: readonly Found[]): string {
+  if (strays[0]!.variable === '') return "use a role's name as the host in that command";
+  const variables = strays.filter(({ variable }) => variable !== '');
+  const changes = Array.from(
+    Map.groupBy(variables, ({ role }) => role),
+    ([role, own]) => {
+      const entries = own.map((stray) => `${key(stray.variable)}: ${replacement(system, stray)}`);
+      const object = `{ ${[...new Set(entries)].join(', ')} }`;
+      const environment = object.includes(': nodes[') ? `({ nodes }) => (${object})` : object;
+      return `${key(role)}: { environment: ${environment} }`;
+    },
+  );
+  return `set roles: { ${changes.join(', ')} }`;
+}
+
+const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${name}'`);
+
+/** An expression for the matching role's address, without a password; `''` if no role matches. */
+function replacement({ roles }: System, { value, usualPort, address }: Found): string {
+  const wanted = usualPort || ('port' in address && address.port);
+  const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
+  const at = (...ports: readonly unknown[]): string | undefined =>
+    databases.find((name) => ports.includes(roles[name]!.ports!.client));
+  const host = at(wanted) ?? (usualPort === 0 ? (at(5432, 3306) ?? databases[0]) : undefined);
+  if (host === undefined) return "''";
+  const port = roles[host]!.ports!.client;
+  if (!/[=@]|:\/\//.test(value)) return /:\d+$/.test(value) ? `'${host}:${port}'` : `'${host}'`;
+  const scheme = /^[\w+:]+(?=:\/\/)/.exec(value)?.[0];
+  const url = roles[host]!.url?.({ host, port });
+  if (scheme === undefined || url === undefined || scheme.includes(':'))
+    return `'<the same, with host ${host} and port ${port}>'`;
+  if (new URL(url).password === '') return `'${url.replace(/^\w+/, scheme)}'`;
+  return `nodes['${host}'].url${url.startsWith(`${scheme}:`) ? '' : `.replace(/^\\w+/, '${scheme}')`}`;
+}

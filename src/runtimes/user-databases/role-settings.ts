@@ -1,0 +1,87 @@
+/** The stray addresses that a node will get from its definition, the shell and `.env`. */
+import type { Variables } from '../../core/database-addresses.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { addressAt, clientPortsOf, roleAt } from '../../core/roles.ts';
+import { scratchFolder } from '../../core/scratch-folder.ts';
+import type { Role, RuntimeName } from '../../core/seams/role.ts';
+import type { Version } from '../../core/seams/runtime.ts';
+import { isConnectionSetting, withoutConnections } from '../../core/shell-variables.ts';
+import { type Launched, launchSpec, trialPlacement } from '../launch-spec.ts';
+import { envFilesIn, readEnvFile, type VariableSource } from './env-files.ts';
+import { isLocalhost, type StrayAddress, strayAddresses } from './stray-addresses.ts';
+
+/** The variables of dsp's environment that a node gets outside containers. */
+export const inheritedBy = ({ service }: Role): Variables =>
+  service === undefined ? process.env : withoutConnections(process.env);
+
+export interface RoleStray extends StrayAddress {
+  /** The role's definition has it literally, not from the shell or a file. */
+  readonly isWritten?: true;
+}
+
+export function straysOf(
+  spec: Launched,
+  node: NodeId,
+  runtime: RuntimeName,
+  version: Version,
+): RoleStray[] {
+  const role = roleAt(spec, node);
+  // A definition may write a file there. In the simulator it gets paths that this host lacks.
+  using scratch = runtime === 'sim' ? undefined : scratchFolder();
+  const folder = scratch?.path ?? `/var/lib/${node}`;
+  // Names stand in for the IP addresses, so that a setting made from one still names a role.
+  const placement = {
+    ...trialPlacement(spec, node, runtime, folder),
+    listenHost: node,
+    clientAddress: addressAt(node, role.ports),
+    ipAddressOf: (other: NodeId) => other,
+  };
+  const { environment, container, ...launched } = launchSpec(spec, node, placement, version);
+  const command = [
+    ...(container.entrypoint ?? []),
+    ...(container.command ?? launched.command ?? []),
+  ];
+  const shell = runtime === 'docker' ? {} : inheritedBy(role);
+  const effective = { ...shell, ...environment };
+  const files = envFilesIn(role.workingFolder ?? '.', effective, command);
+  const straysIn = (name: string, variables: Variables, overriding: Variables = {}) =>
+    strayAddresses(spec, { name, variables }, effective).filter(
+      (stray) => overriding[stray.variable] === undefined && !isOwn(stray, role, folder),
+    );
+  const defined = [
+    ...straysIn('its definition', environment),
+    ...command.flatMap((word) => straysIn('its command', { '': word })),
+  ];
+  const ambient = [
+    ...straysIn('the shell', shell, environment),
+    ...files.flatMap(({ name, variables }) => straysIn(name, variables, effective)),
+  ];
+  return [...defined.map((stray) => withOrigin(stray, role)), ...ambient];
+}
+
+/** A socket in the node's folders, or one of its own ports. */
+const isOwn = ({ address }: StrayAddress, { ports }: Role, folder: string): boolean =>
+  'path' in address
+    ? address.path.startsWith(folder)
+    : isLocalhost(address) && clientPortsOf(ports).includes(address.port);
+
+/** Definitions interpolate and compute their values, so the origin is found by comparing them. */
+function withOrigin(stray: StrayAddress, { service }: Role): RoleStray {
+  const { address, variable, value } = stray;
+  const host = ('path' in address ? address.path : address.host).toLowerCase();
+  const supplies = ({ variables }: VariableSource): boolean =>
+    (variable !== '' && variables[variable] === value) ||
+    Object.entries(variables).some(
+      ([name, part = '']) =>
+        value.includes(part) &&
+        part.toLowerCase().includes(host) &&
+        isConnectionSetting(name, part),
+    );
+  const origin = [
+    { name: 'the shell', variables: process.env },
+    ...(service?.envFiles ?? []).map((path) => readEnvFile(path, process.env)),
+  ].find(supplies);
+  if (origin !== undefined) return variable === '' ? stray : { ...stray, source: origin.name };
+  const isInCompose = service !== undefined && service.environment[variable] === value;
+  return { ...stray, ...(isInCompose && { source: service.file }), isWritten: true };
+}

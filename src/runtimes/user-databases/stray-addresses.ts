@@ -1,0 +1,69 @@
+/** A stray address is that of a database or broker which is neither a role nor in `outside`. */
+import { dirname } from 'node:path';
+import {
+  type DatabaseAddress,
+  databaseAddresses,
+  type Variables,
+} from '../../core/database-addresses.ts';
+import { formatOutside, type OutsideAddress } from '../../core/outside.ts';
+import { realPath } from '../../core/paths.ts';
+import { hostNamesOf } from '../../core/roles.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import type { VariableSource } from './env-files.ts';
+
+export type Guarded = Pick<ClusterSpec, 'system' | 'topology'>;
+
+export interface StrayAddress extends DatabaseAddress {
+  /** Empty for an argument of a command. */
+  readonly variable: string;
+  /** May contain a password, so it is never shown. */
+  readonly value: string;
+  readonly source: string;
+}
+
+/** `others` are variables that complete those of the source. */
+export function strayAddresses(
+  spec: Guarded,
+  { name: source, variables }: VariableSource,
+  others: Variables = {},
+): StrayAddress[] {
+  const all = { ...variables, ...others };
+  const names = new Set(
+    spec.topology.nodes.flatMap((node) => hostNamesOf(spec, node)).map((n) => n.toLowerCase()),
+  );
+  return Object.entries(variables).flatMap(([variable, value = '']) =>
+    databaseAddresses(variable, value, all)
+      .filter(({ address }) => !('host' in address && names.has(address.host)))
+      .filter(({ address }) => !isAllowed(spec, address))
+      .map((found) => ({ ...found, variable, value, source })),
+  );
+}
+
+/** Whether the configuration names it: in `outside`, or as a node of a running cluster. */
+export function isAllowed({ system }: Guarded, address: OutsideAddress): boolean {
+  const running = Object.values(system.roles).flatMap(({ external = {} }) =>
+    Object.values(external),
+  );
+  return [...(system.outside ?? []), ...running].some((allowed) => covers(allowed, address));
+}
+
+function covers(allowed: OutsideAddress, address: OutsideAddress): boolean {
+  if ('path' in allowed && 'path' in address) {
+    // libpq names a socket by its folder.
+    const [a, b] = [realPath(allowed.path), realPath(address.path)];
+    return a === b || a === dirname(b) || dirname(a) === b;
+  }
+  if ('path' in allowed || 'path' in address) return false;
+  const isSameHost = allowed.host === address.host || [allowed, address].every(isLocalhost);
+  return isSameHost && [0, allowed.port].includes(address.port);
+}
+
+export const isLocalhost = (address: OutsideAddress): boolean =>
+  'host' in address && /^(localhost|127\.0\.0\.1|::1|0\.0\.0\.0)$/.test(address.host);
+
+/** `DATABASE_URL from .env points to localhost:5432`. */
+export const describeStray = ({ variable, source, address }: StrayAddress): string =>
+  `${variable && `${variable} from `}${source} points to ${formatOutside(address).replace(/:0$/, '')}`;
+
+export const howToAllow = ({ address }: StrayAddress): string =>
+  `to let the run change the data there, add outside: ['${formatOutside(address).replace(/:0$/, ':PORT')}'] to the system`;
