@@ -42,7 +42,12 @@ const dspTest = (flags: string, env: Record<string, string> = {}, user = ['env']
       launcher,
       ...`test --config dsp.config.mjs ${flags}`.trim().split(' '),
     ],
-    { cwd: project.folder, reject: false, all: true, env: { CI: 'true', NO_COLOR: '1', ...env } },
+    {
+      cwd: project.folder,
+      reject: false,
+      all: true,
+      env: { CI: 'true', NO_COLOR: '1', TMPDIR: project.elsewhere, ...env },
+    },
   );
 
 function withoutNftables(): Record<string, string> {
