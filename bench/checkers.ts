@@ -13,7 +13,7 @@ import { type ModelName, models } from '../checkers/linearizability/models/regis
 import { ownModel } from '../checkers/linearizability/own-model.ts';
 import { entryCount, operationCount } from '../src/core/history/entry-columns.ts';
 import type { History } from '../src/core/history/entry.ts';
-import { traceOf } from '../src/core/trace.ts';
+import { traceOf } from '../src/core/model/trace.ts';
 import { inColumns } from './in-columns.ts';
 import {
   hasIt,

@@ -9,10 +9,10 @@ import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import type { ProgramSession } from '../src/clients/client-program.ts';
-import { ClientPool } from '../src/clients/pool.ts';
-import { connectThrough } from '../src/clients/session.ts';
-import type { NodeId } from '../src/core/ids.ts';
+import type { ProgramSession } from '../src/run/client-programs/client-program.ts';
+import { ClientPool } from '../src/run/client-programs/pool.ts';
+import { connectThrough } from '../src/run/client-programs/session.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 
 type Get = (key: string, signal: AbortSignal) => Promise<unknown>;
 

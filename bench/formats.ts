@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseEDNString } from 'edn-data';
-import { formatChoice, readHistoryFile } from '../src/formats/read-history.ts';
+import { formatChoice, readHistoryFile } from '../src/store/formats/read-history.ts';
 import { type FileForm, fileForms, writeFileOf } from './foreign-files.ts';
 
 interface Measured {

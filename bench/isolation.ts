@@ -19,8 +19,8 @@ import { entryCount } from '../src/core/history/entry-columns.ts';
 import type { History } from '../src/core/history/entry.ts';
 import type { NamedChecker } from '../checkers/spec.ts';
 import { seededRandom } from '../src/core/random.ts';
-import { traceOf } from '../src/core/trace.ts';
-import { describeVerdict } from '../src/core/verdict.ts';
+import { traceOf } from '../src/core/model/trace.ts';
+import { describeVerdict } from '../src/core/findings/verdict.ts';
 import { inColumns } from './in-columns.ts';
 
 type Case = readonly [name: string, options: Omit<DatabaseOptions, 'transactions'>, NamedChecker];

@@ -15,10 +15,10 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker, isMainThread, parentPort } from 'node:worker_threads';
-import { formatAddress, parseAddress } from '../src/links/addresses.ts';
+import { formatAddress, parseAddress } from '../src/network/links/addresses.ts';
 import type { Address } from '../src/core/seams/system.ts';
-import { startToxiproxy } from '../src/links/serve.ts';
-import { type Toxiproxy, toxiproxyAt } from '../src/links/toxiproxy.ts';
+import { startToxiproxy } from '../src/network/links/serve.ts';
+import { type Toxiproxy, toxiproxyAt } from '../src/network/links/toxiproxy.ts';
 
 const megabytes = Number(process.argv[2] ?? 500);
 const rounds = Number(process.argv[3] ?? 5);

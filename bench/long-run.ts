@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { configSchema } from '../src/config/schema.ts';
 import { settingsOf } from '../src/config/settings.ts';
-import { builtIn } from '../src/run/definitions.ts';
-import { makePlan } from '../src/run/plan.ts';
+import { builtIn } from '../src/run/plan/definitions.ts';
+import { makePlan } from '../src/run/plan/plan.ts';
 import { builtDsp } from './built-dsp.ts';
 import { writeLongRun } from './write-long-run.ts';
 

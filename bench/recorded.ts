@@ -6,7 +6,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { History } from '../src/core/history/entry.ts';
-import { parseHistory } from '../src/formats/read-history.ts';
+import { parseHistory } from '../src/store/formats/read-history.ts';
 
 export interface Recorded {
   readonly name: string;

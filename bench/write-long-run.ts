@@ -7,8 +7,8 @@ import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry, encodeHeader } from '../src/core/history/codec.ts';
 import type { Entry } from '../src/core/history/entry.ts';
-import { nodeIds } from '../src/core/ids.ts';
-import type { Plan } from '../src/core/plan.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
+import type { Plan } from '../src/core/model/plan.ts';
 import { runFiles } from '../src/store/run-folder.ts';
 
 const clients = 100;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { AssertionReport } from '../src/core/assertions.ts';
+import type { AssertionReport } from '../src/core/model/assertions.ts';
 import type { Assertions } from '../src/core/seams/assertions.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
-import { recordAssertions } from '../src/run/assertion-marks.ts';
+import { recordAssertions } from '../src/run/phases/assertion-marks.ts';
 import { assertions } from './assertions.ts';
 import type { RecordedEntry } from './check-history.ts';
 import { inputOf } from './input.fixture.ts';

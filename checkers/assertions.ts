@@ -1,10 +1,16 @@
 /** assertions: no `always` inside a node was false, and no `unreachable` was reached. */
-import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/assertions.ts';
-import { fields } from '../src/core/fields.ts';
+import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/model/assertions.ts';
+import { fields } from '../src/core/data/fields.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
-import { messageTitle } from '../src/core/log-message.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../src/core/verdict.ts';
+import { messageTitle } from '../src/core/text/log-message.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../src/core/findings/verdict.ts';
 import { counted } from './claims/shown.ts';
 import type { NamedChecker } from './spec.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { entryTypes, historyInColumns } from '../src/core/history/entry-columns.ts';
 import { columnsOfEntries } from '../src/core/history/paired-entries.ts';
-import { describeVerdict } from '../src/core/verdict.ts';
+import { describeVerdict } from '../src/core/findings/verdict.ts';
 import { checkHistory, type RecordedEntry } from './check-history.ts';
 import { linearizable } from './linearizability/checker.ts';
 import { historyFrom } from './linearizability/histories.fixture.ts';

@@ -4,8 +4,8 @@
  */
 import type { Entry, History } from '../src/core/history/entry.ts';
 import { type Budget, defaultBudget, type OwnChecker } from '../src/core/seams/checker.ts';
-import { traceOf } from '../src/core/trace.ts';
-import type { CheckResult } from '../src/core/verdict.ts';
+import { traceOf } from '../src/core/model/trace.ts';
+import type { CheckResult } from '../src/core/findings/verdict.ts';
 
 /** An entry whose index is its position in the list. */
 export type RecordedEntry = Omit<Entry, 'index' | 'timeNs'> & Partial<Pick<Entry, 'timeNs'>>;

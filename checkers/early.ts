@@ -6,7 +6,7 @@
  * queue. Checkers that are not listed judge only whole histories.
  */
 import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
-import type { CheckResult, Finding } from '../src/core/verdict.ts';
+import type { CheckResult, Finding } from '../src/core/findings/verdict.ts';
 import { invariantsOf, patternNames } from '../nodes/patterns/registry.ts';
 import type { Invariant } from '../src/core/seams/invariant.ts';
 import { makeChecker } from './registry.ts';

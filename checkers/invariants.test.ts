@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { event, traceFrom } from '../nodes/patterns/trace.fixture.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
-import { TornTrace, type Trace } from '../src/core/trace.ts';
-import { invalid, unknown, valid } from '../src/core/verdict.ts';
+import { TornTrace, type Trace } from '../src/core/model/trace.ts';
+import { invalid, unknown, valid } from '../src/core/findings/verdict.ts';
 import { inputOf } from './input.fixture.ts';
 import { invariantCheckers } from './invariants.ts';
 import type { NamedChecker } from './spec.ts';

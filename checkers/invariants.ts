@@ -5,11 +5,11 @@ import { marksIn } from '../src/core/history/entry-columns.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
 import type { Invariant, Judgement } from '../src/core/seams/invariant.ts';
 import type { TrueTimeNs } from '../src/core/time.ts';
-import { TornTrace, type Trace } from '../src/core/trace.ts';
-import { type CheckResult, invalid, unknown, valid } from '../src/core/verdict.ts';
+import { TornTrace, type Trace } from '../src/core/model/trace.ts';
+import { type CheckResult, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
-import { present } from '../src/core/present.ts';
+import { present } from '../src/core/data/present.ts';
 
 export { clueFinders } from '../nodes/patterns/registry.ts';
 

@@ -7,9 +7,9 @@
  */
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
-import { messageTitle } from '../src/core/log-message.ts';
+import { messageTitle } from '../src/core/text/log-message.ts';
 import type { Held } from '../src/core/seams/system.ts';
-import { type Finding, invalid, valid } from '../src/core/verdict.ts';
+import { type Finding, invalid, valid } from '../src/core/findings/verdict.ts';
 import type { NamedChecker } from './spec.ts';
 
 /** The `f` of the mark, whose value is `HeldByNodes`. */

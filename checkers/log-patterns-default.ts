@@ -1,5 +1,5 @@
 /** The log lines that `log-patterns` reports without options, and how grave each one is. */
-import type { InvalidKind } from '../src/core/verdict.ts';
+import type { InvalidKind } from '../src/core/findings/verdict.ts';
 
 /** Options such as `on-panic` and `panic=abort` do not match. */
 const panic = /(?<![\w-])panic(?![\w=-])/i;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { defaultBudget, type NodeLog } from '../src/core/seams/checker.ts';
-import { traceOf } from '../src/core/trace.ts';
+import { traceOf } from '../src/core/model/trace.ts';
 import { phaseProcess, type Entry } from '../src/core/history/entry.ts';
 import { historyOf } from './linearizability/histories.fixture.ts';
 import { logPatternsFrom } from './log-patterns.ts';

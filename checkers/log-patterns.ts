@@ -25,9 +25,9 @@ import {
   type ProcessId,
 } from '../src/core/history/entry.ts';
 import { entryCount, marksIn } from '../src/core/history/entry-columns.ts';
-import { sampleFindings } from '../src/core/finding-title.ts';
-import { announcesCrash, messageTitle } from '../src/core/log-message.ts';
-import { stackTraceFilter } from '../src/core/stack-trace.ts';
+import { sampleFindings } from '../src/core/findings/finding-title.ts';
+import { announcesCrash, messageTitle } from '../src/core/text/log-message.ts';
+import { stackTraceFilter } from '../src/core/text/stack-trace.ts';
 import type { NodeLog } from '../src/core/seams/checker.ts';
 import {
   type CheckResult,
@@ -36,7 +36,7 @@ import {
   invalid,
   unknown,
   valid,
-} from '../src/core/verdict.ts';
+} from '../src/core/findings/verdict.ts';
 import { fieldOf } from './availability/marks.ts';
 import { rolesIn } from './availability/roles.ts';
 import { type GivenOptions, type OptionReader, readOptions } from './claims/options.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeId, nodeIds } from '../src/core/ids.ts';
+import { nodeId, nodeIds } from '../src/core/model/ids.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
 import type { RecordedEntry } from './check-history.ts';
 import { inputOf } from './input.fixture.ts';

@@ -5,7 +5,13 @@
  * checker `converged` does not detect. Answers under load are not checked.
  */
 import { phaseProcess } from '../src/core/history/entry.ts';
-import { type Finding, invalid, unknown, valid, type Verdict } from '../src/core/verdict.ts';
+import {
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+  type Verdict,
+} from '../src/core/findings/verdict.ts';
 import { rolesIn } from './availability/roles.ts';
 import { finalAnswersIn, type LastAnswer } from './converged/last-answers.ts';
 import type { NamedChecker } from './spec.ts';

@@ -5,9 +5,9 @@
 import { phaseProcess } from '../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../src/core/history/operation.ts';
-import { grouped } from '../src/core/numbers.ts';
+import { grouped } from '../src/core/text/numbers.ts';
 import { messagesCounted } from '../src/core/seams/stdio.ts';
-import { type Finding, invalid, valid } from '../src/core/verdict.ts';
+import { type Finding, invalid, valid } from '../src/core/findings/verdict.ts';
 import { mostOften } from './availability/counts.ts';
 import { numberIn } from './availability/marks.ts';
 import { type Ending, endingOf } from './claims/ending.ts';

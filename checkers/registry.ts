@@ -3,7 +3,7 @@
  * plain data. `dsp list` and the workers that run checks use this table.
  */
 import { usageError } from '../src/core/errors.ts';
-import { nearestHint } from '../src/core/nearest.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 import { actionsFrom } from './actions/actions.ts';
 import { once } from './actions/once.ts';
 import { serviceInvariants } from './actions/service-invariants.ts';

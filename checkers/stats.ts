@@ -7,7 +7,7 @@
  * was not tested.
  */
 import { eachOperation } from '../src/core/history/operation.ts';
-import { unknown, valid } from '../src/core/verdict.ts';
+import { unknown, valid } from '../src/core/findings/verdict.ts';
 import { countOutcomes } from './availability/counts.ts';
 import type { NamedChecker } from './spec.ts';
 

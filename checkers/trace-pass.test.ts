@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { event, traceFrom, type Untimed } from '../nodes/patterns/trace.fixture.ts';
 import { eventInvariant, held, type Invariant, violated } from '../src/core/seams/invariant.ts';
-import { TornTrace, type Trace, type TraceEventName } from '../src/core/trace.ts';
+import { TornTrace, type Trace, type TraceEventName } from '../src/core/model/trace.ts';
 import { judgeTraces } from './trace-pass.ts';
 
 const started = event('n1', 'started', { incarnation: 1 });

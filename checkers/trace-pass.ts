@@ -3,7 +3,7 @@
  * than judging it.
  */
 import type { Invariant, Judgement, TracedRun } from '../src/core/seams/invariant.ts';
-import { TornTrace, type Trace, type Traced } from '../src/core/trace.ts';
+import { TornTrace, type Trace, type Traced } from '../src/core/model/trace.ts';
 
 /** The judgement of an invariant, or the reason why there is none. */
 export type InvariantOutcome = Judgement | Error;

@@ -8,9 +8,9 @@
 import type { Checker } from '../src/core/seams/checker.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
-import { messageTitle } from '../src/core/log-message.ts';
-import { type Finding, invalid, valid } from '../src/core/verdict.ts';
-import { shortened } from '../src/core/visible-text.ts';
+import { messageTitle } from '../src/core/text/log-message.ts';
+import { type Finding, invalid, valid } from '../src/core/findings/verdict.ts';
+import { shortened } from '../src/core/text/visible-text.ts';
 
 /** The `f` of the mark, whose value is `{ node, how, error }`. */
 export const nodeExited = 'node-exited';

@@ -4,10 +4,10 @@
  * Such an operation is `info`, which is safe, but may hide a mistake in the client. So each error
  * is reported as a note, not as a violation. Errors of the error registry are not reported.
  */
-import { isSessionErrorCode } from '../src/core/error-registry.ts';
+import { isSessionErrorCode } from '../src/core/model/error-registry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../src/core/history/operation.ts';
-import { type Finding, unknown, valid } from '../src/core/verdict.ts';
+import { type Finding, unknown, valid } from '../src/core/findings/verdict.ts';
 import { note } from './claims/findings.ts';
 import { counted } from './claims/shown.ts';
 import type { NamedChecker } from './spec.ts';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defaultBudget } from '../src/core/seams/checker.ts';
-import type { CheckResult } from '../src/core/verdict.ts';
+import type { CheckResult } from '../src/core/findings/verdict.ts';
 import { claimChecker } from './claims/claim.ts';
 import { uniqueIds } from './unique-ids.ts';
 import {

@@ -2,7 +2,7 @@
 import type { Claim, Judgement } from './claims/definition.ts';
 import { addTo } from './claims/groups.ts';
 import type { Operation } from '../src/core/history/operation.ts';
-import type { Finding } from '../src/core/verdict.ts';
+import type { Finding } from '../src/core/findings/verdict.ts';
 import { violation } from './claims/findings.ts';
 import { counted, share } from './claims/shown.ts';
 import { unreadable } from './claims/values.ts';

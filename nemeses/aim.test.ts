@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DspError } from '../src/core/errors.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
-import { faultNodes, type PlannedRole, topologyOf } from '../src/core/topology.ts';
+import { faultNodes, type PlannedRole, topologyOf } from '../src/core/model/topology.ts';
 import { role, shopRoles, shopRolesWithEtcd } from '../test/support/shop-roles.ts';
 import { firstFaults } from './drawn.fixture.ts';
 import { nemeses } from './registry.ts';

@@ -11,10 +11,10 @@
  * the operation, which therefore replays and shrinks like any other.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { NodeId } from '../src/core/ids.ts';
-import { nearestHint } from '../src/core/nearest.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 import type { Random } from '../src/core/random.ts';
-import type { RoleNodes } from '../src/core/topology.ts';
+import type { RoleNodes } from '../src/core/model/topology.ts';
 import { allScopes, type Layout, requireScope, type Scope, scopeNames } from './scopes.ts';
 
 /** The part of a `start` that says what it aims at, as far as the seed determines it. */

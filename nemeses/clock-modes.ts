@@ -2,7 +2,7 @@
  * The modes of clock faults: how each is drawn from the seed, installed, and recognised in
  * readings.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import { logUniform, type Random } from '../src/core/random.ts';
 import type { Clocks } from '../src/core/seams/host-faults.ts';
 import type { ObservedClock } from './clock-readings.ts';

@@ -6,7 +6,7 @@
  * state only. Readings at 0, 10, 30, 60, 100 … ms are not uneven enough: they all fall into the
  * first half of a period of 15 ms.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import { type Clock, nsPerMs, sleep } from '../src/core/time.ts';
 import type { ClockReading, Clocks } from '../src/core/seams/host-faults.ts';
 

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Clocks } from '../src/core/seams/host-faults.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { nodeIds } from '../src/core/ids.ts';
-import { simulatedClocks } from '../src/runtimes/sim/clock/clocks.ts';
-import { virtualClock } from '../src/runtimes/sim/clock/virtual-time.ts';
-import { Simulation } from '../src/runtimes/sim/simulation.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
+import { simulatedClocks } from '../src/simulator/clock/clocks.ts';
+import { virtualClock } from '../src/simulator/clock/virtual-time.ts';
+import { Simulation } from '../src/simulator/simulation.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { clock } from './clock.ts';
 import { type ClockFault, showsFault } from './clock-modes.ts';

@@ -4,8 +4,8 @@ import { seededRandom } from '../src/core/random.ts';
 import type { Entry } from '../src/core/history/entry.ts';
 import { ok } from '../src/core/seams/client.ts';
 import { nsPerMs, nsPerSecond } from '../src/core/time.ts';
-import { onNemesis } from '../src/generator/on-threads.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { onNemesis } from '../src/core/generator/on-threads.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import { cycle } from './cycle.ts';
 
 const stability = { faultSeconds: [2, 5], calmSeconds: [1, 3] } as const;

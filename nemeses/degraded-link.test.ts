@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { clientsHost, type NodeId, nodeIds } from '../src/core/ids.ts';
+import { clientsHost, type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFault, Links } from '../src/core/seams/runtime.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';

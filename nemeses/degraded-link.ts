@@ -6,7 +6,7 @@
  * same link. A fault is indeterminate if a probe finds a link as good as before. Its healing is
  * indeterminate if a probe still detects the fault, or if none gets through.
  */
-import { type Link, linkName } from '../src/core/ids.ts';
+import { type Link, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type {

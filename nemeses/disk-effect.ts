@@ -1,5 +1,5 @@
 /** Whether a fault of disks hit something, and the likely cause if it did not. */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { DiskActivity } from '../src/core/seams/host-faults.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';

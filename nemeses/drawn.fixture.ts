@@ -2,13 +2,13 @@
  * The faults that a nemesis draws from a seed, without a cluster: the values of its `start`s in a
  * minute.
  */
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import { seededRandom } from '../src/core/random.ts';
 import { ok } from '../src/core/seams/client.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nsPerMs } from '../src/core/time.ts';
-import { onNemesis } from '../src/generator/on-threads.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { onNemesis } from '../src/core/generator/on-threads.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import type { Layout } from './scopes.ts';
 
 /** In chronological order. */

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../nodes/replicated-log/system.ts';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { settle } from '../src/run/settle.ts';
+import { settle } from '../src/run/phases/settle.ts';
 import type { RegisterSession } from '../workloads/register-calls.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { diskDamage } from './disk-damage.ts';

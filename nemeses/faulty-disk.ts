@@ -1,5 +1,5 @@
 /** Reads and repairs disks with damage or errors, which may cause a node to exit by itself. */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { DiskReading } from '../src/core/seams/host-faults.ts';
 import type { Cluster, NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';

@@ -3,7 +3,7 @@
  * changed, and which reading proves it. The node may be dead or frozen meanwhile; its clocks and
  * disk are changed anyway.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type {
   FaultEffect,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { firstFaults } from './drawn.fixture.ts';
 import { kill } from './kill.ts';

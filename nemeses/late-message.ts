@@ -2,7 +2,7 @@
  * late-message: single messages arrive seconds late, in one direction, while all others flow. The
  * sender may have given up by then, or have lost an election.
  */
-import { type HostPair, linkName } from '../src/core/ids.ts';
+import { type HostPair, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';

@@ -5,7 +5,7 @@
  * names a leader in time, the last known one is used as the most likely, but the fault does not
  * count as one of the leader.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { Nodes } from '../src/core/seams/runtime.ts';
 import type { NodeStatus } from '../src/core/seams/system.ts';
 

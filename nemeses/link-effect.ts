@@ -2,7 +2,7 @@
  * Whether a fault of links hit traffic: whether any of them was used before or during the fault.
  * Members that talk only now and then may be silent during a fault, and still depend on the link.
  */
-import { clientsHost, type Link } from '../src/core/ids.ts';
+import { clientsHost, type Link } from '../src/core/model/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 

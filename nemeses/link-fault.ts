@@ -6,7 +6,7 @@
  * counted as proof. If a probe gets through a cut link, or stays silent on a healed link between
  * live nodes, the fault is indeterminate.
  */
-import { clientsHost, type HostId, type Link, linkName } from '../src/core/ids.ts';
+import { clientsHost, type HostId, type Link, linkName } from '../src/core/model/ids.ts';
 import type { FaultReport } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';

@@ -1,5 +1,5 @@
 /** Selects the links that a fault slows down or breaks. It affects both directions of each. */
-import { clientsHost, type HostPair, type Link, type NodeId } from '../src/core/ids.ts';
+import { clientsHost, type HostPair, type Link, type NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import {

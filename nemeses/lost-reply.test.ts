@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Entry, nemesisProcess } from '../src/core/history/entry.ts';
-import { nodeIds } from '../src/core/ids.ts';
-import { lostRepliesIn } from '../src/core/lost-replies.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
+import { lostRepliesIn } from '../src/core/faults/lost-replies.ts';
 import { nsPerSecond, sleep } from '../src/core/time.ts';
-import { familiesOf } from '../src/run/families.ts';
+import { familiesOf } from '../src/run/plan/families.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { firstFaults } from './drawn.fixture.ts';
 import { lostReply } from './lost-reply.ts';

@@ -5,7 +5,7 @@
  * It cannot tell such a request from one that never arrived, so it must either give up without
  * calling it a failure, or repeat it in a way that the receiver recognises.
  */
-import { linkName } from '../src/core/ids.ts';
+import { linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Replies, ReplyFault } from '../src/core/seams/runtime.ts';

@@ -5,7 +5,7 @@ import type { StoreSession } from '../nodes/replicated-log/session.ts';
 import type { Env } from '../nodes/sdk/env.ts';
 import type { NodeProgram } from '../nodes/sdk/program.ts';
 import { simulatedSystems } from '../nodes/simulated-systems.ts';
-import { type NodeId, nodeIds } from '../src/core/ids.ts';
+import { type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../src/core/time.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gossip } from '../nodes/gossip/system.ts';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import { nsPerSecond, sleep } from '../src/core/time.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { membership } from './membership.ts';

@@ -6,7 +6,7 @@
  */
 import { messageOf } from '../src/core/errors.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { LeaveCall, Session } from '../src/core/seams/system.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
 import { nodeFaultNemesis } from './node-fault.ts';

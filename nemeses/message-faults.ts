@@ -2,7 +2,7 @@
  * lost-message and duplicate-message: single messages between nodes vanish, or arrive a second
  * time. TCP hides both, so they exist only where dsp passes the messages itself.
  */
-import { clientsHost } from '../src/core/ids.ts';
+import { clientsHost } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { MessageFault } from '../src/core/seams/stdio.ts';

@@ -3,7 +3,7 @@
  * which state proves it, and how it is undone. A node that is not running when the fault begins is
  * skipped, and the evidence records that.
  */
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type {
   FaultEffect,
@@ -12,7 +12,7 @@ import type {
   NemesisContext,
 } from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/runtime.ts';
-import type { RoleNodes } from '../src/core/topology.ts';
+import type { RoleNodes } from '../src/core/model/topology.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
 import { strikableNodes } from './roles.ts';

@@ -1,6 +1,6 @@
 /** Parses a nemesis's options, given as `--option partition.shape=halves,bridge`. */
 import { usageError } from '../src/core/errors.ts';
-import { nearestHint } from '../src/core/nearest.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 
 /**
  * The values that have an effect here, unless the option names some; all values if none has an

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { linkName, nodeIds } from '../src/core/ids.ts';
+import { linkName, nodeIds } from '../src/core/model/ids.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { firstFaults } from './drawn.fixture.ts';

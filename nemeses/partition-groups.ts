@@ -4,8 +4,8 @@
  * `api-1/db` cuts one instance from the database.
  */
 import { usageError } from '../src/core/errors.ts';
-import { type Link, linkName, type NodeId } from '../src/core/ids.ts';
-import { nearestHint } from '../src/core/nearest.ts';
+import { type Link, linkName, type NodeId } from '../src/core/model/ids.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 import { bothWays } from './partition-shapes.ts';
 import { type Layout, scopeNamed, scopeNames } from './scopes.ts';
 

@@ -4,10 +4,10 @@
  * links between roles.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
-import { roleOf } from '../src/core/topology.ts';
+import { roleOf } from '../src/core/model/topology.ts';
 import { type Candidate, firstThatHits, rankAims, ranked, type Ranked } from './aim.ts';
 import { choice } from './options.ts';
 import {

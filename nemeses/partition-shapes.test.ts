@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { type Link, linkName, majorityOf, type NodeId, nodeIds } from '../src/core/ids.ts';
+import { type Link, linkName, majorityOf, type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import { seededRandom } from '../src/core/random.ts';
 import {
   type PartitionShapeName,

@@ -2,7 +2,7 @@
  * Partition shapes. A shape lists the directed links to cut, as pure data; link-fault.ts installs,
  * probes and heals any of them.
  */
-import { type Link, majorityOf, type NodeId } from '../src/core/ids.ts';
+import { type Link, majorityOf, type NodeId } from '../src/core/model/ids.ts';
 import { type Candidates, leaderFirst } from './targets.ts';
 
 export interface PartitionShape {

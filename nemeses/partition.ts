@@ -7,7 +7,7 @@
  * reach its own node, which is how stale reads are detected.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';

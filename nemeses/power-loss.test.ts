@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../nodes/replicated-log/system.ts';
-import { type NodeId, nodeIds } from '../src/core/ids.ts';
+import { type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import type { RegisterSession } from '../workloads/register-calls.ts';
 import type { Disks } from '../src/core/seams/host-faults.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { settle } from '../src/run/settle.ts';
+import { settle } from '../src/run/phases/settle.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { kill } from './kill.ts';
 import { pause } from './pause.ts';

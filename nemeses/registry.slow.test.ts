@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { replicatedLog } from '../nodes/replicated-log/system.ts';
 import { scaled } from '../test/support/size.ts';
-import { builtIn } from '../src/run/definitions.ts';
+import { builtIn } from '../src/run/plan/definitions.ts';
 import { configSchema } from '../src/config/schema.ts';
 import { settingsOf } from '../src/config/settings.ts';
 import { isNemesis } from '../src/core/history/entry.ts';
-import { makePlan } from '../src/run/plan.ts';
-import { familiesOf } from '../src/run/families.ts';
+import { makePlan } from '../src/run/plan/plan.ts';
+import { familiesOf } from '../src/run/plan/families.ts';
 import { judgeSimulated, simulate } from '../src/run/simulate.ts';
 
 const families = familiesOf('sim', 'program', replicatedLog);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type NodeId, nodeIds } from '../src/core/ids.ts';
+import { type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import type { Nodes } from '../src/core/seams/runtime.ts';
-import { topologyOf } from '../src/core/topology.ts';
+import { topologyOf } from '../src/core/model/topology.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { firstFaults } from './drawn.fixture.ts';
 import { restart } from './restart.ts';

@@ -3,9 +3,9 @@
  * not ended after a grace period, and is started again. The next one follows when it is ready.
  */
 import { messageOf, usageError } from '../src/core/errors.ts';
-import { clientsHost, type NodeId } from '../src/core/ids.ts';
-import { present } from '../src/core/present.ts';
-import { graceSecondsMax, type Shutdown, usualGraceSeconds } from '../src/core/restarts.ts';
+import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
+import { present } from '../src/core/data/present.ts';
+import { graceSecondsMax, type Shutdown, usualGraceSeconds } from '../src/core/faults/restarts.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster, Nodes, Termination } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';

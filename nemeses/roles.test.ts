@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { linkName } from '../src/core/ids.ts';
+import { linkName } from '../src/core/model/ids.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { faultNodes, topologyOf } from '../src/core/topology.ts';
+import { faultNodes, topologyOf } from '../src/core/model/topology.ts';
 import { role } from '../test/support/shop-roles.ts';
 import { strikableLinks } from './roles.ts';
 

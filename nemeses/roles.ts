@@ -2,9 +2,9 @@
  * A cluster as a nemesis sees it: only the nodes and links that allow faults, or only one role.
  * Code about majorities and leaders gets the nodes of one role, and needs no case for the others.
  */
-import { clientsHost, type HostId, type Link, type NodeId } from '../src/core/ids.ts';
+import { clientsHost, type HostId, type Link, type NodeId } from '../src/core/model/ids.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
-import { faultNodes, roleOf, type RoleNodes } from '../src/core/topology.ts';
+import { faultNodes, roleOf, type RoleNodes } from '../src/core/model/topology.ts';
 
 /** The cluster with only the nodes of this role; the whole cluster for no role. */
 export function restrict(cluster: Cluster, role: string | undefined): Cluster {

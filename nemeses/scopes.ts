@@ -1,9 +1,9 @@
 /** Resolves the name of a role or a node in an option of a nemesis. */
 import { usageError } from '../src/core/errors.ts';
-import type { NodeId } from '../src/core/ids.ts';
-import { nearestHint } from '../src/core/nearest.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 import type { NemesisContext } from '../src/core/seams/nemesis.ts';
-import type { RoleNodes } from '../src/core/topology.ts';
+import type { RoleNodes } from '../src/core/model/topology.ts';
 
 /** What the generator of a nemesis knows about the cluster. */
 export type Layout = Pick<NemesisContext, 'nodes' | 'topology'>;

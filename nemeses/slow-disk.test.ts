@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import type { Disks } from '../src/core/seams/host-faults.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';

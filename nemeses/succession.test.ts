@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import type { FaultReport } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';

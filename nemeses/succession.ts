@@ -7,7 +7,7 @@
  * the Raft paper is such a case, with four leaders.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { Link, NodeId } from '../src/core/ids.ts';
+import type { Link, NodeId } from '../src/core/model/ids.ts';
 import { logUniform } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';

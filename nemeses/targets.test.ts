@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds } from '../src/core/ids.ts';
+import { nodeIds } from '../src/core/model/ids.ts';
 import { leaderFirst, targets } from './targets.ts';
 
 const order = nodeIds(5);

@@ -2,10 +2,10 @@
  * Selects the nodes that a fault affects, by role and quorum. The order of nodes is drawn from the
  * seed beforehand; only the leader is determined when the fault is applied.
  */
-import { majorityOf, type NodeId } from '../src/core/ids.ts';
+import { majorityOf, type NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import type { RoleNodes } from '../src/core/topology.ts';
+import type { RoleNodes } from '../src/core/model/topology.ts';
 import {
   type Aim,
   aimEvidence,

@@ -2,10 +2,10 @@
  * A service that is configured with another database, or falls back to memory, survives every kill
  * of the database that dsp started. Such a fault proves nothing.
  */
-import { clientsHost, type NodeId } from '../src/core/ids.ts';
+import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { roleOf } from '../src/core/topology.ts';
+import { roleOf } from '../src/core/model/topology.ts';
 
 type Measure = () => Promise<FaultEffect>;
 

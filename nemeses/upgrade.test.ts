@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster, Nodes } from '../src/core/seams/runtime.ts';
-import { type NodeId, nodeIds } from '../src/core/ids.ts';
+import { type NodeId, nodeIds } from '../src/core/model/ids.ts';
 import { nodeVersions } from '../src/runtimes/versions.ts';
 import { simulatedCluster } from '../test/support/simulated-cluster.ts';
 import { firstFaults } from './drawn.fixture.ts';

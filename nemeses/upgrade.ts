@@ -6,7 +6,7 @@
  * the new version, for systems whose old version cannot read what the new one has written.
  */
 import { harnessError, messageOf, usageError } from '../src/core/errors.ts';
-import type { NodeId } from '../src/core/ids.ts';
+import type { NodeId } from '../src/core/model/ids.ts';
 import type {
   FaultEffect,
   FaultReport,
@@ -15,7 +15,7 @@ import type {
 } from '../src/core/seams/nemesis.ts';
 import type { Cluster, Nodes, Version, Versions } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
-import { limit } from '../src/generator/limit.ts';
+import { limit } from '../src/core/generator/limit.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
 import { runningNodes } from './leader.ts';

@@ -1,5 +1,5 @@
 /** The bounds of a demo system without faults. */
-import type { CalmBounds } from '../src/core/calm.ts';
+import type { CalmBounds } from '../src/core/model/calm.ts';
 import type { CalmContext, System } from '../src/core/seams/system.ts';
 import { patternNamed, patternNames } from './patterns/registry.ts';
 

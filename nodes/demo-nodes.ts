@@ -1,7 +1,7 @@
 /** What all of dsp's own systems have in common: one role, whose program is written against Env. */
 import type { Role } from '../src/core/seams/role.ts';
 import type { System } from '../src/core/seams/system.ts';
-import { soleRole } from '../src/core/topology.ts';
+import { soleRole } from '../src/core/model/topology.ts';
 import { askStatusAt } from './sdk/host/client-env.ts';
 import { probeScript } from './sdk/wire.ts';
 

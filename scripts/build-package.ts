@@ -14,12 +14,12 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 /** Sources that dsp builds on the user's machine. */
 const copied = [
   'src/runtimes/docker/node.Dockerfile',
-  'src/coverage/recorder.cjs',
-  'src/stepping/shared.h',
-  'src/stepping/library',
-  'src/stepping/conductor',
+  'src/runtimes/coverage/recorder.cjs',
+  'src/simulator/stepping/shared.h',
+  'src/simulator/stepping/library',
+  'src/simulator/stepping/conductor',
 ];
-const entries = ['src/index.ts', 'src/commands/index.ts', 'src/cli/help.ts'];
+const entries = ['src/index.ts', 'src/cli/commands/index.ts', 'src/cli/help.ts'];
 const programs = '{src,nodes}/**/{main,*-main}.ts';
 
 /** Fills `folder`, which is the package's `dist`. */
@@ -42,7 +42,7 @@ async function bundleAssertions(folder: string): Promise<void> {
 }
 
 async function bundle(folder: string): Promise<void> {
-  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude: ['src/*/page'] }));
+  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude: ['src/**/page'] }));
   await using build = await rolldown({
     cwd: root,
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),

@@ -22,7 +22,7 @@ for (const path of [fresh!, old!]) await rm(path, { recursive: true, force: true
 await Promise.all([
   buildPackage(fresh!),
   buildPage(join(fresh!, 'report', 'page.html')),
-  bundlePage(new URL('../src/overview/page/', import.meta.url)).then((html) =>
+  bundlePage(new URL('../src/campaign/overview/page/', import.meta.url)).then((html) =>
     writePage(join(fresh!, 'overview', 'page.html'), html),
   ),
 ]);

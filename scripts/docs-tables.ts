@@ -11,10 +11,10 @@ import type { CallInfo, CallTable } from '../src/core/seams/calls.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Pattern } from '../src/core/seams/pattern.ts';
 import type { BugTrigger } from '../src/core/seams/system.ts';
-import { nodeEvents, type EventLabels } from '../src/core/trace.ts';
+import { nodeEvents, type EventLabels } from '../src/core/model/trace.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities.ts';
-import { type RuntimeEntry, runtimes } from '../src/runtimes/registry.ts';
+import { type RuntimeEntry, runtimes } from '../src/run/plan/runtimes.ts';
 import { workloads } from '../workloads/registry.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';
 

@@ -13,8 +13,8 @@
 import { writeFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { messageOf } from '../src/core/errors.ts';
-import { readExamples, type ExampleFinding } from '../src/init/examples.ts';
-import { missingPrograms, programPath } from '../src/init/programs.ts';
+import { readExamples, type ExampleFinding } from '../src/cli/init/examples.ts';
+import { missingPrograms, programPath } from '../src/cli/init/programs.ts';
 import { readGallery } from './examples/gallery.ts';
 import { runGallery } from './examples/run-gallery.ts';
 import { install, runPair, type Run } from './examples/run-pair.ts';

@@ -4,8 +4,8 @@
  */
 import type { KnownCalls } from '../workloads/registry.ts';
 import type { SessionFields } from './core/seams/system.ts';
-import type { ReportedStatus, StatusContext } from './definitions/define-server.ts';
-import type { WorkloadOperation } from './definitions/define-workload.ts';
+import type { ReportedStatus, StatusContext } from './config/definitions/define-server.ts';
+import type { WorkloadOperation } from './config/definitions/define-workload.ts';
 
 /** @deprecated Sessions may have the calls of every workload; `defineSystem` knows them by name. */
 export type SessionCalls = Pick<KnownCalls, 'get' | 'put' | 'compare-and-set'>;

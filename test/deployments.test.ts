@@ -4,9 +4,9 @@ import { Parser } from '@oclif/core';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { Worker } from '../src/commands/worker.ts';
+import { Worker } from '../src/cli/commands/worker.ts';
 import { refuseUnknownVariables } from '../src/config/variables.ts';
-import { queueAddress } from '../src/queue/address.ts';
+import { queueAddress } from '../src/campaign/queue/address.ts';
 
 const page = readFileSync(new URL('../docs/workers.md', import.meta.url), 'utf8');
 const fileWith = (start: string): unknown =>

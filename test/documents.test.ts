@@ -7,7 +7,7 @@ import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { type Page, readPages, shippedPages } from '../scripts/reference/pages.ts';
-import { commandOf, readExamples } from '../src/init/examples.ts';
+import { commandOf, readExamples } from '../src/cli/init/examples.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 

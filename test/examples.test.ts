@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { trackRecord } from '../scripts/examples/track-record.ts';
-import { commandOf, parseExample, readExamples } from '../src/init/examples.ts';
+import { commandOf, parseExample, readExamples } from '../src/cli/init/examples.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 const folders = readdirSync(folder).filter((name) => name !== 'README.md');

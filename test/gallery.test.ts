@@ -10,7 +10,7 @@ import {
   verdictOf,
 } from '../scripts/examples/gallery.ts';
 import { selection } from '../scripts/examples/selection.ts';
-import { serviceSettings } from '../src/init/service-settings.ts';
+import { serviceSettings } from '../src/cli/init/service-settings.ts';
 
 const gallery = readGallery();
 

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../checkers/check-history.ts';
 import { makeChecker } from '../checkers/registry.ts';
-import { parseHistory } from '../src/formats/read-history.ts';
+import { parseHistory } from '../src/store/formats/read-history.ts';
 import { trusted } from '../src/judge/malformed.ts';
 
 type Row = readonly [process: number, type: string, f: string, value: number | null];

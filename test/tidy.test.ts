@@ -46,116 +46,48 @@ describe('sizes', () => {
   });
 });
 
+const src = (names: string): string[] => names.split(' ').map((name) => `src/${name}`);
+const registries = ['nodes', 'workloads', 'nemeses', 'checkers'];
+
 /** What each folder may import, besides itself. The longest folder that holds a file decides. */
 const layers: Readonly<Record<string, readonly string[]>> = {
-  'src/core': [],
   'src/assert': [],
-  'src/coverage': ['src/core', 'src/store'],
-  'src/config': ['src/core'],
-  'src/formats': ['src/core'],
-  'src/generator': ['src/core'],
-  'src/compose': ['src/core'],
-  'src/init': ['src/core', 'src/config', 'src/compose'],
-  'src/links': ['src/core'],
-  'src/stepping': ['src/core'],
-  'src/definitions': [
-    'src/core',
-    'src/config',
-    'src/compose',
-    'src/links',
-    'src/stepping',
-    'src/generator',
-    'workloads',
-    'checkers',
-  ],
-  'src/store': ['src/core', 'nodes/patterns'],
-  checkers: ['src/core', 'nodes/patterns'],
-  'nodes/sdk': ['src/core'],
-  'nodes/patterns': ['src/core', 'src/assert', 'nodes/sdk'],
-  'nodes/kit': ['src/core', 'src/assert', 'nodes/sdk', 'nodes/patterns'],
-  'nodes/sdk/host': ['src/core', 'nodes/sdk', 'nodes/kit'],
+  'src/core': [],
+  nemeses: src('core'),
+  'nodes/sdk': src('core'),
+  'nodes/patterns': [...src('core assert'), 'nodes/sdk'],
+  'nodes/kit': [...src('core assert'), 'nodes/sdk', 'nodes/patterns'],
+  'nodes/sdk/host': [...src('core'), 'nodes/sdk', 'nodes/kit'],
+  checkers: [...src('core'), 'nodes/patterns'],
+  workloads: [...src('core'), 'checkers'],
   // A system offers the calls that workloads declare.
-  nodes: ['src/core', 'src/assert', 'workloads'],
-  workloads: ['src/core', 'src/generator', 'checkers'],
-  nemeses: ['src/core', 'src/generator'],
-  'src/runtimes': [
-    'src/core',
-    'src/assert',
-    'src/coverage',
-    'src/links',
-    'src/store',
-    'nodes/sdk',
-    'nodes/sdk/host',
-  ],
-  'src/runtimes/sim': [
-    'src/core',
-    'src/assert',
-    'src/coverage',
-    'src/links',
-    'src/stepping',
-    'src/store',
-    'src/runtimes',
-    'nodes',
-  ],
-  'src/maelstrom': ['src/core', 'src/generator', 'workloads'],
-  'src/clients': ['src/core', 'src/runtimes', 'workloads'],
-  'src/judge': [
-    'src/core',
-    'src/config',
-    'src/store',
-    'src/formats',
-    'src/definitions',
-    'checkers',
+  nodes: [...src('core assert'), 'workloads'],
+  'src/store': [...src('core'), 'nodes/patterns'],
+  'src/store/formats': src('core'),
+  'src/network': src('core'),
+  'src/config': src('core'),
+  'src/config/compose': src('core'),
+  'src/config/maelstrom': [...src('core'), 'workloads'],
+  // A ready-made database builds its template with the simulator's clock library.
+  'src/config/definitions': [
+    ...src('core config network simulator/stepping'),
     'workloads',
-  ],
-  'src/report': ['src/core', 'src/store', 'src/runtimes/leftovers', 'nodes/patterns'],
-  'src/gate': ['src/core', 'src/store'],
-  'src/doctor': ['src/core', 'src/runtimes', 'src/stepping'],
-  'src/run': [
-    'src/core',
-    'src/clients',
-    'src/config',
-    'src/store',
-    'src/generator',
-    'src/runtimes',
-    'src/judge',
-    'src/report',
-    'src/gate',
-    'src/definitions',
-    'src/maelstrom',
-    'nodes',
-    'workloads',
-    'nemeses',
     'checkers',
   ],
-  'src/workers': ['src/core', 'src/coverage', 'src/store', 'src/judge', 'src/run', 'src/runtimes'],
+  'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
+  'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
+  'src/simulator/stepping': src('core'),
+  'src/judge': [...src('core store config'), 'checkers', 'workloads'],
+  'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
+  'src/report/gate': src('core store'),
+  'src/run': [...src('core store config runtimes simulator judge report'), ...registries],
   'src/campaign': [
-    'src/core',
-    'src/coverage',
-    'src/config',
-    'src/store',
-    'src/runtimes',
-    'src/run',
-    'src/report',
-    'src/gate',
-    'src/workers',
+    ...src('core store config runtimes simulator judge report run'),
     'nodes/patterns',
     'nemeses',
   ],
-  'src/queue': ['src/core', 'src/store', 'src/run', 'src/runtimes', 'src/workers', 'src/campaign'],
-  'src/overview': ['src/core', 'src/store', 'src/report', 'src/campaign'],
-  'src/testing': ['src/core', 'src/config', 'src/run', 'src/workers', 'src/gate', 'src/report'],
-  'src/shrink': [
-    'src/core',
-    'src/generator',
-    'src/store',
-    'src/gate',
-    'src/run',
-    'src/runtimes/leftovers',
-    'src/workers',
-  ],
-  'src/cli': ['src', 'nodes', 'workloads', 'nemeses', 'checkers'],
-  'src/commands': ['src', 'nodes', 'workloads', 'nemeses', 'checkers'],
+  'src/cli': ['src', ...registries],
+  'src/cli/init': src('core config'),
   // The public API, in one file.
   src: ['src', 'checkers', 'workloads'],
 };
@@ -181,8 +113,8 @@ describe('import layers', () => {
 
   test('nothing but commands and the command line itself imports the command line', () => {
     const importers = parts
-      .filter((part) => importsOf(part).some((target) => /^src\/(cli|commands)\//.test(target)))
-      .filter(({ path }) => !/^(src\/(cli|commands)|scripts\/reference)\//.test(path));
+      .filter((part) => importsOf(part).some((target) => /^src\/cli\//.test(target)))
+      .filter(({ path }) => !/^(src\/cli|scripts)\//.test(path));
     expect(importers.map(({ path }) => path)).toEqual([]);
   });
 });
@@ -199,13 +131,13 @@ const banned: readonly {
     pattern: /\bMath\.random\b/,
     in: /./,
     // They show that such a call is noticed, or follows the seed.
-    except: /^src\/runtimes\/sim\/(process\/env-bypass|nodejs\/isolation)\.test\.ts$/,
+    except: /^src\/simulator\/(process\/env-bypass|nodejs\/isolation)\.test\.ts$/,
   },
   {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
-    except: /^src\/(cli|commands|core\/time|run)|^nodes\/sdk\/host|^(test|bench)\//,
+    except: /^src\/(cli|core\/time|run|simulator\/.*\.test)|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',
@@ -217,9 +149,9 @@ const banned: readonly {
   {
     what: "the host's clock or timers in the simulator: its time is virtual",
     pattern: /\bDate\.now\b|\bperformance\b|\bhrtime\b|\bhostClock\b|\bset(Timeout|Interval)\b/,
-    in: /^src\/runtimes\/sim\//,
+    in: /^src\/simulator\//,
     // One watches for just these calls; the others give them to programs, in virtual time.
-    except: /\/env-bypass(\.test)?\.ts$|\/sim\/nodejs\//,
+    except: /\/env-bypass(\.test)?\.ts$|\/simulator\/nodejs\//,
   },
   {
     what: 'a default export',
@@ -229,7 +161,7 @@ const banned: readonly {
   {
     what: 'to a terminal past src/cli/output.ts, which makes text harmless',
     pattern: /\bprocess\.std(out|err)\.write\b|\bconsole\.\w+\(|\bthis\.log\(/,
-    in: /^src\/(cli|commands)\//,
+    in: /^src\/cli\//,
     except: /^src\/cli\/output\.ts$/,
   },
   {
@@ -238,14 +170,15 @@ const banned: readonly {
     in: /^(src|nodes)\//,
     // One listens where its API says, as the real one does; the others in a container or simulated.
     except:
-      /^src\/links\/embedded\/|^src\/runtimes\/(docker\/docker-run\.ts$|sim\/(servers\.ts$|nodejs\/|stepped\/))/,
+      /^src\/network\/toxiproxy\/|^src\/(runtimes\/docker\/docker-run\.ts$|simulator\/(servers\.ts$|nodejs\/|stepped\/))/,
   },
   {
-    what: 'an HTTP server that web pages can drive: `src/core/http.ts` makes one that they cannot',
+    what: 'an HTTP server that web pages can drive: `src/core/host/http.ts` makes one that they cannot',
     pattern: /^import (?!type ).*'node:http'/,
     in: /^src\//,
     // The simulator's servers listen on simulated hosts only, and actions have only a client.
-    except: /\.(test|fixture)\.ts$|^src\/(runtimes\/sim\/nodejs|definitions\/actions)\/http\.ts$/,
+    except:
+      /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|config\/definitions\/actions)\/http\.ts$/,
   },
 ];
 
@@ -284,7 +217,7 @@ const isWideComment = (line: string): boolean =>
  * whoever speaks which word today.
  */
 const entries =
-  /^(src\/(index|generators|cli\/help|commands\/index|generator\/.*)|scripts\/.*|bench\/.*|.*[-/]main)\.ts$/;
+  /^(src\/(index|generators|cli\/help|cli\/commands\/index|core\/generator\/.*)|scripts\/.*|bench\/.*|.*[-/]main)\.ts$/;
 
 test('no file is dead: another one uses it, and not its own test alone', () => {
   const used = new Set(

@@ -6,7 +6,7 @@
  * anomalies of predicates.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import {
   claimed,
   drawKeys,

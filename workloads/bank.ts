@@ -6,7 +6,7 @@
  * wrong accounts, or reads of an old state: see `write-read`.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction, inOrder, once } from '../src/generator/operations.ts';
+import { fromFunction, inOrder, once } from '../src/core/generator/operations.ts';
 import type { Random } from '../src/core/random.ts';
 import type { OperationSpec } from '../src/core/seams/generator.ts';
 import { claimed, promising, type TransactionCalls } from './transactions.ts';

@@ -5,7 +5,7 @@ import { seededRandom } from '../src/core/random.ts';
 import { info, ok } from '../src/core/seams/client.ts';
 import type { WorkloadContext } from '../src/core/seams/workload.ts';
 import { nsPerMs } from '../src/core/time.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import { counter } from './counter.ts';
 
 const contextOf = (seed: number, rules: number, options = {}): WorkloadContext => ({

@@ -10,12 +10,12 @@
  */
 import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
-import { rulesOf } from '../src/core/rules.ts';
+import { rulesOf } from '../src/core/model/rules.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
-import { route } from '../src/generator/route.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
+import { route } from '../src/core/generator/route.ts';
 import {
   keysInTurn,
   recoveryAttempts,

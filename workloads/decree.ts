@@ -9,7 +9,7 @@
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { route } from '../src/generator/route.ts';
+import { route } from '../src/core/generator/route.ts';
 import { recoveryAttempts, operationsOnKeys, readEveryKey } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';

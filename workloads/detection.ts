@@ -6,9 +6,9 @@
  */
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
-import { sequence } from '../src/generator/sequence.ts';
-import { sleep } from '../src/generator/time-limit.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
+import { sequence } from '../src/core/generator/sequence.ts';
+import { sleep } from '../src/core/generator/time-limit.ts';
 import { recoveryAttempts, recoveryKey } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
 

@@ -9,7 +9,7 @@
  */
 import type { CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import {
   drawKeys,
   readThenWrite,

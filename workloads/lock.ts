@@ -15,12 +15,12 @@ import type { Generator } from '../src/core/seams/generator.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { logUniform, type Random } from '../src/core/random.ts';
-import { eachThread } from '../src/generator/each-thread.ts';
-import { fromFunction, inOrder, once } from '../src/generator/operations.ts';
-import { cycle, sequence } from '../src/generator/sequence.ts';
-import { nothing } from '../src/generator/step.ts';
-import { sleep } from '../src/generator/time-limit.ts';
-import { untilOk } from '../src/generator/until.ts';
+import { eachThread } from '../src/core/generator/each-thread.ts';
+import { fromFunction, inOrder, once } from '../src/core/generator/operations.ts';
+import { cycle, sequence } from '../src/core/generator/sequence.ts';
+import { nothing } from '../src/core/generator/step.ts';
+import { sleep } from '../src/core/generator/time-limit.ts';
+import { untilOk } from '../src/core/generator/until.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
 
 export interface LockCalls {

@@ -7,7 +7,7 @@
  * allows and snapshot isolation does not. It happens if replicas apply commits in different orders.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import {
   keysAtATime,
   transaction,

@@ -7,7 +7,7 @@
  */
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 
 export interface MembershipCalls {
   /** Resolves to the current members according to the session's node. */

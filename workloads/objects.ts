@@ -2,8 +2,8 @@
 import type { Key } from '../src/core/history/entry.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
-import { fromFunction, inOrder } from '../src/generator/operations.ts';
-import { perKey } from '../src/generator/per-key.ts';
+import { fromFunction, inOrder } from '../src/core/generator/operations.ts';
+import { perKey } from '../src/core/generator/per-key.ts';
 
 /** Clients use this key to test whether the system works again. */
 export const recoveryKey = 'recovery';

@@ -6,9 +6,9 @@
  */
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { constant } from '../src/generator/operations.ts';
-import { sequence } from '../src/generator/sequence.ts';
-import { untilCompletion } from '../src/generator/until.ts';
+import { constant } from '../src/core/generator/operations.ts';
+import { sequence } from '../src/core/generator/sequence.ts';
+import { untilCompletion } from '../src/core/generator/until.ts';
 import { recoveryAttempts, operationsOnKeys } from './objects.ts';
 import { appended, listIn, readModifyWrite } from './read-modify-write.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';

@@ -7,7 +7,7 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Perform, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import { onRecoveryKey } from './objects.ts';
 import type { RegisterCalls } from './register-calls.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../src/core/random.ts';
 import type { Entry } from '../src/core/history/entry.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import { register } from './register.ts';
 
 const context = (seed: string) => ({ random: seededRandom(seed), concurrency: 10, options: {} });

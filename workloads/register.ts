@@ -8,7 +8,7 @@
  */
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { route } from '../src/generator/route.ts';
+import { route } from '../src/core/generator/route.ts';
 import { recoveryAttempts, keysInTurn, readEveryKey } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';

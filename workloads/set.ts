@@ -6,7 +6,7 @@
  */
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { route } from '../src/generator/route.ts';
+import { route } from '../src/core/generator/route.ts';
 import { recoveryAttempts, readEveryKey, operationsOnKeys } from './objects.ts';
 import { appended, listIn, readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';

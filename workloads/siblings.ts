@@ -10,8 +10,8 @@ import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
-import { eachThread } from '../src/generator/each-thread.ts';
-import { operationStep, pending } from '../src/generator/step.ts';
+import { eachThread } from '../src/core/generator/each-thread.ts';
+import { operationStep, pending } from '../src/core/generator/step.ts';
 import { onRecoveryKey, readEveryKey, recoveryAttempts } from './objects.ts';
 
 /** The values of a key, and the context that a later write needs to replace exactly these. */

@@ -9,9 +9,9 @@ import { makeChecker } from '../checkers/registry.ts';
 import { seededRandom } from '../src/core/random.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { traceOf } from '../src/core/trace.ts';
-import { describeVerdict } from '../src/core/verdict.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { traceOf } from '../src/core/model/trace.ts';
+import { describeVerdict } from '../src/core/findings/verdict.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import { workloads } from './registry.ts';
 import type { Step } from './transactions.ts';
 

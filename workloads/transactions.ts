@@ -4,7 +4,7 @@ import type { CallTable } from '../src/core/seams/calls.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 
 /**
  * `r` reads a key, `w` writes a register, `add` adds to its number (0 if there is none), `append`

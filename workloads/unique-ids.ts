@@ -6,8 +6,8 @@
  */
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { constant } from '../src/generator/operations.ts';
-import { nothing } from '../src/generator/step.ts';
+import { constant } from '../src/core/generator/operations.ts';
+import { nothing } from '../src/core/generator/step.ts';
 import { readModifyWrite } from './read-modify-write.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
 

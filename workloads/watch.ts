@@ -7,18 +7,18 @@
  * it.
  */
 import { usageError } from '../src/core/errors.ts';
-import { nearestHint } from '../src/core/nearest.ts';
-import type { SessionErrorCode } from '../src/core/error-registry.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
+import type { SessionErrorCode } from '../src/core/model/error-registry.ts';
 import { compactedIn } from '../checkers/watch/events.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
-import { eachThread } from '../src/generator/each-thread.ts';
-import { once } from '../src/generator/operations.ts';
-import { sequence } from '../src/generator/sequence.ts';
-import { done, nothing, operationStep, pending } from '../src/generator/step.ts';
-import { untilCompletion } from '../src/generator/until.ts';
+import { eachThread } from '../src/core/generator/each-thread.ts';
+import { once } from '../src/core/generator/operations.ts';
+import { sequence } from '../src/core/generator/sequence.ts';
+import { done, nothing, operationStep, pending } from '../src/core/generator/step.ts';
+import { untilCompletion } from '../src/core/generator/until.ts';
 import { recoveryKey } from './objects.ts';
 
 export interface WatchCalls {

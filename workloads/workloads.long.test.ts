@@ -5,7 +5,7 @@ import { seededRandom } from '../src/core/random.ts';
 import { ok } from '../src/core/seams/client.ts';
 import type { OperationSpec } from '../src/core/seams/generator.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { simulate } from '../src/generator/simulate.ts';
+import { simulate } from '../src/core/generator/simulate.ts';
 import { workloads } from './registry.ts';
 import { type Mistake, verdictOver } from './store.fixture.ts';
 

@@ -5,7 +5,7 @@
  * updates, dirty reads and write skew are detected. For databases without lists; see `append`.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import {
   drawKeys,
   readThenWrite,

@@ -6,7 +6,7 @@
  * detect it too, along with many other anomalies; this workload finds it within seconds.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { fromFunction } from '../src/generator/operations.ts';
+import { fromFunction } from '../src/core/generator/operations.ts';
 import {
   firstKey,
   keysAtATime,

@@ -2,11 +2,11 @@
  * actions: no assertion in an action failed, and the workload itself is in order. An error in its
  * code, or an action that never succeeded, makes the run `unknown` and says nothing of the system.
  */
-import { actionMarks } from '../../src/core/action-marks.ts';
+import { actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ActionMarks } from '../../src/core/action-marks.ts';
+import type { ActionMarks } from '../../src/core/model/action-marks.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import type { RecordedEntry } from '../check-history.ts';
 import { inputOf } from '../input.fixture.ts';
 import { makeChecker } from '../registry.ts';

@@ -2,11 +2,11 @@
  * once: every action that succeeded took effect exactly once, one of unknown outcome at most once,
  * and one that failed never. Judges what the workload's `once` returned after healing.
  */
-import { type ActionMarks, actionMarks } from '../../src/core/action-marks.ts';
+import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { shownList } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareEffects, type Effects } from './effects.ts';

@@ -1,12 +1,12 @@
 /** Joins the results for several actions or invariants into the result of one checker. */
-import { sampleFindings } from '../../src/core/finding-title.ts';
+import { sampleFindings } from '../../src/core/findings/finding-title.ts';
 import {
   type CheckResult,
   combine,
   describeVerdict,
   type Finding,
   type Verdict,
-} from '../../src/core/verdict.ts';
+} from '../../src/core/findings/verdict.ts';
 
 export interface Part {
   readonly verdict: Verdict;

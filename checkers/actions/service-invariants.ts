@@ -1,8 +1,8 @@
 /** service-invariants: the assertions of a workload's `invariants` held. */
-import { type ActionMarks, actionMarks } from '../../src/core/action-marks.ts';
+import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { type Part, resultOf } from './parts.ts';

@@ -5,8 +5,8 @@
  * answer. A code of the error registry, such as `no-leader`, means that the system could not serve
  * the request. So does the system error of a connection, which many clients pass on unchanged.
  */
-import { refusedHalfway } from '../../src/core/action-marks.ts';
-import { isOfRegistry } from '../../src/core/error-registry.ts';
+import { refusedHalfway } from '../../src/core/model/action-marks.ts';
+import { isOfRegistry } from '../../src/core/model/error-registry.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 
 interface Outcome {

@@ -1,7 +1,11 @@
 /** A note on calls out of the cluster that dsp blocked: the code behind them was not tested. */
-import { type BlockedCall, callsBlocked, describeBlocked } from '../../src/core/blocked-calls.ts';
+import {
+  type BlockedCall,
+  callsBlocked,
+  describeBlocked,
+} from '../../src/core/model/blocked-calls.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { fieldOf } from './marks.ts';
 
 export function blockedCallNotes(marks: readonly Entry[]): Finding[] {

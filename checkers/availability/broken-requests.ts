@@ -6,10 +6,10 @@
 import { type Entry, type History, nemesisProcess } from '../../src/core/history/entry.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import { type RecordedShutdown, shutdownsIn } from '../../src/core/restarts.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { type RecordedShutdown, shutdownsIn } from '../../src/core/faults/restarts.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import { isAnswer } from './answers.ts';
 import { disturbancesIn } from './disturbances.ts';

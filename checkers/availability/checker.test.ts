@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { nodeIds } from '../../src/core/ids.ts';
+import { nodeIds } from '../../src/core/model/ids.ts';
 import type { RecordedEntry } from '../check-history.ts';
 import { check, client, nemesis, phase, verdict } from './history.fixture.ts';
 

@@ -7,11 +7,11 @@
  * or when there was a nemesis but none of its faults was in force while an operation was open: a
  * fault without effect passes every test.
  */
-import { actionMarks } from '../../src/core/action-marks.ts';
+import { actionMarks } from '../../src/core/model/action-marks.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import { type CheckResult, combine, unknown, valid } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { type CheckResult, combine, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { blockedCallNotes } from './blocked-calls.ts';

@@ -1,5 +1,5 @@
 /** Finds nodes that were certainly up and connected with each other, as far as faults decide it. */
-import { clientsHost, majorityOf } from '../../src/core/ids.ts';
+import { clientsHost, majorityOf } from '../../src/core/model/ids.ts';
 import type { Disturbance } from './disturbances.ts';
 
 /**

@@ -5,10 +5,10 @@
  * fault counts from its start until it is proved to be undone, for every node and link that its
  * evidence names.
  */
-import { firedNames } from '../../src/core/assertions.ts';
-import { missedFaults } from '../../src/core/fault-effect.ts';
-import { fields } from '../../src/core/fields.ts';
-import { aimOf, sidesOf } from '../../src/core/fault-aim.ts';
+import { firedNames } from '../../src/core/model/assertions.ts';
+import { missedFaults } from '../../src/core/faults/fault-effect.ts';
+import { fields } from '../../src/core/data/fields.ts';
+import { aimOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
 import {
   type Entry,
   isNemesis,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { linkName, type NodeId, nodeIds } from '../../src/core/ids.ts';
+import { linkName, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { bothWays } from '../../nemeses/partition-shapes.ts';
 import { failoverNotes, undeclaredPort } from './failover.ts';
 

@@ -6,10 +6,10 @@
  * A frequent reason is a port between members that the system's definition does not declare, so
  * that no link covers it.
  */
-import { majorityOf } from '../../src/core/ids.ts';
+import { majorityOf } from '../../src/core/model/ids.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { fieldOf } from './marks.ts';

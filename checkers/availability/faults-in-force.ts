@@ -4,7 +4,7 @@
  * strikes one node after the other says in its evidence that it was in force during its start, too.
  * A fault that hit nothing does not count.
  */
-import { missedFaults } from '../../src/core/fault-effect.ts';
+import { missedFaults } from '../../src/core/faults/fault-effect.ts';
 import {
   type Entry,
   isNemesis,
@@ -13,7 +13,7 @@ import {
   type ProcessId,
 } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { present } from '../../src/core/present.ts';
+import { present } from '../../src/core/data/present.ts';
 import { type IdleNemesis, idleNemeses, whySkipped } from './idle-nemeses.ts';
 
 export interface FaultsInForce {

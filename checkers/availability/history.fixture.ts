@@ -1,7 +1,7 @@
 /** Builds small histories of a run, and judges their availability. */
 import type { Entry } from '../../src/core/history/entry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import { type CheckResult, describeVerdict } from '../../src/core/verdict.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { type CheckResult, describeVerdict } from '../../src/core/findings/verdict.ts';
 import { checkHistory, type RecordedEntry } from '../check-history.ts';
 import { availability } from './checker.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { checkHistory, type RecordedEntry } from '../check-history.ts';
 import { availability } from './checker.ts';
 

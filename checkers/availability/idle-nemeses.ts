@@ -6,10 +6,10 @@
  * elsewhere, out of reach of the fault, so a durability bug would pass. The links have no such
  * gap: members have no other way to each other.
  */
-import type { Miss } from '../../src/core/fault-effect.ts';
-import { fields } from '../../src/core/fields.ts';
+import type { Miss } from '../../src/core/faults/fault-effect.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 
 export interface IdleNemesis {
   readonly nemesis: string;

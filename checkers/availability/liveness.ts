@@ -1,5 +1,11 @@
 /** Combines recovery and stalls, without blaming the system for a timeout that the user chose. */
-import { type Finding, invalid, unknown, valid, type Verdict } from '../../src/core/verdict.ts';
+import {
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+  type Verdict,
+} from '../../src/core/findings/verdict.ts';
 import type { Recovery } from './recovery-phase.ts';
 import type { ShortTimeout } from './short-timeout.ts';
 import type { Stalls } from './stalls.ts';

@@ -8,7 +8,7 @@
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isRefusal } from './answers.ts';
 import { Baseline } from './baseline.ts';
 import { countErrors, mostOften } from './counts.ts';

@@ -1,6 +1,6 @@
 /** The phase after healing, and the result of judging it. */
 import type { Entry } from '../../src/core/history/entry.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 
 export interface RecoveryPhase {
   /** The mark that began it. */

@@ -11,7 +11,7 @@
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAnswer, isRefusal } from './answers.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';

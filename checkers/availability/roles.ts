@@ -1,5 +1,5 @@
 /** The roles of a run, from the mark of its load, so that a history can be judged by itself. */
-import { fields } from '../../src/core/fields.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { fieldOf } from './marks.ts';
 

@@ -8,7 +8,13 @@
  * so is the verdict.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
-import { type Finding, invalid, unknown, valid, type Verdict } from '../../src/core/verdict.ts';
+import {
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+  type Verdict,
+} from '../../src/core/findings/verdict.ts';
 import { fieldOf, numberIn } from './marks.ts';
 
 /**

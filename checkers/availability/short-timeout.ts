@@ -9,7 +9,7 @@
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import { isTimeout } from './answers.ts';
 import { kindOf } from './kinds.ts';

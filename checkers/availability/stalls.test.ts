@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { linkName, type NodeId, nodeIds } from '../../src/core/ids.ts';
+import { linkName, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { bothWays, partitionShapes } from '../../nemeses/partition-shapes.ts';
 import { connectedMajority } from './connected-majority.ts';
 import { type Event, phase } from './events.fixture.ts';

@@ -13,7 +13,7 @@ import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAnswer } from './answers.ts';
 import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { numberIn } from './marks.ts';

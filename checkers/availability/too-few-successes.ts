@@ -10,7 +10,7 @@
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import { isRefusal, isWorkloadRefusal } from './answers.ts';
 import { mostOften } from './counts.ts';
 import { isRead, kindOf } from './kinds.ts';

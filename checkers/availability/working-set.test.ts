@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import { serviceNodes, topologyOf } from '../../src/core/topology.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { serviceNodes, topologyOf } from '../../src/core/model/topology.ts';
 import { shopRoles, shopRolesWithEtcd } from '../../test/support/shop-roles.ts';
 import { type Event, phase } from './events.fixture.ts';
 import { failoverNotes } from './failover.ts';

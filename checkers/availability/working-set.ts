@@ -11,7 +11,7 @@
  *
  * The history does not say which roles a request needs, so all count, a cache or a worker too.
  */
-import { clientsHost } from '../../src/core/ids.ts';
+import { clientsHost } from '../../src/core/model/ids.ts';
 import { affectedBy, connectedMajority } from './connected-majority.ts';
 import type { Disturbance } from './disturbances.ts';
 import type { RecordedRole } from './roles.ts';

@@ -3,7 +3,7 @@
  * can explain that it has money in one read and is missing from another.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shownList } from '../claims/shown.ts';
 import type { Balances } from './balances.ts';

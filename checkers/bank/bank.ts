@@ -6,7 +6,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { usageError } from '../../src/core/errors.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import {

@@ -1,5 +1,5 @@
 /** The transfer that a wrong total points to: half of it is missing, or it was counted twice. */
-import { fields } from '../../src/core/fields.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Balances } from './balances.ts';
 

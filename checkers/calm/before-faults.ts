@@ -1,12 +1,12 @@
 /** Response times and failures of the load up to its first fault, or all of it without any. */
-import type { CalmLoad } from '../../src/core/calm.ts';
-import { fields } from '../../src/core/fields.ts';
+import type { CalmLoad } from '../../src/core/model/calm.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAnswer } from '../availability/answers.ts';
 import { mostOften } from '../availability/counts.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
 import type { RecordedEntry } from '../check-history.ts';
 import { inputOf } from '../input.fixture.ts';

@@ -2,12 +2,12 @@
  * calm: without faults, the system keeps the bounds that it states. A system that is slow, fails a
  * quarter of its operations or never comes to rest breaks no other check.
  */
-import { idleTraffic, type IdleTraffic } from '../../src/core/calm.ts';
-import { fields } from '../../src/core/fields.ts';
+import { idleTraffic, type IdleTraffic } from '../../src/core/model/calm.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import { type Finding, invalid, valid } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { type Finding, invalid, valid } from '../../src/core/findings/verdict.ts';
 import type { NamedChecker } from '../spec.ts';
 import { beforeFaults } from './before-faults.ts';
 import { firstReads } from './first-reads.ts';

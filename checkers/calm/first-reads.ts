@@ -2,13 +2,13 @@
  * The first read of each object at each node, after the nodes had their stated time to agree. Reads
  * may repair what they find, so later rounds say nothing about repair in the background.
  */
-import { type FirstReads, firstReadsDone } from '../../src/core/calm.ts';
-import { fields } from '../../src/core/fields.ts';
+import { type FirstReads, firstReadsDone } from '../../src/core/model/calm.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { pair } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
-import { shortened } from '../../src/core/visible-text.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
+import { shortened } from '../../src/core/text/visible-text.ts';
 import { compare } from '../converged/compare.ts';
 import { lastAnswers, textOf } from '../converged/last-answers.ts';
 

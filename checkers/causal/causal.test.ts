@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
-import { traceOf } from '../../src/core/trace.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import { historyFrom } from '../linearizability/histories.fixture.ts';
 import { makeChecker } from '../registry.ts';
 import { historyOfReference, judged, tapes, verdictOf } from '../claims/reference.fixture.ts';

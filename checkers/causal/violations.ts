@@ -1,5 +1,5 @@
 /** Violations of the causal order: reads of replaced versions, and causal cycles. */
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { describeAtom } from '../linearizability/models/values.ts';

@@ -1,5 +1,5 @@
 /** The writes of each register by session, and the newest of them that precedes a step. */
-import { firstWhere } from '../../src/core/sorted.ts';
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 import type { CausalOrder } from './causal-order.ts';
 

@@ -11,7 +11,7 @@ import type { History } from '../../src/core/history/entry.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
-import { unfinishedNote } from '../../src/core/unfinished-check.ts';
+import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import { splitByObject } from '../linearizability/split.ts';
 import type { NamedChecker } from '../spec.ts';
 import { BudgetEnded, meterOf } from '../meter.ts';

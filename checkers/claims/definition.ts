@@ -1,6 +1,6 @@
 /** What a claim defines, and what it returns for one object. `claim.ts` makes a checker of it. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Meter } from '../meter.ts';
 import type { Ending } from './ending.ts';
 

@@ -2,7 +2,7 @@
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { numberIn } from '../availability/marks.ts';
 
 export interface Ending {

@@ -1,6 +1,6 @@
 /** Findings of claims: what was violated, and the entries that show it. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 
 /** A violation of safety; `evidence` is ordered by importance. */
 export const violation = (

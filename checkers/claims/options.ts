@@ -3,7 +3,7 @@
  * options and wrong types are refused.
  */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 
 export type GivenOptions = Readonly<Record<string, unknown>>;

@@ -5,9 +5,9 @@
  */
 import fc from 'fast-check';
 import type { Entry, History, Key } from '../../src/core/history/entry.ts';
-import { type CheckResult, describeVerdict } from '../../src/core/verdict.ts';
+import { type CheckResult, describeVerdict } from '../../src/core/findings/verdict.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
-import { traceOf } from '../../src/core/trace.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import { historyFrom, historyOf } from '../linearizability/histories.fixture.ts';
 import { makeChecker } from '../registry.ts';
 

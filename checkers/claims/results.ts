@@ -3,7 +3,7 @@
  * unfinished object prevents `valid`.
  */
 import type { Key } from '../../src/core/history/entry.ts';
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import {
   type CheckResult,
   type Finding,
@@ -11,7 +11,7 @@ import {
   lastEntryOf,
   unknown,
   valid,
-} from '../../src/core/verdict.ts';
+} from '../../src/core/findings/verdict.ts';
 import type { Claim, Figures, Judgement } from './definition.ts';
 
 export interface JudgedObject {

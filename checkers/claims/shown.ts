@@ -1,5 +1,5 @@
 /** Formats values and lists for readable sentences. */
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 

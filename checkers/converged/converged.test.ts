@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds } from '../../src/core/ids.ts';
+import { nodeIds } from '../../src/core/model/ids.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import type { CheckResult } from '../../src/core/verdict.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import type { RecordedEntry } from '../check-history.ts';
 import { inputOf } from '../input.fixture.ts';
 import { convergedFrom } from './converged.ts';

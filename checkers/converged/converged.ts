@@ -4,12 +4,12 @@
  *
  * Nodes contradict each other if one gave the same answer before and after another gave a different
  * one: then no write in between explains the difference. A run repeats reads that its nodes do not
- * agree on, until they agree or the time limit has passed (`src/run/final-reads.ts`). Data that all
- * nodes have lost is not detected.
+ * agree on, until they agree or the time limit has passed (`src/run/phases/final-reads.ts`). Data
+ * that all nodes have lost is not detected.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import {
   type CheckResult,
@@ -18,7 +18,7 @@ import {
   unknown,
   valid,
   type Verdict,
-} from '../../src/core/verdict.ts';
+} from '../../src/core/findings/verdict.ts';
 import { isAnswer } from '../availability/answers.ts';
 import { numberIn } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { differenceOf } from './difference.ts';
 
 const long = Array.from({ length: 119 }, (_, at) => at);

@@ -1,7 +1,7 @@
 /** Each node's last answers to the final reads of a history. */
 import { type Entry, type Key, phaseProcess } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 
 /** A node's answer to its last reads of an object, all of which returned the same. */
 export interface LastAnswer {

@@ -8,8 +8,8 @@
  * values are left to the linearizability checker.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { note, violation, withStory } from '../claims/findings.ts';

@@ -7,7 +7,7 @@
  * 7 is within the bounds 4 to 13, but it is 021 in base 3: the add of 3 was applied twice.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { BoundedRead } from './bounds.ts';
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { nodeIds } from '../../src/core/ids.ts';
+import { nodeIds } from '../../src/core/model/ids.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import {
   type Conditions,
   describeConditions,
   quietConditions,
-} from '../../src/runtimes/sim/conditions.ts';
+} from '../../src/simulator/conditions.ts';
 import type { GivenOptions } from '../claims/options.ts';
 import { inputOf } from '../input.fixture.ts';
 import { detectionFrom } from './detection.ts';

@@ -6,12 +6,18 @@
  * and which may have been silent. A pause is a reason to suspect the paused node, but not for
  * suspecting others, not even for the paused node itself. Neither is a wrong clock or a slow disk.
  */
-import { sampleFindings } from '../../src/core/finding-title.ts';
+import { sampleFindings } from '../../src/core/findings/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
 import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
 import { rolesIn } from '../availability/roles.ts';
 import { aNumber, type GivenOptions, readOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';

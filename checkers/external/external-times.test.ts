@@ -1,11 +1,11 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
-import { nodeIds } from '../../src/core/ids.ts';
+import { nodeIds } from '../../src/core/model/ids.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
-import { traceOf } from '../../src/core/trace.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { historyOf } from '../linearizability/histories.fixture.ts';
 import { makeChecker } from '../registry.ts';
 

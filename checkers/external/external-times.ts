@@ -16,7 +16,7 @@
  * by more than `clockErrorMs` at once, a violation is not the store's fault.
  */
 import type { CheckInput } from '../../src/core/seams/checker.ts';
-import { unknown, type CheckResult, type Finding } from '../../src/core/verdict.ts';
+import { unknown, type CheckResult, type Finding } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';

@@ -11,7 +11,7 @@
  *
  * That is exact for transactions that write one key. For others each key is checked separately.
  */
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { Transaction } from './transactions.ts';

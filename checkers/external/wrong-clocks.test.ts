@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { serviceNodes, topologyOf } from '../../src/core/topology.ts';
+import { serviceNodes, topologyOf } from '../../src/core/model/topology.ts';
 import { shopRolesWithEtcd } from '../../test/support/shop-roles.ts';
 import { inputOf } from '../input.fixture.ts';
 import { clocksWrongTogether } from './wrong-clocks.ts';

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { sampled, scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import { seededRandom } from '../../src/core/random.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { judged } from './check.fixture.ts';
 import { type AdyaLevel, dependencyOracle } from './dependency-oracle.fixture.ts';
 import { decidedLevels } from './levels/levels.ts';

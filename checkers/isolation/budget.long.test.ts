@@ -1,7 +1,7 @@
 /** A spent budget never produces a verdict, whichever checker and stage it interrupts. */
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../src/core/random.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { check } from '../linearizability/check.fixture.ts';
 import { historyOf as entriesOf } from '../linearizability/histories.fixture.ts';
 import { makeChecker } from '../registry.ts';

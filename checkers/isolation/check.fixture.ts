@@ -1,8 +1,8 @@
 /** Runs an isolation checker on transactions in a short notation for tests. */
 import { expect } from 'vitest';
 import type { Entry, History } from '../../src/core/history/entry.ts';
-import type { IsolationCycle } from '../../src/core/isolation.ts';
-import type { CheckResult } from '../../src/core/verdict.ts';
+import type { IsolationCycle } from '../../src/core/findings/isolation.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { check } from '../linearizability/check.fixture.ts';
 import { historyOf } from '../linearizability/histories.fixture.ts';
 import { makeChecker } from '../registry.ts';

@@ -1,6 +1,10 @@
 /** Converts a cycle for the report: transactions, and the reason for each dependency. */
-import { withSays } from '../../src/core/described.ts';
-import type { DependencyName, IsolationCycle, IsolationStep } from '../../src/core/isolation.ts';
+import { withSays } from '../../src/core/model/described.ts';
+import type {
+  DependencyName,
+  IsolationCycle,
+  IsolationStep,
+} from '../../src/core/findings/isolation.ts';
 import type { Cycle } from './cycles/search.ts';
 import { inferred, kinds } from './cycles/graph.ts';
 import type { Words } from './findings.ts';

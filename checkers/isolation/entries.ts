@@ -22,7 +22,7 @@ import {
   valueOf,
 } from '../../src/core/history/lists.ts';
 import { pairEntries } from '../../src/core/history/paired-entries.ts';
-import { numberOfSmall, numbering } from '../../src/core/numbering.ts';
+import { numberOfSmall, numbering } from '../../src/core/data/numbering.ts';
 import { atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
 import { outcomes } from './transactions.ts';

@@ -1,6 +1,6 @@
 /** Collects anomalies, and describes transactions in words. */
-import { withSays } from '../../src/core/described.ts';
-import type { IsolationTransaction } from '../../src/core/isolation.ts';
+import { withSays } from '../../src/core/model/described.ts';
+import type { IsolationTransaction } from '../../src/core/findings/isolation.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
 import type { Kind } from './read-transactions.ts';
 import type { SimpleAnomalyName } from './levels/anomalies.ts';

@@ -5,7 +5,7 @@
  * A prefix shares that read's position, and only new elements are looked up.
  */
 import { itemOfList, type Lists, sizeOfList } from '../../src/core/history/lists.ts';
-import { larger } from '../../src/core/larger.ts';
+import { larger } from '../../src/core/data/larger.ts';
 import { itemOf, type Items } from './items.ts';
 
 export interface ReadItems {

@@ -4,7 +4,7 @@
  * one large table would not; and unlike a `Map` for each key, they cost the garbage collector
  * nothing.
  */
-import { larger } from '../../src/core/larger.ts';
+import { larger } from '../../src/core/data/larger.ts';
 
 export interface IntegerMaps {
   count: number;

@@ -5,8 +5,8 @@
  */
 import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
-import { larger } from '../../src/core/larger.ts';
-import { numberOf, numbering, type Numbering } from '../../src/core/numbering.ts';
+import { larger } from '../../src/core/data/larger.ts';
+import { numberOf, numbering, type Numbering } from '../../src/core/data/numbering.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
 import { addMap, getOrSet, type IntegerMaps, integerMaps } from './integer-maps.ts';

@@ -1,7 +1,7 @@
 /** The steps that all isolation checkers share, from entries to a verdict, within a budget. */
 import type { History, HistoryHeader } from '../../src/core/history/entry.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
-import { type CheckResult, unknown } from '../../src/core/verdict.ts';
+import { type CheckResult, unknown } from '../../src/core/findings/verdict.ts';
 import type { Explain } from './cycle-finding.ts';
 import type { Components } from './cycles/components.ts';
 import { edgeList, type EdgeList, type Graph } from './cycles/graph.ts';

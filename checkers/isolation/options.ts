@@ -1,6 +1,6 @@
 /** Reads the isolation level from a checker's options. */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import { decidedLevels, levelNamed, levels } from './levels/levels.ts';
 
 export const defaultLevel = 'strict-serializable';

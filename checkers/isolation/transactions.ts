@@ -12,7 +12,7 @@
  * A read without an answer, as in a transaction with an unknown outcome, is `silent`. A read of a
  * register has one item, or none where it found nothing. A transaction takes a few hundred bytes.
  */
-import { firstWhere } from '../../src/core/sorted.ts';
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { indexAt } from '../../src/core/history/entry-columns.ts';
 import type { ProcessId } from '../../src/core/history/entry.ts';

@@ -1,5 +1,5 @@
 /** Converts the detected anomalies to a verdict, findings and a summary. */
-import { unfinishedNote } from '../../src/core/unfinished-check.ts';
+import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import {
   type CheckResult,
   type Finding,
@@ -7,7 +7,7 @@ import {
   unknown,
   valid,
   type Verdict,
-} from '../../src/core/verdict.ts';
+} from '../../src/core/findings/verdict.ts';
 import { cycleOf, type Explain } from './cycle-finding.ts';
 import type { Cycle } from './cycles/search.ts';
 import type { SimpleAnomalies, Words } from './findings.ts';

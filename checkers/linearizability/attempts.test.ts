@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { traceOf } from '../../src/core/trace.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import { linearizable } from './checker.ts';
 import { historyFrom, operationsOf } from './histories.fixture.ts';
 import type { Engine } from './engine.ts';

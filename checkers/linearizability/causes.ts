@@ -4,7 +4,7 @@
  */
 import { DspError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Model } from './model.ts';
 import { isMultiRegister, type MultiRegisterCall } from './models/multi-register.ts';
 import { isQueue, type QueueCall } from './models/queue.ts';

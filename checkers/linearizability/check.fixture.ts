@@ -1,5 +1,5 @@
 /** Runs only the linearizability checker on a history. */
-import type { LinearizabilityCounterexample } from '../../src/core/counterexample.ts';
+import type { LinearizabilityCounterexample } from '../../src/core/findings/counterexample.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import {
   type Budget,
@@ -7,8 +7,8 @@ import {
   defaultBudget,
   type PartialResultListener,
 } from '../../src/core/seams/checker.ts';
-import { traceOf } from '../../src/core/trace.ts';
-import { type CheckResult, describeVerdict } from '../../src/core/verdict.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
+import { type CheckResult, describeVerdict } from '../../src/core/findings/verdict.ts';
 
 export const check = async (
   checker: Checker,

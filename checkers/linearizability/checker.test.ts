@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DspError } from '../../src/core/errors.ts';
 import { type Checker, defaultBudget } from '../../src/core/seams/checker.ts';
-import type { CheckResult } from '../../src/core/verdict.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { linearizable } from './checker.ts';
 import { check, counterexampleOf, verdictOf } from './check.fixture.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';

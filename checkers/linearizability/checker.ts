@@ -9,10 +9,10 @@
  */
 import { usageError } from '../../src/core/errors.ts';
 import { entryCount, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import type { Budget, PartialResultListener } from '../../src/core/seams/checker.ts';
-import { unfinishedNote } from '../../src/core/unfinished-check.ts';
-import type { CheckResult } from '../../src/core/verdict.ts';
+import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { BudgetEnded } from '../meter.ts';
 import type { NamedChecker } from '../spec.ts';
 import { type EngineName, engines } from './engines.ts';

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type {
   LinearizabilityCounterexample,
   PartialLinearization,
-} from '../../src/core/counterexample.ts';
+} from '../../src/core/findings/counterexample.ts';
 import { scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';

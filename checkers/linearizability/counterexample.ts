@@ -2,9 +2,9 @@
 import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
-} from '../../src/core/counterexample.ts';
+} from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
 import type { Engine, Limits } from './engine.ts';
 import type { Model } from './model.ts';

@@ -1,7 +1,7 @@
 /** The findings of the first few violations, each with its smallest counterexample. */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
 import { withCause } from './causes.ts';
 import {

@@ -5,7 +5,7 @@
  * last operation began, none of them could have written the value again, and one of them wrote or
  * saw another value after it.
  */
-import type { CounterexampleOperation } from '../../src/core/counterexample.ts';
+import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import { hasTime } from '../../src/core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';

@@ -1,6 +1,6 @@
 /** Creates the linearizability checker from options that are plain data. */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import {
   anAtom,
   type GivenOptions,

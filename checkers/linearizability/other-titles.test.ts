@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { titleOf } from '../../src/core/finding-title.ts';
+import { titleOf } from '../../src/core/findings/finding-title.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import { scaled } from '../../test/support/size.ts';
 import { anomaliesIn, proofOf } from './anomalies.ts';

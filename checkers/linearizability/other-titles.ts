@@ -5,9 +5,9 @@
  * One pass finds the kinds that have a name (anomalies.ts). Then the results of those operations
  * are ignored, which is sound (relax.ts), and a search finds what is left.
  */
-import type { LinearizabilityCounterexample } from '../../src/core/counterexample.ts';
-import { titleOf, unclassified } from '../../src/core/finding-title.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { LinearizabilityCounterexample } from '../../src/core/findings/counterexample.ts';
+import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { anomaliesIn, proofOf } from './anomalies.ts';
 import type { Decided } from './decide.ts';
 import type { Engine, Limits } from './engine.ts';

@@ -10,7 +10,7 @@
  * operations.
  */
 import { inspect } from 'node:util';
-import { type Described, descriptionOf } from '../../src/core/described.ts';
+import { type Described, descriptionOf } from '../../src/core/model/described.ts';
 import { usageError } from '../../src/core/errors.ts';
 import { type Effect, illegal, type Model } from './model.ts';
 import { outcomeSuffix } from './models/values.ts';

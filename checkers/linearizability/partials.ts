@@ -6,7 +6,10 @@
  * The reference engine finds them, regardless of which engine found the violation, because it tries
  * all orders. None of them may be complete.
  */
-import type { PartialLinearization, StuckOperation } from '../../src/core/counterexample.ts';
+import type {
+  PartialLinearization,
+  StuckOperation,
+} from '../../src/core/findings/counterexample.ts';
 import type { Limits } from './engine.ts';
 import { illegal } from './model.ts';
 import type { Problem } from './problem.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { describePublicHistories, publicHistory } from '../../test/support/public-histories.ts';
-import { parseHistory, readHistoryFile } from '../../src/formats/read-history.ts';
-import type { FormatName } from '../../src/formats/registry.ts';
+import { parseHistory, readHistoryFile } from '../../src/store/formats/read-history.ts';
+import type { FormatName } from '../../src/store/formats/registry.ts';
 import { linearizable } from './checker.ts';
 import { check, counterexampleOf, verdictOf } from './check.fixture.ts';
 

@@ -1,6 +1,12 @@
 /** The results of the linearizability checker. */
-import { grouped } from '../../src/core/numbers.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
 import type { Part } from './parts.ts';
 import type { Undecided } from './search.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory, type RecordedEntry } from '../check-history.ts';
 import { makeChecker } from '../registry.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 
 /** `1 acquire ok 7` is an entry of process 1; entries are a millisecond apart. */

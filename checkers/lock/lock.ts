@@ -19,15 +19,15 @@
  * pause or with a wrong clock: no harm is done. With `mayOverlap`, only tokens and writes count.
  */
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
-import type { Period } from '../../src/core/period.ts';
+import type { Period } from '../../src/core/findings/period.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { aNumber, oneOf, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
-import { offsetText } from '../../src/core/duration.ts';
+import { offsetText } from '../../src/core/text/duration.ts';
 
 /**
  * `leaseMs`: how long a client may rely on the lock, from its request [unlimited].

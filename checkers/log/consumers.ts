@@ -1,5 +1,5 @@
 /** What a history shows of each consumer's position in the logs. */
-import { fields } from '../../src/core/fields.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import type { ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 

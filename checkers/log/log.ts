@@ -6,7 +6,7 @@
  * polled an earlier and a later one, and no lost answer of another consumer can have had it. It is
  * also lost if the final reads reached the end of the log without it.
  */
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';

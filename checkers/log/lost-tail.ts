@@ -8,7 +8,7 @@
  * it was not the end.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { Meter } from '../meter.ts';

@@ -3,7 +3,7 @@
  * read alone, from poll to poll.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { LogOfKey, Poll } from './records.ts';

@@ -2,9 +2,9 @@
  * Records that a consumer skipped: it polled an earlier and a later one. Those that were never
  * polled at all are lost.
  */
-import { firstWhere } from '../../src/core/sorted.ts';
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { shown } from '../claims/shown.ts';

@@ -1,7 +1,7 @@
 /** One record per offset, one offset per record, and only records that were sent. */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { LogOfKey, Poll, PolledRecord, Send } from './records.ts';

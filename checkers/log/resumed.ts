@@ -3,9 +3,9 @@
  * offset that lies beyond a record which no poll has reached was never committed, and the consumer
  * skips that record. One more than the committed offset skips nothing, and is allowed.
  */
-import { fields } from '../../src/core/fields.ts';
+import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { Meter } from '../meter.ts';

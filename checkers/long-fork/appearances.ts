@@ -4,7 +4,7 @@
  */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';

@@ -16,7 +16,7 @@
 import { addTo } from '../claims/groups.ts';
 import type { Key, ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { unreadable } from '../claims/values.ts';
 import { atom, type Atom, describeAtom } from '../linearizability/models/values.ts';

@@ -2,7 +2,7 @@
  * Violations within a single scan's answer: whether it is sorted, and within the requested bounds.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { counted } from '../claims/shown.ts';

@@ -5,7 +5,7 @@
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { eachOperation, type Operation } from '../../src/core/history/operation.ts';
-import { within } from '../../src/core/sorted.ts';
+import { within } from '../../src/core/data/sorted.ts';
 import { rangeOf, rowsOf, rowWritten } from './answers.ts';
 
 export type Step = readonly ['r' | 'w', row: string, value: unknown];

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { signatureOf } from '../../src/core/finding-title.ts';
+import { signatureOf } from '../../src/core/findings/finding-title.ts';
 import { pair } from '../../src/core/history/operation.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { scaled } from '../../test/support/size.ts';
 import { checkHistory, type RecordedEntry } from '../check-history.ts';
 import { makeChecker } from '../registry.ts';

@@ -13,7 +13,7 @@
  *
  * Deletions are not supported: a row that was written stays.
  */
-import type { CheckResult } from '../../src/core/verdict.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
 import { levelFrom, levelOf } from '../isolation/options.ts';
 import { rwRegisterFrom } from '../isolation/rw-register/checker.ts';

@@ -4,11 +4,11 @@
  * isolation anomaly that they also cause.
  */
 import { addTo } from '../claims/groups.ts';
-import { sampleFindings } from '../../src/core/finding-title.ts';
+import { sampleFindings } from '../../src/core/findings/finding-title.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Budget, CheckInput } from '../../src/core/seams/checker.ts';
-import { unfinishedNote } from '../../src/core/unfinished-check.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { linearizable } from '../linearizability/checker.ts';
 import type { Step } from './as-transactions.ts';
 

@@ -19,7 +19,7 @@ import { BudgetEnded, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { registerFunctions, registersOf, type Step } from '../registers/registers.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { saturatedOrderOf } from './saturation.ts';
 import { searchOrder } from './search.ts';
 import { isWitness } from './witness.ts';

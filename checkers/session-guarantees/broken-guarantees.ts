@@ -2,7 +2,7 @@
  * Finds violated guarantees: each one that is violated alone, or, if each alone holds, the smallest
  * sets that are violated together.
  */
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { circleIn } from '../claims/circles.ts';

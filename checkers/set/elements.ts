@@ -7,7 +7,7 @@ import { listAnswered } from '../claims/values.ts';
 import { violation } from '../claims/findings.ts';
 import { counted, shownList } from '../claims/shown.ts';
 import { atom, type Atom, describeAtom } from '../linearizability/models/values.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 
 export interface Element {
   readonly element: Atom;

@@ -4,7 +4,7 @@ import { nsPerMs } from '../../src/core/time.ts';
 import type { Meter } from '../meter.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import type { Element, Elements, SetRead } from './elements.ts';
-import { firstWhere } from '../../src/core/sorted.ts';
+import { firstWhere } from '../../src/core/data/sorted.ts';
 
 export interface Fate {
   readonly element: Atom;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import { parseHistory } from '../../src/formats/read-history.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { parseHistory } from '../../src/store/formats/read-history.ts';
 import { historyOf, type RecordedEntry } from '../check-history.ts';
 import { judged, verdictOf } from '../claims/reference.fixture.ts';
 

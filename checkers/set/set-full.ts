@@ -9,8 +9,8 @@
  * node's final read is not stable, whatever other reads have (`final-round.ts`).
  */
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
-import { grouped } from '../../src/core/numbers.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Ending } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';

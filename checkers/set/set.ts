@@ -6,7 +6,7 @@
  * elements over time.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Ending } from '../claims/ending.ts';
 import type { Meter } from '../meter.ts';

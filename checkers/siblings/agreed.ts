@@ -1,6 +1,6 @@
 /** The final answers on which all nodes agree, by key. */
 import { isClient, type Key } from '../../src/core/history/entry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { compare } from '../converged/compare.ts';
 import { finalReadsIn, lastAnswers } from '../converged/last-answers.ts';

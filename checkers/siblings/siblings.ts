@@ -14,7 +14,7 @@
  * replaced too. A deletion leaves no evidence of whether it happened.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';

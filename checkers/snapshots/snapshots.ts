@@ -10,7 +10,7 @@
  * Whether the current state is new enough is not checked: that is a matter of linearizability.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';

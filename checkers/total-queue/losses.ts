@@ -5,7 +5,7 @@
  * operation of unknown outcome that had started by then: one by each dequeue, any number by a
  * drain. The elements beyond what these can have removed are lost.
  */
-import { firstWhere } from '../../src/core/sorted.ts';
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { type QueueElement, sightingsOfEmpty } from './elements.ts';
 

@@ -6,9 +6,9 @@
  * by a dequeue that found nothing; until then it may still be in the queue. Nor is it lost if a
  * dequeue of unknown outcome may have removed it by then.
  */
-import { grouped } from '../../src/core/numbers.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { note, violation } from '../claims/findings.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { describeVerdict } from '../../src/core/verdict.ts';
+import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import { checkHistory, type RecordedEntry } from '../check-history.ts';
 import { watchDelivery } from './delivery.ts';
 

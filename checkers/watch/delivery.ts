@@ -9,7 +9,7 @@
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess, type ProcessId } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { numberIn } from '../availability/marks.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';

@@ -2,7 +2,7 @@
  * Checks one stretch of a watch: its events are in order, without duplicates, with each revision in
  * one answer, and with none missing in between.
  */
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import type { KnownEvents } from './events.ts';

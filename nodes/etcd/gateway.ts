@@ -7,7 +7,7 @@
  * made it or on the way back. `no leader` and bad requests are treated the same, because exceptions
  * for them would gain little.
  */
-import { SessionError, type SessionErrorCode } from '../../src/core/error-registry.ts';
+import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
 import type { HttpAnswer, HttpConnection } from '../sdk/host/http-connection.ts';
 
 /**

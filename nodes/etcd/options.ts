@@ -4,7 +4,7 @@
  * the host suspends for half a second is not suspected.
  */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import { wholeNumberOptions } from '../kit/options.ts';
 
 const numbers = wholeNumberOptions({

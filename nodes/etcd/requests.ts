@@ -6,7 +6,7 @@
  * compared by its creation revision being 0, because comparing the value of a missing key is always
  * false.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import { isFields, type Fields } from './gateway.ts';
 

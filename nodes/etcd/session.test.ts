@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { describe, expect, test } from 'vitest';
-import { classify } from '../../src/core/error-registry.ts';
+import { classify } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import { fakeGateway, type FakeGateway, type Reply } from './gateway.fixture.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';

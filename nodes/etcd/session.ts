@@ -5,7 +5,7 @@
  * A link accepts connections even if there is no node behind it. So the session first asks the node
  * for its version, which changes nothing, and sends other requests only after the answer.
  */
-import { asRead, SessionError } from '../../src/core/error-registry.ts';
+import { asRead, SessionError } from '../../src/core/model/error-registry.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import type { Address } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';

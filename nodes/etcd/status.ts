@@ -1,5 +1,5 @@
 /** The status of an etcd node: its term, and the leader that it follows, by the member's name. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Address, NodeStatus } from '../../src/core/seams/system.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, isFields } from './gateway.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { ServerNode, RoleNode } from '../../src/core/seams/role.ts';
 import { roleIn } from '../../test/support/sole-role.ts';
 import { fakeGateway, type Reply } from './gateway.fixture.ts';

@@ -4,7 +4,7 @@
  */
 import type { ServerNode, Role } from '../../src/core/seams/role.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { soleRole } from '../../src/core/topology.ts';
+import { soleRole } from '../../src/core/model/topology.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import { gossipNode } from './node.ts';
 import { openSession, type GossipSession } from './session.ts';
 

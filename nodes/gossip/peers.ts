@@ -1,7 +1,7 @@
 /**
  * A node's connections to all others. Its messages are useless when late, so nothing is buffered.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { channelLimits } from '../kit/channel-limits.ts';
 import type { GossipMessage } from '../patterns/gossip-dissemination/gossip-dissemination.ts';
 import type { ProbeMessage } from '../patterns/gossip-dissemination/probing.ts';

@@ -1,5 +1,5 @@
 /** A client's session with a gossiping node. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { LeaveCall, Session, Value } from '../../src/core/seams/system.ts';
 import type { ConvergenceCalls } from '../../workloads/convergence.ts';
 import type { DetectionCalls } from '../../workloads/detection.ts';

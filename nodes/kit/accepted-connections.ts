@@ -1,5 +1,5 @@
 /** Connections to a node: from other members, from clients, and others that its system accepts. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ChannelReceiver } from '../patterns/single-socket-channel/receiver.ts';
 import type { ListenHandlers } from './listen.ts';
 import { openConnections, type OpenConnections } from './open-connections.ts';

@@ -1,5 +1,5 @@
 /** Asks a node for its status, as the controller does. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import { statusFrame, type StatusAnswer } from '../sdk/wire.ts';
 import type { ClientEnv } from './node-connection.ts';

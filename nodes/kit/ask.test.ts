@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulatedNode } from '../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import { ask } from './ask.ts';
 

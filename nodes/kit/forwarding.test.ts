@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeId } from '../../src/core/ids.ts';
-import { simulatedNode } from '../../src/runtimes/sim/simulated-node.fixture.ts';
+import { nodeId } from '../../src/core/model/ids.ts';
+import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { requestBatch } from '../patterns/request-batch/request-batch.ts';
 import { requestPipeline } from '../patterns/request-pipeline/request-pipeline.ts';
 import { forwarder, serveForwarded, type Forward, type Forwarder } from './forwarding.ts';

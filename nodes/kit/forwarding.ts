@@ -9,7 +9,7 @@
  *   the quorum is back, and the put is answered: the get would return the put's reply.
  * So an answer includes the incarnation that sent the batch.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type {
   ItemResult,
   MakeRequestBatch,

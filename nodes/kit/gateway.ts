@@ -10,8 +10,8 @@
  * Request 7 may still take effect, because A's entry may be committed. So the client gets a
  * definite failure only when every attempt was refused.
  */
-import type { SessionErrorCode } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { SessionErrorCode } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import {
   correlationId,
   type RequestId,

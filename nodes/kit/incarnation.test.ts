@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nextIncarnation } from './incarnation.ts';
-import { simulatedNode } from '../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 
 test('every start on a disk has a number of its own, power failures between them or not', async () => {
   const node = simulatedNode();

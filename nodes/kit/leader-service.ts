@@ -3,7 +3,7 @@
  * answered from the state once the leadership is confirmed, a change once a quorum holds it and it
  * is applied.
  */
-import type { SessionErrorCode } from '../../src/core/error-registry.ts';
+import type { SessionErrorCode } from '../../src/core/model/error-registry.ts';
 import type { Replica } from '../patterns/leader-and-followers/leader-and-followers.ts';
 import {
   correlationId,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import { NodeConnection } from './node-connection.ts';
 import type { Env } from '../sdk/env.ts';
 import { listen } from './listen.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import type { Frame } from '../sdk/network.ts';
 
 const [n1] = nodeIds(1) as [NodeId];

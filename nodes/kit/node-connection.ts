@@ -5,7 +5,7 @@
  * It is independent of the system and the transport, and never retries. Each request ends exactly
  * once: with its answer, or with a SessionError whose code says whether it may have taken effect.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Cancel, MonotonicTimeMs } from '../../src/core/time.ts';
 import type { Connection, DialEvents, Frame } from '../sdk/network.ts';
 import type { Welcome } from '../sdk/wire.ts';

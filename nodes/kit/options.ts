@@ -1,6 +1,6 @@
 /** Whole-number options of a system: one table defines their help, defaults and checks. */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 
 export interface WholeNumber {
   readonly default: number;

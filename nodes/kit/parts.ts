@@ -3,7 +3,7 @@
  * correct part and its bugs have the same type, so a node program does not know which one it got.
  */
 import { usageError } from '../../src/core/errors.ts';
-import { nearestHint } from '../../src/core/nearest.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 import type { PlantedBug, PlantedBugs } from '../../src/core/seams/pattern.ts';
 import type { BugInfo } from '../../src/core/seams/system.ts';
 import type { PatternName } from '../patterns/registry.ts';

@@ -4,7 +4,7 @@
  * A client numbers its requests. A request keeps its client's name and its number when it is
  * forwarded to another node, so that it can be recognised there (see the idempotent receiver).
  */
-import type { SessionErrorCode } from '../../src/core/error-registry.ts';
+import type { SessionErrorCode } from '../../src/core/model/error-registry.ts';
 import type { RequestId } from '../patterns/idempotent-receiver/idempotent-receiver.ts';
 
 /** A client's call, by name, with its arguments as further fields. */

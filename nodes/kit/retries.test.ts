@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { SessionError, type SessionErrorCode } from '../../src/core/error-registry.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import type { ClientEnv } from './node-connection.ts';
 import { nodesAfter, withRetries } from './retries.ts';
 

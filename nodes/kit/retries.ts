@@ -9,7 +9,7 @@
  * the request only if it is the first outcome; after an attempt without an answer, only an answer
  * does.
  */
-import { isDefiniteError } from '../../src/core/error-registry.ts';
+import { isDefiniteError } from '../../src/core/model/error-registry.ts';
 import type { ClientEnv } from './node-connection.ts';
 
 export interface Retries {

@@ -8,7 +8,7 @@ import {
   isSessionErrorCode,
   SessionError,
   type SessionErrorCode,
-} from '../../src/core/error-registry.ts';
+} from '../../src/core/model/error-registry.ts';
 import { NodeConnection, type ResponseFrame, type ClientEnv } from './node-connection.ts';
 import type { Call, RequestFrame } from './requests.ts';
 import { neverRetried, withRetries, type Retries } from './retries.ts';

@@ -5,7 +5,7 @@
  * A node is also its own peer: messages to itself are delivered in the same way. A message may get
  * lost, and none is delivered before an earlier one from the same node.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import {
   channelReceiver,

@@ -2,7 +2,7 @@
  * Asks other nodes for their hosts' clocks. Each question uses a separate connection, because nodes
  * of the core accept no other messages from data nodes.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Connection } from '../sdk/network.ts';
 import type { ClockAnswer, ClockQuestion } from '../sdk/wire.ts';

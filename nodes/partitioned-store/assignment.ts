@@ -2,7 +2,7 @@
  * A data node's part in the assignment: it follows the core's map, plans its own share, and moves
  * partitions.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Env } from '../sdk/env.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SessionError } from '../../src/core/error-registry.ts';
+import type { SessionError } from '../../src/core/model/error-registry.ts';
 import { askStatus } from '../kit/ask-status.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import { partitionCluster, writes } from './partition-cluster.fixture.ts';

@@ -4,7 +4,7 @@
  *
  * Requests are not retried here: the map of partitions shows whether one took effect.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ClientEnv } from '../kit/node-connection.ts';
 import { openRequestSession, type RequestSession } from '../kit/session.ts';
 import { valuesOf, type Reassignment } from '../patterns/fixed-partitions/assigned.ts';

@@ -1,5 +1,5 @@
 /** The lease that a data node must hold to change the assignment. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import { leaseHolder, type GrantedLease } from '../patterns/lease/lease-holder.ts';
 import { logIndex } from '../patterns/write-ahead-log/entry.ts';
 import type { Env } from '../sdk/env.ts';

@@ -1,6 +1,6 @@
 /** Keeps a data node's map of partitions up to date: it reads all of it once, and then watches. */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Reconnection } from '../patterns/consistent-core/consistent-core.ts';
 import { readAssigned, type Assigned } from '../patterns/fixed-partitions/assigned.ts';
 import { watchClient, type WatchClient } from '../patterns/state-watch/watch-client.ts';

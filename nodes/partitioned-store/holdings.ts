@@ -5,7 +5,7 @@
  * Its values follow from that. A partition's versions become the node's own when the map assigns it
  * to this node, and are discarded when the map assigns it to another.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
 import {
   partitionAt,

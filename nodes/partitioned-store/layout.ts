@@ -1,5 +1,5 @@
 /** Decides which nodes are the core, and which hold the data. */
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 
 /** Three, so that one may fail. */
 export const coreNodes = nodeIds(3);

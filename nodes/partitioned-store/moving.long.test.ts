@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
-import type { Traced } from '../../src/core/trace.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import type { Traced } from '../../src/core/model/trace.ts';
 import { coreNodes } from './layout.ts';
 import { partitionCluster } from './partition-cluster.fixture.ts';
 

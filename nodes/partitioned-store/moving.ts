@@ -2,7 +2,7 @@
  * Moves partitions between data nodes: the sender's and the receiver's side. The protocol and the
  * order of its steps are described in `patterns/fixed-partitions`.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';

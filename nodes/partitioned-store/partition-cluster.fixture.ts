@@ -1,7 +1,7 @@
 /** A cluster of partitioned-store nodes under virtual time, for tests. */
 import { crc32 } from 'node:zlib';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import type { Step } from '../../workloads/transactions.ts';
 import { dataNodesOf, isCoreNode } from './layout.ts';
 import { partitionedStoreNode } from './node.ts';

@@ -2,8 +2,8 @@
  * The owner of each key according to this node's map, and whether this node accepts work on its own
  * keys.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
 import type { GivingState } from '../patterns/fixed-partitions/fixed-partitions.ts';
 import type { PartitionMap } from '../patterns/fixed-partitions/partition-map.ts';

@@ -6,7 +6,7 @@
  * the same time, as they may although one lease exists, no harm is done: each change is a
  * compare-and-set of a state that the node has seen.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Reassignment } from '../patterns/fixed-partitions/assigned.ts';
 import { holders, movesToJoin, movesToLeave } from '../patterns/fixed-partitions/planning.ts';
 import type { GrantedLease } from '../patterns/lease/lease-holder.ts';

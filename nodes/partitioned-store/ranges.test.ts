@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import type { Traced } from '../../src/core/trace.ts';
+import type { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import type { Traced } from '../../src/core/model/trace.ts';
 import { partitionCluster, writes } from './partition-cluster.fixture.ts';
 
 type Cluster = Awaited<ReturnType<typeof partitionCluster>>;

@@ -5,8 +5,8 @@
  * committed elsewhere. Later transactions commit after the time that is read, because the owner's
  * clock has passed it by then.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';

@@ -7,8 +7,8 @@
  * latest of these times. Later writes have later times, because the owners' clocks have passed it
  * by then.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';

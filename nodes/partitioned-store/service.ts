@@ -1,6 +1,6 @@
 /** Serves a node's clients: finds the owners of their keys, and sends them the requests. */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Serve } from '../kit/request-server.ts';
 import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';
 import type { HybridClock, ReceiveClientTime } from '../patterns/hybrid-clock/hybrid-clock.ts';

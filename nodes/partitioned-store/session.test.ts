@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import { partitionCluster } from './partition-cluster.fixture.ts';
 import { openClusterSession } from './session.ts';
 

@@ -1,6 +1,6 @@
 /** A client's session with one node of the store. */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { LeaveCall, Value } from '../../src/core/seams/system.ts';
 import type { CausalCalls } from '../../workloads/causal.ts';
 import type { ExternalCalls } from '../../workloads/external.ts';

@@ -2,7 +2,7 @@
  * The clock that gives transactions their timestamps: a hybrid clock, or, with `clock=bounded`, one
  * whose timestamps also follow real time, so that transactions have to wait.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';
 import { tracedWaits } from '../patterns/clock-bound-wait/traced-waits.ts';
 import { rateErrorMax } from '../patterns/clock-bound-wait/uncertain-clock.ts';

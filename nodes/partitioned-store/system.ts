@@ -2,7 +2,7 @@
  * The system `partitioned-store`: keys partitioned among nodes, and transactions across all of
  * them.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { NodeStatus, System } from '../../src/core/seams/system.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import type { PatternName } from '../patterns/registry.ts';

@@ -1,7 +1,7 @@
 /**
  * A node's roles in transactions: coordinator for its clients, participant for the keys it owns.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import { makeLocks, type Locks } from '../patterns/two-phase-commit/locks.ts';

@@ -2,7 +2,7 @@
  * Repeats requests that an owner refused because it does not have the keys, or no longer has them.
  * The owner has done nothing, so the next attempt is a new one with the updated map.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Env } from '../sdk/env.ts';
 import type { OwnerOf, Partitions } from './partitions.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { only } from '../../src/core/seams/clue.ts';
-import type { Traced } from '../../src/core/trace.ts';
+import type { Traced } from '../../src/core/model/trace.ts';
 import { clueFinders, eventLabels } from './registry.ts';
 
 /** `n1 entry-appended 9 1`: the fields in the order of their label, one event a second. */

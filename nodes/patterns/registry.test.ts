@@ -4,7 +4,7 @@ import type { Nemesis } from '../../src/core/seams/nemesis.ts';
 import type { Pattern } from '../../src/core/seams/pattern.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
-import { fitOf } from '../../src/run/session-calls.ts';
+import { fitOf } from '../../src/run/clients/session-calls.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { systems } from '../systems.ts';
 import { patterns } from './registry.ts';

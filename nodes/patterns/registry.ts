@@ -6,7 +6,7 @@
 import type { ClueFinder } from '../../src/core/seams/clue.ts';
 import type { Invariant } from '../../src/core/seams/invariant.ts';
 import type { Pattern } from '../../src/core/seams/pattern.ts';
-import { nodeEvents, type EventLabel, type TraceEventName } from '../../src/core/trace.ts';
+import { nodeEvents, type EventLabel, type TraceEventName } from '../../src/core/model/trace.ts';
 import { clockBoundWaitPattern } from './clock-bound-wait/pattern.ts';
 import { consistentCorePattern } from './consistent-core/pattern.ts';
 import { fixedPartitionsPattern } from './fixed-partitions/pattern.ts';

@@ -1,5 +1,5 @@
 /** Hand-written traces for tests of invariants: an event's time is its position in the list. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { TrueTimeNs } from '../../src/core/time.ts';
 import {
   type Trace,
@@ -7,7 +7,7 @@ import {
   type TraceEventName,
   type TraceEvents,
   traceOf,
-} from '../../src/core/trace.ts';
+} from '../../src/core/model/trace.ts';
 
 /** An event without its time and number. */
 export type Untimed = Omit<Traced, 'timeNs' | 'number'>;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { askStatus } from '../kit/ask-status.ts';
 import { LogCluster } from '../replicated-log/log-cluster.fixture.ts';
 import { paxosNode } from './node.ts';

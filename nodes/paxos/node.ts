@@ -4,7 +4,7 @@
  * A client's request enters at the gateway and goes to the leader, which may be another node. The
  * leader proposes changes for slots of the log, and answers reads from its state.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
 import { receiverLimits } from '../kit/channel-limits.ts';
 import { longestTimeoutMs } from '../kit/election-timeout.ts';

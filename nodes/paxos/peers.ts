@@ -1,7 +1,7 @@
 /**
  * A node's connection to each other member: a channel, and the requests that are forwarded over it.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { channelLimits } from '../kit/channel-limits.ts';
 import { forwarder, type Forwarder, type ForwardingMessage } from '../kit/forwarding.ts';
 import type { PaxosMessage } from '../patterns/paxos/messages.ts';

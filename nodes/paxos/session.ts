@@ -1,5 +1,5 @@
 /** A client's session with one node of the registers. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import type { ClientEnv } from '../kit/node-connection.ts';
 import { openRequestSession } from '../kit/session.ts';

@@ -9,7 +9,7 @@
  * next pass.
  */
 import { crc32 } from 'node:zlib';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Comparison } from './messages.ts';
 import type { Replica } from './replica.ts';

@@ -4,7 +4,7 @@
  *   client ── service ── quorum's phases ── replicas ─┬─ this node's own replica ── log on disk
  *                                                     └─ channels to the other members
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
 import { channelLimits, receiverLimits } from '../kit/channel-limits.ts';
 import { giveUp } from '../kit/give-up.ts';

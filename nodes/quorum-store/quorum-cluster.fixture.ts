@@ -1,7 +1,7 @@
 /** A cluster of quorum-store nodes under virtual time, for tests. */
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import type { SessionError } from '../../src/core/error-registry.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
+import type { SessionError } from '../../src/core/model/error-registry.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import { quorumStoreNode } from './node.ts';
 import { openSession, type QuorumStoreSession } from './session.ts';
 

@@ -10,8 +10,8 @@
  *   the first phase of a write only reads from replicas: nothing has changed, and nothing will;
  *   the second has sent the new value: a replica may have it, and a later read may spread it.
  */
-import { SessionError, type SessionErrorCode } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import type { Replicas } from '../patterns/leaderless-quorum/leaderless-quorum.ts';

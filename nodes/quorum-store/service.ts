@@ -1,6 +1,6 @@
 /** Serves a node's clients: reads and writes of registers and sets, through quorums. */
-import { SessionError } from '../../src/core/error-registry.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Serve } from '../kit/request-server.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import { quorumWrite, type Replicas } from '../patterns/leaderless-quorum/leaderless-quorum.ts';

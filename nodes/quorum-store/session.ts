@@ -1,5 +1,5 @@
 /** A client's session with one node of the store. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { CausalCalls } from '../../workloads/causal.ts';
 import type { RegisterCalls } from '../../workloads/register-calls.ts';
 import type { SetCalls } from '../../workloads/set.ts';

@@ -6,7 +6,7 @@
  * A write changes this node's own replica first, because dots must be unique: the next one is
  * counted from the newest state that the node has.
  */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { QuorumOptions } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { Siblings } from '../patterns/version-vector/version-vector.ts';
 import type { Replica } from './replica.ts';

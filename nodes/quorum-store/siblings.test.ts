@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { readOptions } from './options.ts';
 import { codeOf, quorumCluster } from './quorum-cluster.fixture.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { versionVectors } from '../patterns/version-vector/version-vector.ts';
 import { growingSets, lastWrites, nameOf, versionsWith, type Versions } from './versions.ts';
 

@@ -4,7 +4,7 @@
  * A replica has one state of each key. Two states of one key can always be merged, in any order and
  * any number of times, with the same result: late or duplicate messages are harmless.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import type { Merging } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { VersionVector, VersionVectors } from '../patterns/version-vector/version-vector.ts';

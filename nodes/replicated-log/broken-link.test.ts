@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
-import { traceOf } from '../../src/core/trace.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import { followedLeadersStay } from '../patterns/leader-and-followers/invariants.ts';
 import { LogCluster } from './log-cluster.fixture.ts';
 

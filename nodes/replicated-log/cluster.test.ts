@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
-import type { SessionError } from '../../src/core/error-registry.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import type { SessionError } from '../../src/core/model/error-registry.ts';
 import { LogCluster } from './log-cluster.fixture.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 

@@ -1,5 +1,5 @@
 /** Connections to a node of the store: from other members, from clients, and for watches. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
 import { openConnections } from '../kit/open-connections.ts';
 import type { Serve } from '../kit/request-server.ts';

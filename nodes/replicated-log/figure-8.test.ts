@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { committedEntriesAgree } from '../patterns/high-water-mark/invariants.ts';
-import type { NodeId } from '../../src/core/ids.ts';
-import { traceOf } from '../../src/core/trace.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import { LogCluster } from './log-cluster.fixture.ts';
 
 const never = new AbortController().signal;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulatedNode } from '../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { followerReads } from '../patterns/follower-reads/follower-reads.ts';
 import { generation } from '../patterns/generation-clock/generation.ts';
 import { logIndex } from '../patterns/write-ahead-log/entry.ts';

@@ -1,8 +1,8 @@
 /** A cluster of replicated-log nodes under virtual time, for tests. */
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
-import { traceOf, type Traced, type TraceEventName } from '../../src/core/trace.ts';
-import type { Conditions } from '../../src/runtimes/sim/conditions.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
+import { traceOf, type Traced, type TraceEventName } from '../../src/core/model/trace.ts';
+import type { Conditions } from '../../src/simulator/conditions.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import type { NodeProgram } from '../sdk/program.ts';
 import { replicatedLogNode } from './node.ts';
 import { openSession, type StoreSession } from './session.ts';

@@ -9,7 +9,7 @@
  * Committed entries are applied to the key-value store, through the idempotent receiver, and the
  * waiting requests are answered.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import { serveForwarded } from '../kit/forwarding.ts';
 import { gateway } from '../kit/gateway.ts';

@@ -1,5 +1,5 @@
 /** Monitors the other nodes of the store, and answers clients that ask for the suspected ones. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { reconnectMsMax } from '../kit/channel-limits.ts';
 import type { Serve } from '../kit/request-server.ts';
 import { fixedTimeout, type SuspicionPolicy } from '../patterns/heartbeat/failure-detector.ts';

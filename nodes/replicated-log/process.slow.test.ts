@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { Address, NodeConfig, NodeStatus } from '../../src/core/seams/system.ts';
 import { freeAddresses } from '../../src/runtimes/network/loopback.ts';
 import { roleIn } from '../../test/support/sole-role.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import { roleIn } from '../../test/support/sole-role.ts';
 import type { Env } from '../sdk/env.ts';
 import { listen } from '../kit/listen.ts';
-import { Simulation } from '../../src/runtimes/sim/simulation.ts';
+import { Simulation } from '../../src/simulator/simulation.ts';
 import type { Frame } from '../sdk/network.ts';
 import { openSession } from './session.ts';
 import { replicatedLog } from './system.ts';

@@ -1,5 +1,5 @@
 /** A client's session with one node of the store. */
-import { SessionError } from '../../src/core/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import type { LockCalls } from '../../workloads/lock.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';

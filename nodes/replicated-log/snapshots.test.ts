@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../src/core/ids.ts';
-import { traceOf } from '../../src/core/trace.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
+import { traceOf } from '../../src/core/model/trace.ts';
 import {
   discardedEntriesAreCovered,
   snapshotsAgree,

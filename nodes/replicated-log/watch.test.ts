@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulatedNode } from '../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { serveWatch } from '../patterns/state-watch/serve-watch.ts';
 import { stateWatch } from '../patterns/state-watch/state-watch.ts';
 import { watchClient } from '../patterns/state-watch/watch-client.ts';

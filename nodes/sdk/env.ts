@@ -2,14 +2,14 @@
  * Env: everything outside itself that a node program may use.
  *
  * Node programs use no clock, timer, random number, socket or file except through Env. So the same
- * program runs as a real process (`host/`) and under the simulator (`src/runtimes/sim`), where a
+ * program runs as a real process (`host/`) and under the simulator (`src/simulator`), where a
  * seed repeats a run. Frames of one connection arrive in order, and operations on one file take
  * effect in order. Anything else may happen in any order, at any time.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Random } from '../../src/core/random.ts';
 import type { Cancel, MonotonicTimeMs, WallTimeMs } from '../../src/core/time.ts';
-import type { TraceEventName, TraceEvents } from '../../src/core/trace.ts';
+import type { TraceEventName, TraceEvents } from '../../src/core/model/trace.ts';
 import type { Files } from './files.ts';
 import type { Network } from './network.ts';
 

@@ -5,7 +5,7 @@
  * learn which: when a connection closes, any frame that was not answered may or may not have
  * arrived.
  */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 
 /** A JSON object whose kind determines its other fields. */
 export interface Frame {

@@ -1,5 +1,5 @@
 /** A node program: the same function runs as a real process and under the simulator. */
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from './env.ts';
 
 /** The configuration of a node. Addresses and folders are not in it: Env hides them. */

@@ -6,7 +6,7 @@
  * `clock` are answered immediately, ahead of any queue.
  */
 import type { NodeStatus, ProbeScript } from '../../src/core/seams/system.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import { encodeFrame } from './frames.ts';
 
 export interface Welcome {

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { exitStatus } from '../../src/core/errors.ts';
-import { commandOf, type ExampleFinding } from '../../src/init/examples.ts';
+import { commandOf, type ExampleFinding } from '../../src/cli/init/examples.ts';
 
 export interface Run {
   readonly setting: string;

@@ -1,5 +1,5 @@
 /** The tables of what the examples have shown, as `npm run examples -- --write` measured it. */
-import { readExamples, type ExampleFinding } from '../../src/init/examples.ts';
+import { readExamples, type ExampleFinding } from '../../src/cli/init/examples.ts';
 
 type Row = readonly string[];
 

@@ -1,6 +1,6 @@
 /** `docs/commands.md`: every command with its arguments and flags, from the oclif classes. */
 import type { Command } from '@oclif/core';
-import { commands, loadCommands } from '../../src/commands/index.ts';
+import { commands, loadCommands } from '../../src/cli/commands/index.ts';
 import { code, generatedNote, page, prose, table, wrapped } from './markdown.ts';
 
 type Flag = Command.Class['flags'][string];

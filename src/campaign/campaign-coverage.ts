@@ -1,9 +1,13 @@
 /** The coverage of a campaign, in its folder `coverage`. Loaded only with `--coverage`. */
 import { join } from 'node:path';
-import { writeReports } from '../coverage/reports.ts';
-import type { FileCoverage } from '../coverage/run-coverage.ts';
-import { coverageSummary, type CoverageSummary, parsedFiles } from '../coverage/summary.ts';
-import { CoverageTotals } from '../coverage/totals.ts';
+import { writeReports } from '../runtimes/coverage/reports.ts';
+import type { FileCoverage } from '../runtimes/coverage/run-coverage.ts';
+import {
+  coverageSummary,
+  type CoverageSummary,
+  parsedFiles,
+} from '../runtimes/coverage/summary.ts';
+import { CoverageTotals } from '../runtimes/coverage/totals.ts';
 import { campaignFiles } from './campaign-folder.ts';
 
 export interface CampaignCoverage {

@@ -1,6 +1,6 @@
 /** The schemas of `campaign.json` and of the lines of `rows.jsonl`. */
 import { z } from 'zod';
-import { coverageSchema } from '../coverage/totals.ts';
+import { coverageSchema } from '../runtimes/coverage/totals.ts';
 import { checksSchema, planSchema, stabilitySchema } from '../store/plan-schema.ts';
 import {
   amount,

@@ -3,8 +3,8 @@
  * data, written to its folder before the first run, and determines all runs: so it can be split
  * between machines, and resumed after any interruption.
  */
-import type { Assertion } from '../core/assertions.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Assertion } from '../core/model/assertions.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import { seedOfRun } from '../config/settings.ts';
 import { variedPlan, type Variation, withNemeses } from './variation.ts';

@@ -5,12 +5,12 @@
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
 import type { System } from '../core/seams/system.ts';
-import { calmBoundsOf } from '../run/calm-cluster.ts';
-import { builtIn, type Definitions } from '../run/definitions.ts';
-import { familiesOf } from '../run/families.ts';
-import { makePlan, nemesisOf, withUsualOptions } from '../run/plan.ts';
-import type { Plan } from '../core/plan.ts';
-import { runName } from '../gate/judged-run.ts';
+import { calmBoundsOf } from '../run/phases/calm-cluster.ts';
+import { builtIn, type Definitions } from '../run/plan/definitions.ts';
+import { familiesOf } from '../run/plan/families.ts';
+import { makePlan, nemesisOf, withUsualOptions } from '../run/plan/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { runName } from '../report/gate/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
 import { isVirtual } from './runtime.ts';

@@ -3,12 +3,12 @@
  * the type of the finding and its title: `invalid linearizable not-linearizable stale read`.
  * Users keep fingerprints in files, so a form that was once printed must keep matching.
  */
-import { titleFromSummary, titleOf } from '../core/finding-title.ts';
-import { messageTitle } from '../core/log-message.ts';
-import { unfinishedCheck } from '../core/unfinished-check.ts';
-import type { CheckResult, Finding } from '../core/verdict.ts';
-import { visibleLine } from '../core/visible-text.ts';
-import { isIgnored } from '../gate/ignored-check.ts';
+import { titleFromSummary, titleOf } from '../core/findings/finding-title.ts';
+import { messageTitle } from '../core/text/log-message.ts';
+import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
+import type { CheckResult, Finding } from '../core/findings/verdict.ts';
+import { visibleLine } from '../core/text/visible-text.ts';
+import { isIgnored } from '../report/gate/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface FailureKind {

@@ -1,5 +1,5 @@
 /** Applies a policy to all runs of a command, and lists what is new, known and gone. */
-import type { Assertion } from '../core/assertions.ts';
+import type { Assertion } from '../core/model/assertions.ts';
 import { type FailureKind, isError } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
 import { kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';

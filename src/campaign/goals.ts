@@ -1,7 +1,7 @@
 /** The assertions that a campaign should satisfy at least once, and those that no run did. */
-import { type Assertion, assertionKey, type Goal } from '../core/assertions.ts';
-import { messageTitle } from '../core/log-message.ts';
-import { present } from '../core/present.ts';
+import { type Assertion, assertionKey, type Goal } from '../core/model/assertions.ts';
+import { messageTitle } from '../core/text/log-message.ts';
+import { present } from '../core/data/present.ts';
 import { normalFingerprint } from './fingerprint.ts';
 
 export interface GoalsSummary {

@@ -1,5 +1,5 @@
 /** Groups failed runs by fingerprint. A run with several kinds of failure is in several groups. */
-import { present } from '../core/present.ts';
+import { present } from '../core/data/present.ts';
 import { kindFromWords, titled, verdictIn, type FailureKind } from './fingerprint.ts';
 import type { Row } from './row.ts';
 

@@ -2,9 +2,9 @@
  * Searches for one planted bug under one nemesis: tries one seed after the other until a checker
  * reports a finding that identifies the bug.
  */
-import { replayCommand } from '../run/replay.ts';
-import type { BriefVerdict, TaskOutcome, Task } from '../workers/task.ts';
-import type { Worker } from '../workers/worker.ts';
+import { replayCommand } from '../run/plan/replay.ts';
+import type { BriefVerdict, TaskOutcome, Task } from './workers/task.ts';
+import type { Worker } from './workers/worker.ts';
 import { isVirtual } from './runtime.ts';
 import { plansOfHunt, type Hunt } from './selftest.ts';
 

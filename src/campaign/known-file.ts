@@ -1,11 +1,11 @@
 /** Reads a `--known` file: one fingerprint on each line, with optional `#` comments. */
 import { readFileSync } from 'node:fs';
-import { decodeText } from '../core/decode-text.ts';
+import { decodeText } from '../core/text/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
 import { addEnvironment } from '../core/redaction/current.ts';
 import { redactTitle } from '../core/redaction/records.ts';
 import { Redactor } from '../core/redaction/redactor.ts';
-import { shown } from '../core/shown.ts';
+import { shown } from '../core/text/shown.ts';
 import { isError, normalFingerprint } from './fingerprint.ts';
 
 export interface KnownLine {

@@ -2,7 +2,7 @@
  * Makes the runs of a campaign on this machine. If a worker crashes or hangs, the row has the
  * verdict `error`, and a new worker makes the next run.
  */
-import { openWorker, type Worker } from '../workers/worker.ts';
+import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRun, type Campaign } from './campaign.ts';
 import { makeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';

@@ -8,11 +8,11 @@
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { messageOf } from '../core/errors.ts';
-import { verdictWords } from '../gate/judged-run.ts';
-import { writeGateFiles } from '../gate/write-gate-files.ts';
+import { verdictWords } from '../report/gate/judged-run.ts';
+import { writeGateFiles } from '../report/gate/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
-import type { Judged, TaskOutcome, Task } from '../workers/task.ts';
-import type { Worker } from '../workers/worker.ts';
+import type { Judged, TaskOutcome, Task } from './workers/task.ts';
+import type { Worker } from './workers/worker.ts';
 import { isVirtual } from './runtime.ts';
 import { type Campaign, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';

@@ -2,10 +2,10 @@
  * A campaign's `summary.md`: the results on one screen, then every run that is not valid with the
  * command that repeats it.
  */
-import { shortened } from '../core/visible-text.ts';
-import { verdictWords } from '../gate/judged-run.ts';
-import { codeBlock, markdownTable, markdownText } from '../gate/markdown.ts';
-import { signs } from '../gate/summary.ts';
+import { shortened } from '../core/text/visible-text.ts';
+import { verdictWords } from '../report/gate/judged-run.ts';
+import { codeBlock, markdownTable, markdownText } from '../report/gate/markdown.ts';
+import { signs } from '../report/gate/summary.ts';
 import type { Campaign } from './campaign.ts';
 import { groupLine } from './groups.ts';
 import { gateLines } from './gate.ts';

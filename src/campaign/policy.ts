@@ -3,8 +3,8 @@
  * status and never changes a verdict.
  */
 import { usageError } from '../core/errors.ts';
-import { shown } from '../core/shown.ts';
-import type { IsExcused } from '../gate/junit.ts';
+import { shown } from '../core/text/shown.ts';
+import type { IsExcused } from '../report/gate/junit.ts';
 import { aliasesOf, isError, kindsOfCheck, verdictIn, type FailureKind } from './fingerprint.ts';
 import { kindsOfRun, type GroupedRun } from './groups.ts';
 import { readKnownFile, type KnownLine } from './known-file.ts';

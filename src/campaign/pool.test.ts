@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import type { Worker } from '../workers/worker.ts';
+import type { Worker } from './workers/worker.ts';
 import { workThrough, type PoolOptions } from './pool.ts';
 
 const never = new AbortController().signal;

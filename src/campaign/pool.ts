@@ -1,5 +1,5 @@
 /** A pool of workers, each of which takes the next piece of work as soon as it is free. */
-import type { Worker } from '../workers/worker.ts';
+import type { Worker } from './workers/worker.ts';
 
 export interface PoolOptions {
   readonly workers: number;

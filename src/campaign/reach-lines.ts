@@ -1,7 +1,7 @@
 /** What the runs of a campaign have not reached, as lines for the terminal and the summary. */
 import { join } from 'node:path';
-import { grouped } from '../core/numbers.ts';
-import type { CoverageSummary, Share } from '../coverage/summary.ts';
+import { grouped } from '../core/text/numbers.ts';
+import type { CoverageSummary, Share } from '../runtimes/coverage/summary.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import type { GoalsSummary } from './goals.ts';
 import type { CampaignSummary } from './summary.ts';

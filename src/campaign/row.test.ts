@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { campaignOf } from '../../test/support/campaign.ts';
 import { invalidRun, judgedRun } from '../../test/support/judged-run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import type { TaskOutcome } from '../workers/task.ts';
+import type { TaskOutcome } from './workers/task.ts';
 import { plannedRuns } from './campaign.ts';
 import { rowOf } from './row.ts';
 

@@ -1,11 +1,11 @@
 /** One row of a campaign: the result of one run, small enough to store thousands. */
-import { present } from '../core/present.ts';
-import { describeVerdict } from '../core/verdict.ts';
-import type { FileCoverage } from '../coverage/run-coverage.ts';
-import { verdictWords } from '../gate/judged-run.ts';
-import { replayCommand } from '../run/replay.ts';
+import { present } from '../core/data/present.ts';
+import { describeVerdict } from '../core/findings/verdict.ts';
+import type { FileCoverage } from '../runtimes/coverage/run-coverage.ts';
+import { verdictWords } from '../report/gate/judged-run.ts';
+import { replayCommand } from '../run/plan/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
-import type { BriefVerdict, TaskOutcome } from '../workers/task.ts';
+import type { BriefVerdict, TaskOutcome } from './workers/task.ts';
 import { easedRun, plannedRun, type Campaign, type PlannedRun } from './campaign.ts';
 import { failureKindsOf, type FailureKind } from './fingerprint.ts';
 

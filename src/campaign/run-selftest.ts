@@ -2,7 +2,7 @@
  * Makes the runs of a selftest on a pool of workers, and summarizes which bugs were found and which
  * runs failed. No files are left.
  */
-import { openWorker, type Worker } from '../workers/worker.ts';
+import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRuns, type PlannedRun } from './campaign.ts';
 import { hunt, type HuntResult } from './hunt.ts';
 import { makeRun } from './make-run.ts';

@@ -1,7 +1,7 @@
 /** Limits of a campaign that depend on its runtime. */
 import { availableParallelism } from 'node:os';
-import type { Plan } from '../core/plan.ts';
-import { runtimes, type RuntimeEntry } from '../runtimes/registry.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { runtimes, type RuntimeEntry } from '../run/plan/runtimes.ts';
 
 const known: Readonly<Record<string, RuntimeEntry>> = runtimes;
 

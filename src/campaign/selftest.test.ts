@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
-import { builtIn } from '../run/definitions.ts';
+import { builtIn } from '../run/plan/definitions.ts';
 import { selftestOf } from './selftest.ts';
 
 /** The plans of the correct systems when these bugs are searched for; by default all bugs. */

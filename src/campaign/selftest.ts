@@ -6,12 +6,12 @@
 import { seedOfRun, type Settings } from '../config/settings.ts';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
 import { usageError } from '../core/errors.ts';
-import { nearestHint } from '../core/nearest.ts';
-import type { Plan } from '../core/plan.ts';
+import { nearestHint } from '../core/text/nearest.ts';
+import type { Plan } from '../core/model/plan.ts';
 import type { BugInfo, System } from '../core/seams/system.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { possibleUnder, settingsThatShow } from '../run/bug-settings.ts';
-import { resolvePlan, makePlan, withUsualOptions } from '../run/plan.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { possibleUnder, settingsThatShow } from '../run/plan/bug-settings.ts';
+import { resolvePlan, makePlan, withUsualOptions } from '../run/plan/plan.ts';
 import type { Campaign, Cell } from './campaign.ts';
 import { allNemeses, cellsOf } from './cells.ts';
 import { runSecondsMaxOf } from './runtime.ts';

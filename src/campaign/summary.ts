@@ -3,8 +3,8 @@
  * not valid, and the confidence that the valid ones justify. Updated row by row, so that the memory
  * depends only on the number of failures.
  */
-import { confidenceSentence } from '../core/confidence.ts';
-import type { CoverageSummary } from '../coverage/summary.ts';
+import { confidenceSentence } from '../core/findings/confidence.ts';
+import type { CoverageSummary } from '../runtimes/coverage/summary.ts';
 import { runsPlanned, type Campaign } from './campaign.ts';
 import { openGate, type Gate } from './gate.ts';
 import { type GoalsSummary, openGoals } from './goals.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
-import type { Plan } from '../core/plan.ts';
-import { builtIn } from '../run/definitions.ts';
-import { makePlan } from '../run/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { builtIn } from '../run/plan/definitions.ts';
+import { makePlan } from '../run/plan/plan.ts';
 import { variationOf, variedPlan } from './variation.ts';
 
 const planOf = (config: object = {}): Plan =>

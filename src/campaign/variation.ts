@@ -7,14 +7,14 @@
  */
 import { nemeses as allNemeses } from '../../nemeses/registry.ts';
 import type { Settings } from '../config/settings.ts';
-import { followsNodes } from '../core/cluster-size.ts';
+import { followsNodes } from '../core/model/cluster-size.ts';
 import { DspError } from '../core/errors.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Stability } from '../core/seams/stability.ts';
-import { settingsThatShow } from '../run/bug-settings.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { makePlan } from '../run/plan.ts';
+import { settingsThatShow } from '../run/plan/bug-settings.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { makePlan } from '../run/plan/plan.ts';
 
 /** The settings that a seed may draw; a setting that is absent does not vary. */
 export interface Variation {

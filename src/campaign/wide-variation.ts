@@ -7,14 +7,14 @@ import { byWeight } from '../../nemeses/pairs.ts';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
 import type { Settings } from '../config/settings.ts';
 import { DspError, usageError } from '../core/errors.ts';
-import { nearestHint } from '../core/nearest.ts';
-import type { Plan } from '../core/plan.ts';
-import { usesEnv } from '../core/roles.ts';
+import { nearestHint } from '../core/text/nearest.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import type { CallInfo, CallTable } from '../core/seams/calls.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/load-options.ts';
-import { resolvePlan, makePlan } from '../run/plan.ts';
-import type { ResolvedPlan } from '../run/resolved-plan.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { loadOptionNames, readOnlyPhases, valueBytes } from '../run/plan/load-options.ts';
+import { resolvePlan, makePlan } from '../run/plan/plan.ts';
+import type { ResolvedPlan } from '../run/plan/resolved-plan.ts';
 import type { DrawnWorkload, Variation } from './variation.ts';
 
 export interface Widening {

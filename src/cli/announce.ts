@@ -2,8 +2,8 @@
  * Tells the user which hosts runs will touch, and with which commands. When the command ends, it
  * says which external faults of these or earlier runs are not undone. `--quiet` hides neither.
  */
-import type { Plan } from '../core/plan.ts';
-import type { Definitions } from '../run/definitions.ts';
+import type { Plan } from '../core/model/plan.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
 import { previewsOf } from '../run/external/previews.ts';
 import { undoLines, unfinishedRecords } from '../runtimes/leftovers/undo-record.ts';
 import { say, sayAtOnce } from './output.ts';

@@ -3,8 +3,8 @@ import { checkers } from '../../checkers/registry.ts';
 import { patterns } from '../../nodes/patterns/registry.ts';
 import type { Pattern } from '../core/seams/pattern.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { allNemesesOf, type Definitions } from '../run/definitions.ts';
-import { loadOptionsOf } from '../run/load-options.ts';
+import { allNemesesOf, type Definitions } from '../run/plan/definitions.ts';
+import { loadOptionsOf } from '../run/plan/load-options.ts';
 import type { Section } from './sections.ts';
 
 export interface Listed {

@@ -5,9 +5,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataError, DspError, usageError } from '../core/errors.ts';
-import { present } from '../core/present.ts';
-import { candidatesIn } from '../formats/folders.ts';
-import { standardInput } from '../formats/read-history.ts';
+import { present } from '../core/data/present.ts';
+import { candidatesIn } from '../store/formats/folders.ts';
+import { standardInput } from '../store/formats/read-history.ts';
 import {
   checkFileBy,
   unreadable,
@@ -15,7 +15,7 @@ import {
   type CheckRow,
 } from '../judge/check-files.ts';
 import type { Judge } from '../judge/judge.ts';
-import type { PlannedBudget } from '../run/judge.ts';
+import type { PlannedBudget } from '../run/verdict/judge.ts';
 import { hasVerdict, runFiles, writeVerdict } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { isRunFolder } from './find-run.ts';
@@ -65,7 +65,7 @@ async function judgedRun(folder: string, options: CheckPathOptions): Promise<Ver
       'to check a history file, name the file',
     );
   // Imported here, because a history file does not need it.
-  const { judgeRun } = await import('../run/judge.ts');
+  const { judgeRun } = await import('../run/verdict/judge.ts');
   const verdict = await readWhole(folder, () =>
     judgeRun(folder, { ...options.planned, config: options.config }),
   );

@@ -2,12 +2,18 @@
  * `dsp check FILE --report PATH`: writes a report about one history file and the findings in it.
  */
 import { DspError, exitStatus, messageOf } from '../core/errors.ts';
-import { type CheckResult, invalid, unknown, valid, type Verdict } from '../core/verdict.ts';
-import { readHistoryFile } from '../formats/read-history.ts';
+import {
+  type CheckResult,
+  invalid,
+  unknown,
+  valid,
+  type Verdict,
+} from '../core/findings/verdict.ts';
+import { readHistoryFile } from '../store/formats/read-history.ts';
 import type { CheckFileOptions, CheckRow } from '../judge/check-files.ts';
 import type { JudgedFile } from '../report/file-report.ts';
 import { renderFileReport } from '../report/render.ts';
-import { recheckFileCommand } from '../run/replay.ts';
+import { recheckFileCommand } from '../run/plan/replay.ts';
 import { versions } from '../run/versions.ts';
 import { say } from './output.ts';
 

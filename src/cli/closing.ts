@@ -2,8 +2,8 @@
  * The output after one or several runs: a row for each run, the number of runs by verdict, and the
  * confidence that they justify.
  */
-import { confidenceSentence } from '../core/confidence.ts';
-import { verdictWords } from '../gate/judged-run.ts';
+import { confidenceSentence } from '../core/findings/confidence.ts';
+import { verdictWords } from '../report/gate/judged-run.ts';
 import type { RunResult } from '../run/run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { paint } from './paint.ts';

@@ -2,9 +2,9 @@
 import { failureKindsOf, kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import type { GroupedRun } from '../campaign/groups.ts';
 import { fails, runFails, type Policy } from '../campaign/policy.ts';
-import type { Plan } from '../core/plan.ts';
-import type { Finding } from '../core/verdict.ts';
-import { runName } from '../gate/judged-run.ts';
+import type { Plan } from '../core/model/plan.ts';
+import type { Finding } from '../core/findings/verdict.ts';
+import { runName } from '../report/gate/judged-run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface GatedRun {

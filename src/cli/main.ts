@@ -8,8 +8,8 @@
 import { run } from '@oclif/core';
 import { isExitOfUser } from '../config/sudden-exit.ts';
 import { exitStatus, messageOf } from '../core/errors.ts';
-import { reportFatalErrorsBy } from '../core/fatal.ts';
-import { isOfUserCode } from '../core/user-code.ts';
+import { reportFatalErrorsBy } from '../core/host/fatal.ts';
+import { isOfUserCode } from '../core/host/user-code.ts';
 import { endWithNpm } from './end-with-npm.ts';
 import { failureOf } from './failure.ts';
 import { loadOclif } from './oclif.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { Config, settings, type Interfaces } from '@oclif/core';
-import { loadCommands } from '../commands/index.ts';
+import { loadCommands } from './commands/index.ts';
 import { packageFolder, runsFromSources } from './package-folder.ts';
 
 /** Without `argv`, with all commands. */

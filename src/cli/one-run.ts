@@ -1,9 +1,9 @@
 /** Makes one run for the command line: shows its progress, and handles signals. */
 import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import { fails, type Policy } from '../campaign/policy.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { redactor } from '../core/redaction/current.ts';
-import type { Definitions } from '../run/definitions.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
 import { say } from './output.ts';

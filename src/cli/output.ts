@@ -5,7 +5,7 @@
  */
 import { writeSync } from 'node:fs';
 import { redactor } from '../core/redaction/current.ts';
-import { visibleJson } from '../core/visible-text.ts';
+import { visibleJson } from '../core/text/visible-text.ts';
 import { terminalLine } from './paint.ts';
 
 export type Lines = string | readonly string[];

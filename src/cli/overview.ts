@@ -1,7 +1,7 @@
 /** All runs of a results folder, for the command line: `dsp list runs` and `index.html`. */
 import { join } from 'node:path';
 import { messageOf } from '../core/errors.ts';
-import { readOverview, writeIndex } from '../overview/index-file.ts';
+import { readOverview, writeIndex } from '../campaign/overview/index-file.ts';
 import { refuseFile } from '../store/run-folder.ts';
 import { print, printJson, say } from './output.ts';
 import { table } from './table.ts';

@@ -7,7 +7,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { styleText } from 'node:util';
-import { visibleLine } from '../core/visible-text.ts';
+import { visibleLine } from '../core/text/visible-text.ts';
 
 type Style = Parameters<typeof styleText>[0];
 

@@ -6,7 +6,7 @@
  */
 import { Errors, type Command } from '@oclif/core';
 import { usageError, type DspError } from '../core/errors.ts';
-import { nearest, nearestHint } from '../core/nearest.ts';
+import { nearest, nearestHint } from '../core/text/nearest.ts';
 
 type ParseError = Error & {
   readonly flags?: readonly string[];

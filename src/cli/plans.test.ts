@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { builtIn } from '../run/definitions.ts';
+import { builtIn } from '../run/plan/definitions.ts';
 import { configSchema, type CompleteConfig, type SettingsInput } from '../config/schema.ts';
 import { plansOf as plansAmong, runsOf } from './plans.ts';
 

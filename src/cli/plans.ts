@@ -4,9 +4,9 @@
  */
 import type { CompleteConfig } from '../config/schema.ts';
 import { seedOfRun, settingsOf } from '../config/settings.ts';
-import type { Given, Plan } from '../core/plan.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { makePlan } from '../run/plan.ts';
+import type { Given, Plan } from '../core/model/plan.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { makePlan } from '../run/plan/plan.ts';
 
 /** The number of runs; unlimited for `--until-fail` without `--repeat`. */
 export const runsOf = ({

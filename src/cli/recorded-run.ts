@@ -2,9 +2,9 @@
  * Loads a run that is to be repeated: its folder, its plan, and the definitions that the plan
  * needs.
  */
-import type { Plan } from '../core/plan.ts';
-import { type Definitions, definitionsFor } from '../run/definitions.ts';
-import { checkPlan } from '../run/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
+import { checkPlan } from '../run/plan/plan.ts';
 import { readPlan } from '../store/read-run.ts';
 import { finishedRun } from './finished-run.ts';
 import type { ParsedFlags } from './select-pattern.ts';

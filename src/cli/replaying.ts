@@ -3,11 +3,11 @@
  * changed, and the first different line is reported. In other runtimes the recorded schedule of
  * operations and faults is replayed, and whether the run fails again depends on the machine.
  */
-import type { Plan } from '../core/plan.ts';
-import { scheduleOf } from '../core/schedule.ts';
-import { shortened } from '../core/visible-text.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { scheduleOf } from '../core/model/schedule.ts';
+import { shortened } from '../core/text/visible-text.ts';
 import { readHistory } from '../store/read-history.ts';
-import { compareRuns, linesInFolder, type Comparison } from '../run/same-run.ts';
+import { compareRuns, linesInFolder, type Comparison } from '../run/recording/same-run.ts';
 import { serversIn } from '../run/versions.ts';
 import { print, say, type Lines } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { patternNames } from '../../nodes/patterns/registry.ts';
 import { configSchema } from '../config/schema.ts';
-import { builtIn } from '../run/definitions.ts';
-import { commands, loadCommands } from '../commands/index.ts';
+import { builtIn } from '../run/plan/definitions.ts';
+import { commands, loadCommands } from './commands/index.ts';
 import { withSelection } from './select-pattern.ts';
 
 /** The resulting configuration if the file names another system and other faults. */

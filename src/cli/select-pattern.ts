@@ -8,9 +8,9 @@ import { flagName } from '../config/fields.ts';
 import type { ResolvedConfig } from '../config/resolve.ts';
 import type { CompleteConfig } from '../config/schema.ts';
 import { usageError } from '../core/errors.ts';
-import { settingsThatShow } from '../run/bug-settings.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { withUsualOptions } from '../run/plan.ts';
+import { settingsThatShow } from '../run/plan/bug-settings.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { withUsualOptions } from '../run/plan/plan.ts';
 import { say } from './output.ts';
 
 /** As parsed by oclif. */

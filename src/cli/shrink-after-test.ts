@@ -3,11 +3,11 @@
  * changes stdout or the exit status.
  */
 import { messageOf } from '../core/errors.ts';
-import type { Plan } from '../core/plan.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { Plan } from '../core/model/plan.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { renderReport } from '../report/render.ts';
-import type { Definitions } from '../run/definitions.ts';
-import { shrinkBriefly } from '../shrink/shrink-briefly.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { shrinkBriefly } from '../campaign/shrink/shrink-briefly.ts';
 import { listenForInterruption } from './interruption.ts';
 import { say } from './output.ts';
 import { counted } from './progress/shrink-status.ts';

@@ -7,15 +7,15 @@
  */
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
-import { closingText } from '../gate/terminal.ts';
-import { timestampOrigin } from '../core/timestamps.ts';
-import { storyOf } from '../gate/story.ts';
-import { readJudgedRun } from '../gate/write-gate-files.ts';
+import { closingText } from '../report/gate/terminal.ts';
+import { timestampOrigin } from '../core/text/timestamps.ts';
+import { storyOf } from '../report/gate/story.ts';
+import { readJudgedRun } from '../report/gate/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
-import { sizeOf } from '../shrink/scheduled-plan.ts';
-import { failedRun, shrinkRun, type FailedRun } from '../shrink/shrink-run.ts';
-import type { Shrunk } from '../shrink/shrink.ts';
-import { writeShrunk } from '../shrink/write-shrunk.ts';
+import { sizeOf } from '../campaign/shrink/scheduled-plan.ts';
+import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-run.ts';
+import type { Shrunk } from '../campaign/shrink/shrink.ts';
+import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
 import { announce } from './announce.ts';
 import { print, printJson, say, terminalColumns } from './output.ts';
 import { paint } from './paint.ts';

@@ -1,7 +1,7 @@
 /** What the user should know about the systems of some plans before their runs start. */
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
-import type { Definitions } from '../run/definitions.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
 
 export function systemNotes(
   plans: readonly Pick<Plan, 'system' | 'runtime'>[],

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Plan } from '../core/plan.ts';
-import { simPlan } from '../run/plan.fixture.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { simPlan } from '../run/plan/plan.fixture.ts';
 import { trustedPlan } from './trusted-plan.ts';
 
 beforeEach(() => void vi.stubEnv('DSP_TOXIPROXY', '').stubEnv('DSP_IMAGE', ''));

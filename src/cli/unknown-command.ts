@@ -4,7 +4,7 @@
  */
 import type { Interfaces } from '@oclif/core';
 import { usageError } from '../core/errors.ts';
-import { nearestHint } from '../core/nearest.ts';
+import { nearestHint } from '../core/text/nearest.ts';
 
 /** Throws a usage error, also for the argument of `help`. */
 export function refuseUnknownCommand(argv: readonly string[], config: Interfaces.Config): void {

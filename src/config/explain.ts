@@ -4,8 +4,8 @@
  */
 import type { z } from 'zod';
 import { usageError, type DspError } from '../core/errors.ts';
-import { nearestHint } from '../core/nearest.ts';
-import { shown } from '../core/shown.ts';
+import { nearestHint } from '../core/text/nearest.ts';
+import { shown } from '../core/text/shown.ts';
 import { fields } from './fields.ts';
 import { configKeys, type ConfigKey } from './schema.ts';
 

@@ -4,7 +4,7 @@
  * the overriding flag is left out.
  */
 import { usageError } from '../core/errors.ts';
-import type { Given } from '../core/plan.ts';
+import type { Given } from '../core/model/plan.ts';
 import { explain } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
 import { loadConfig, type LoadedConfig } from './load.ts';

@@ -1,10 +1,10 @@
 /**
  * The schema of all settings. Flags, `DSP_*` variables, `dsp.config.ts`, its messages and its JSON
- * schema are derived from it. It only checks the type of each value; `src/run/plan.ts` checks
+ * schema are derived from it. It only checks the type of each value; `src/run/plan/plan.ts` checks
  * whether a system or nemesis of that name exists, and whether they are compatible.
  */
 import { z } from 'zod';
-import { networkChoices } from '../core/plan.ts';
+import { networkChoices } from '../core/model/plan.ts';
 
 const name = z.string().min(1);
 const names = z.array(name);

@@ -1,10 +1,10 @@
 /**
  * Settings: a complete configuration with the plan's field names and without open values: the seed
- * is drawn, `2n` is a number. Names in it may not exist; `makePlan` in `src/run/plan.ts` checks
- * that.
+ * is drawn, `2n` is a number. Names in it may not exist; `makePlan` in `src/run/plan/plan.ts`
+ * checks that.
  */
 import { randomInt } from 'node:crypto';
-import type { Given, Plan } from '../core/plan.ts';
+import type { Given, Plan } from '../core/model/plan.ts';
 import type { CompleteConfig } from './schema.ts';
 
 /** Everything that one run depends on: a plan that is not validated yet. */

@@ -3,7 +3,7 @@
  * because it was probably meant to change what is tested.
  */
 import { usageError } from '../core/errors.ts';
-import { nearest } from '../core/nearest.ts';
+import { nearest } from '../core/text/nearest.ts';
 import { variableName } from './fields.ts';
 import { configKeys } from './schema.ts';
 

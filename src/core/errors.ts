@@ -7,7 +7,7 @@
  * 70).
  */
 
-import { shown } from './shown.ts';
+import { shown } from './text/shown.ts';
 
 /** Exit statuses, after sysexits(3) where it has one. 0, 1 and 2 are verdicts. */
 export const exitStatus = {

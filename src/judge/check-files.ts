@@ -3,8 +3,8 @@
  * each.
  */
 import { dataError, DspError, exitStatus } from '../core/errors.ts';
-import type { IsolationSummary } from '../core/isolation.ts';
-import { present } from '../core/present.ts';
+import type { IsolationSummary } from '../core/findings/isolation.ts';
+import { present } from '../core/data/present.ts';
 import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
 import {
   combine,
@@ -12,8 +12,8 @@ import {
   type InvalidKind,
   type UnknownReason,
   type Verdict,
-} from '../core/verdict.ts';
-import type { FormatChoice, ReadOptions } from '../formats/read-history.ts';
+} from '../core/findings/verdict.ts';
+import type { FormatChoice, ReadOptions } from '../store/formats/read-history.ts';
 import { toError } from './failure.ts';
 import { type Judge, openJudge } from './judge.ts';
 import { malformed, notesOf, trusted } from './malformed.ts';

@@ -12,11 +12,11 @@ import { bytesOfColumns, eachEntry, operationCount } from '../core/history/entry
 import { HistoryTooLarge } from '../core/history/lists.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { checkerOf } from '../definitions/own-check.ts';
-import { nameOf } from '../definitions/own-spec.ts';
-import type { ReadHistory } from '../formats/history-builder.ts';
+import { checkerOf } from '../config/definitions/own-check.ts';
+import { nameOf } from '../config/definitions/own-spec.ts';
+import type { ReadHistory } from '../store/formats/history-builder.ts';
 import { toFailure } from './failure.ts';
-import { leaveLastWords } from './last-words.ts';
+import { leaveLastWords } from './stories/last-words.ts';
 import { importRunReaders, type LoadedSource, loadSource } from './load-source.ts';
 import type { FromJudge, ToJudge } from './messages.ts';
 import { endWithParent } from './orphan-watch.ts';
@@ -72,7 +72,7 @@ async function workloadsOf(
 ): Promise<Readonly<Record<string, Workload>>> {
   if (config === undefined) return {};
   const { loadConfig } = await import('../config/load.ts');
-  const { workloadsIn } = await import('../definitions/definitions.ts');
+  const { workloadsIn } = await import('../config/definitions/definitions.ts');
   // Without the channel, an idle process shows that the file waits for something that cannot
   // happen.
   process.channel!.unref();

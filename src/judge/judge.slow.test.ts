@@ -14,7 +14,7 @@ import {
   type CheckRow,
   exitStatusOfRows,
 } from './check-files.ts';
-import { simPlan } from '../run/plan.fixture.ts';
+import { simPlan } from '../run/plan/plan.fixture.ts';
 import { openJudge } from './judge.ts';
 
 const histories = fileURLToPath(new URL('../../test/fixtures/histories', import.meta.url));

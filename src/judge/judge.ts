@@ -9,9 +9,9 @@
  */
 import { harnessError } from '../core/errors.ts';
 import type { PartialResultListener } from '../core/seams/checker.ts';
-import type { CheckResult } from '../core/verdict.ts';
-import { nameOf } from '../definitions/own-spec.ts';
-import { noProblems } from '../formats/problems.ts';
+import type { CheckResult } from '../core/findings/verdict.ts';
+import { nameOf } from '../config/definitions/own-spec.ts';
+import { noProblems } from '../store/formats/problems.ts';
 import { type Child, startChild, type Stdin, timerMsMax } from './child.ts';
 import { toError, toFailure } from './failure.ts';
 import type { FromJudge, Loaded, ToJudge } from './messages.ts';

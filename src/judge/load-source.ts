@@ -1,13 +1,13 @@
 /** Reads the history to judge from disk, with the run's traces and logs if there are any. */
 import { join } from 'node:path';
-import { topologyOf, serviceNodes } from '../core/topology.ts';
-import { traceOf } from '../core/trace.ts';
-import type { ReadHistory } from '../formats/history-builder.ts';
-import { readHistoryFile } from '../formats/read-history.ts';
+import { topologyOf, serviceNodes } from '../core/model/topology.ts';
+import { traceOf } from '../core/model/trace.ts';
+import type { ReadHistory } from '../store/formats/history-builder.ts';
+import { readHistoryFile } from '../store/formats/read-history.ts';
 import { readNodeLogs } from '../store/node-logs.ts';
 import { runFiles } from '../store/run-folder.ts';
 import type { CheckSource } from './request.ts';
-import type { StoryInput } from './story-input.ts';
+import type { StoryInput } from './stories/story-input.ts';
 
 export interface LoadedSource extends StoryInput {
   readonly history: ReadHistory;

@@ -6,8 +6,8 @@
  * correct history looks wrong. So a violation counts only if no operation was left out, and "no
  * violation" counts only if the file has no problem at all.
  */
-import { combine, type Finding, unknown, type Verdict } from '../core/verdict.ts';
-import type { Problems } from '../formats/problems.ts';
+import { combine, type Finding, unknown, type Verdict } from '../core/findings/verdict.ts';
+import type { Problems } from '../store/formats/problems.ts';
 
 export interface Trusted {
   readonly verdict: Verdict;

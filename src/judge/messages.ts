@@ -1,5 +1,5 @@
 /** Messages between the judging process and its parent. */
-import type { CheckResult } from '../core/verdict.ts';
+import type { CheckResult } from '../core/findings/verdict.ts';
 import type { Failure } from './failure.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
 

@@ -1,6 +1,6 @@
 /** Knossos lets a read of nil match any value, so a history that passed there may fail here. */
-import type { LinearizabilityCounterexample } from '../core/counterexample.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { LinearizabilityCounterexample } from '../core/findings/counterexample.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 
 export function withNilHint<Row extends { readonly findings: readonly Finding[] }>(row: Row): Row {
   return row.findings.some(needsReadOfNil) ? { ...row, findings: [...row.findings, hint] } : row;

@@ -3,11 +3,11 @@
  * judge turns names into checkers and paths into histories.
  */
 import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
-import type { CheckResult } from '../core/verdict.ts';
-import type { Problems } from '../formats/problems.ts';
+import type { CheckResult } from '../core/findings/verdict.ts';
+import type { Problems } from '../store/formats/problems.ts';
 import type { Failure } from './failure.ts';
 import type { Outline } from './outline.ts';
-import type { FormatChoice, ReadOptions } from '../formats/read-history.ts';
+import type { FormatChoice, ReadOptions } from '../store/formats/read-history.ts';
 
 export interface JudgeRequest {
   readonly source: CheckSource;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Checker, defaultBudget } from '../core/seams/checker.ts';
-import { traceOf } from '../core/trace.ts';
-import { type CheckResult, invalid } from '../core/verdict.ts';
+import { traceOf } from '../core/model/trace.ts';
+import { type CheckResult, invalid } from '../core/findings/verdict.ts';
 import { runChecks } from './run-checks.ts';
 
 const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;

@@ -2,13 +2,13 @@
 import { userPlaceIn } from '../config/user-place.ts';
 import { dataError, messageOf } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
-import { unfinishedNote } from '../core/unfinished-check.ts';
-import { type CheckResult, unknown, type UnknownReason } from '../core/verdict.ts';
+import { unfinishedNote } from '../core/findings/unfinished-check.ts';
+import { type CheckResult, unknown, type UnknownReason } from '../core/findings/verdict.ts';
 import { timerMsMax } from './child.ts';
-import { withCircumstances } from './circumstances.ts';
+import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
-import { withStories } from './stories.ts';
+import { withStories } from './stories/stories.ts';
 
 /**
  * Calls `onResult` with each result and awaits it before the next check. Calls `onFound` with each

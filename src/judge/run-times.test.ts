@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { signatureOf } from '../core/finding-title.ts';
-import { type Finding, invalid } from '../core/verdict.ts';
+import { signatureOf } from '../core/findings/finding-title.ts';
+import { type Finding, invalid } from '../core/findings/verdict.ts';
 import { inRunTime } from './run-times.ts';
 
 const summary = 'n1 gave an event time 946684801225813, after it had given 946684801229632';

@@ -1,7 +1,7 @@
 /** Words the timestamps in a check's findings as times of the run, and states their difference. */
-import { durationText } from '../core/duration.ts';
-import { timestampOrigin, timestampsIn, withRunTimes } from '../core/timestamps.ts';
-import type { CheckResult, Finding } from '../core/verdict.ts';
+import { durationText } from '../core/text/duration.ts';
+import { timestampOrigin, timestampsIn, withRunTimes } from '../core/text/timestamps.ts';
+import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 
 /** Fingerprints stay the same: those of these findings do not depend on their summaries. */
 export function inRunTime(result: CheckResult, startedAt: string): CheckResult {

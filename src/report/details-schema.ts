@@ -3,9 +3,9 @@
  * user's own checker may write anything there; other details are shown as JSON.
  */
 import { z } from 'zod';
-import type { LinearizabilityCounterexample } from '../core/counterexample.ts';
-import type { IsolationStep, IsolationTransaction } from '../core/isolation.ts';
-import type { Period } from '../core/period.ts';
+import type { LinearizabilityCounterexample } from '../core/findings/counterexample.ts';
+import type { IsolationStep, IsolationTransaction } from '../core/findings/isolation.ts';
+import type { Period } from '../core/findings/period.ts';
 
 const [text, number] = [z.string(), z.number()];
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
-} from '../core/counterexample.ts';
+} from '../core/findings/counterexample.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { drawnCounterexample } from './drawn-counterexample.ts';
 import { surveyOf } from './survey.ts';

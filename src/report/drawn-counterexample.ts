@@ -5,8 +5,8 @@ import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
   PartialLinearization,
-} from '../core/counterexample.ts';
-import type { Finding } from '../core/verdict.ts';
+} from '../core/findings/counterexample.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { counterexampleIn } from './details-schema.ts';
 import type { DrawnCounterexample, DrawnOperation, DrawnPartial } from './evidence-model.ts';
 import type { ShownOperations } from './shown-operations.ts';

@@ -1,6 +1,6 @@
 /** The statements of a finding, within the limits of a page. */
-import type { Interleaving, InterleavingRow } from '../core/statements.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { Interleaving, InterleavingRow } from '../core/findings/statements.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { textOfLine } from './text-table.ts';
 
 const [columnsMax, rowsMax, charsMax] = [3, 100, 1000];

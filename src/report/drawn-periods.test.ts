@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Period } from '../core/period.ts';
+import type { Period } from '../core/findings/period.ts';
 import { drawnPeriods } from './drawn-periods.ts';
 import { OperationSample, toShown } from './shown-operations.ts';
 

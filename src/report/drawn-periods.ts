@@ -2,8 +2,8 @@
  * Converts the periods that a finding compares for drawing, such as those of two clients that held
  * one lock.
  */
-import type { Period } from '../core/period.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { Period } from '../core/findings/period.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { periodsIn } from './details-schema.ts';
 import type { DrawnPeriod, DrawnPeriods } from './evidence-model.ts';
 import { toUs } from './micros.ts';

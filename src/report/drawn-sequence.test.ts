@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SequenceStep } from '../core/sequence.ts';
+import type { SequenceStep } from '../core/findings/sequence.ts';
 import { drawnSequence } from './drawn-sequence.ts';
 
 const action = 'deposit 17';

@@ -1,6 +1,6 @@
 /** The picture of a finding about actions, with the nodes' log lines of that moment. */
-import type { SequenceStep } from '../core/sequence.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { SequenceStep } from '../core/findings/sequence.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import type { LogsAround } from './logs.ts';
 import { toUs } from './micros.ts';
 import type { LogLine } from './node-model.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { IsolationStep, IsolationTransaction } from '../core/isolation.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { IsolationStep, IsolationTransaction } from '../core/findings/isolation.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { drawnTransactions } from './drawn-transactions.ts';
 import { OperationSample } from './shown-operations.ts';
 

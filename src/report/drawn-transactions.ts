@@ -1,6 +1,6 @@
 /** Converts an isolation anomaly for drawing: its transactions, and their cycle if there is one. */
-import type { IsolationStep, IsolationTransaction } from '../core/isolation.ts';
-import type { Finding } from '../core/verdict.ts';
+import type { IsolationStep, IsolationTransaction } from '../core/findings/isolation.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import { stepsIn, transactionsIn } from './details-schema.ts';
 import type { DrawnTransaction, DrawnTransactions } from './evidence-model.ts';
 import type { ShownOperations } from './shown-operations.ts';

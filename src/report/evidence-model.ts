@@ -1,5 +1,5 @@
 /** The details of a finding that can be drawn, as data. Texts and times are as in `model.ts`. */
-import type { DependencyName } from '../core/isolation.ts';
+import type { DependencyName } from '../core/findings/isolation.ts';
 import type { Mark } from './time-model.ts';
 
 /** Details without a specific shape are shown as JSON. */

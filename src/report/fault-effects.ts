@@ -1,7 +1,7 @@
 /** Where a fault struck and what it did there, from the value of its entry in the history. */
-import { groupsAmong, namesIn, sidesOf, sidesText } from '../core/fault-aim.ts';
-import { effectsIn, effectText } from '../core/fault-effect.ts';
-import { fields } from '../core/fields.ts';
+import { groupsAmong, namesIn, sidesOf, sidesText } from '../core/faults/fault-aim.ts';
+import { effectsIn, effectText } from '../core/faults/fault-effect.ts';
+import { fields } from '../core/data/fields.ts';
 import type { FaultEffect } from './node-model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 

@@ -5,10 +5,10 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
-import { firedNames } from '../core/assertions.ts';
-import { aimOf } from '../core/fault-aim.ts';
-import { type Miss, missedFaults } from '../core/fault-effect.ts';
-import { fields } from '../core/fields.ts';
+import { firedNames } from '../core/model/assertions.ts';
+import { aimOf } from '../core/faults/fault-aim.ts';
+import { type Miss, missedFaults } from '../core/faults/fault-effect.ts';
+import { fields } from '../core/data/fields.ts';
 import { type Entry, isNemesis } from '../core/history/entry.ts';
 import { pairsOf, toOperation } from '../core/history/operation.ts';
 import { cutOf, effectsOf, struckAmong } from './fault-effects.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry, History } from '../core/history/entry.ts';
-import { type CheckResult, type Finding, invalid } from '../core/verdict.ts';
+import { type CheckResult, type Finding, invalid } from '../core/findings/verdict.ts';
 import { makeFileReport } from './file-report.ts';
 import { unpack } from './page/operations.ts';
 

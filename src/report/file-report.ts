@@ -12,7 +12,7 @@ import {
   type ProcessId,
 } from '../core/history/entry.ts';
 import { nsPerMs } from '../core/time.ts';
-import type { CheckResult, Finding } from '../core/verdict.ts';
+import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
 import { findingsOf, namedEntries } from './findings.ts';

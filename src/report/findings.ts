@@ -2,12 +2,12 @@
  * Findings with their evidence: the operations and faults that they refer to, and the details that
  * can be drawn. All lists are bounded; omitted items are counted.
  */
-import { fields } from '../core/fields.ts';
+import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { timestampOrigin } from '../core/timestamps.ts';
-import type { Injected } from '../core/simulated-record.ts';
-import type { Traced } from '../core/trace.ts';
-import type { Finding } from '../core/verdict.ts';
+import { timestampOrigin } from '../core/text/timestamps.ts';
+import type { Injected } from '../core/model/simulated-record.ts';
+import type { Traced } from '../core/model/trace.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { counterexampleOf, drawnCounterexample } from './drawn-counterexample.ts';
 import { drawnInterleaving } from './drawn-interleaving.ts';

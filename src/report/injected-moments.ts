@@ -1,5 +1,5 @@
 /** The rows of a finding's picture for connections that the simulator reset by itself. */
-import type { Injected } from '../core/simulated-record.ts';
+import type { Injected } from '../core/model/simulated-record.ts';
 import { toUs } from './micros.ts';
 import type { StoryMoment } from './node-model.ts';
 import { textOfLine } from './text-table.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Entry } from '../core/history/entry.ts';
-import type { Traced } from '../core/trace.ts';
+import type { Traced } from '../core/model/trace.ts';
 import { leadersOf } from './leaders.ts';
 
 const traced = (us: number, node: string, event: string) =>

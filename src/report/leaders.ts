@@ -3,7 +3,7 @@
  * restarts. The election of another node does not end this: the overlap explains many findings.
  */
 import type { Entry } from '../core/history/entry.ts';
-import type { Traced } from '../core/trace.ts';
+import type { Traced } from '../core/model/trace.ts';
 import { markOf } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { writeSyntheticRun } from '../../test/support/synthetic-run.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { makeReport } from './make-report.ts';
 import type { Report } from './model.ts';
 import { unpack } from './page/operations.ts';

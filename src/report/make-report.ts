@@ -1,12 +1,12 @@
 /**
  * Computes the report value of a run from its folder. Pure: the same folder gives the same value.
  */
-import { binFlagOf } from '../core/bin-flag.ts';
-import { describeClients, describeCluster } from '../core/cluster-size.ts';
+import { binFlagOf } from '../core/text/bin-flag.ts';
+import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
-import type { Plan } from '../core/plan.ts';
-import { isFault, type Schedule } from '../core/schedule.ts';
-import { topologyOf, serviceNodes } from '../core/topology.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { isFault, type Schedule } from '../core/model/schedule.ts';
+import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
 import { diagramsMax, findingsMax, findingsOf, namedEntries } from './findings.ts';

@@ -3,11 +3,11 @@
  * refusals of nodes, and their unexpected exits.
  */
 import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
-import { assertionFailed } from '../core/assertions.ts';
-import { fields } from '../core/fields.ts';
+import { assertionFailed } from '../core/model/assertions.ts';
+import { fields } from '../core/data/fields.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
-import { withRunTimes } from '../core/timestamps.ts';
-import type { Trace, Traced } from '../core/trace.ts';
+import { withRunTimes } from '../core/text/timestamps.ts';
+import type { Trace, Traced } from '../core/model/trace.ts';
 import { toUs } from './micros.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
 import type { Mark } from './time-model.ts';

@@ -7,7 +7,7 @@
  * bounded in length; they are never markup. A report of 100,000 operations stays at a few
  * megabytes, so the operations are columns (`columns.ts`), and repeated text is stored once.
  */
-import type { Interleaving } from '../core/statements.ts';
+import type { Interleaving } from '../core/findings/statements.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import type { FindingEvidence } from './evidence-model.ts';
 import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model.ts';
@@ -199,7 +199,7 @@ export interface ReportFinding {
   /** What its clues refer to, and the time of a stall. */
   readonly moments: readonly StoryMoment[];
   readonly logs: readonly LogLine[];
-  /** Present if its operations have timestamps; see `src/core/timestamps.ts`. */
+  /** Present if its operations have timestamps; see `src/core/text/timestamps.ts`. */
   readonly timestampOriginUs?: number | undefined;
   /** Indexes in the operation columns, the most important first. */
   readonly operations: readonly number[];

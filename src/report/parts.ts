@@ -1,5 +1,5 @@
 /** Shared by the reports of runs and of history files. */
-import { type CheckResult, describeVerdict } from '../core/verdict.ts';
+import { type CheckResult, describeVerdict } from '../core/findings/verdict.ts';
 import type { Fact, ReportCheck } from './model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';

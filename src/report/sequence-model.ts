@@ -1,5 +1,5 @@
 /** The picture of a finding about actions, as data. Times and texts are as in `model.ts`. */
-import type { SequenceStep } from '../core/sequence.ts';
+import type { SequenceStep } from '../core/findings/sequence.ts';
 import type { LogLine } from './node-model.ts';
 
 export interface DrawnSequence {

@@ -1,7 +1,7 @@
 /** Adds the smaller run that `dsp test` found to the report of the run that failed. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeCluster } from '../core/cluster-size.ts';
+import { describeCluster } from '../core/model/cluster-size.ts';
 import { messageOf } from '../core/errors.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { runFiles } from '../store/run-folder.ts';

@@ -5,7 +5,7 @@
  * Otherwise a workload that reads ever longer lists would make the size of a report quadratic in
  * the number of operations.
  */
-import { shortened, visibleLine } from '../core/visible-text.ts';
+import { shortened, visibleLine } from '../core/text/visible-text.ts';
 
 const lengthMax = 160;
 const lengthSumMax = 6_000_000;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { simulatedSystems } from '../../nodes/simulated-systems.ts';
-import type { Plan } from '../core/plan.ts';
-import { builtIn } from './definitions.ts';
-import { simPlan } from './plan.fixture.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { builtIn } from './plan/definitions.ts';
+import { simPlan } from './plan/plan.fixture.ts';
 import { simulate } from './simulate.ts';
 
 /** The mark of a node that throws during the load. */

@@ -6,11 +6,11 @@ import { describe, expect, test } from 'vitest';
 import { workloads } from '../../workloads/registry.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { builtIn } from './definitions.ts';
-import { simPlan } from './plan.fixture.ts';
-import { fitOf } from './session-calls.ts';
+import { builtIn } from './plan/definitions.ts';
+import { simPlan } from './plan/plan.fixture.ts';
+import { fitOf } from './clients/session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
-import { phaseNames } from './verdict-from.ts';
+import { phaseNames } from './verdict/verdict-from.ts';
 
 const possible = Object.values<Workload>(workloads)
   .filter((workload) => fitOf(workload, builtIn.systems['replicated-log']!) !== undefined)

@@ -2,32 +2,32 @@
  * The part of a run that needs its cluster: start, settle, phases, end. The caller stores what is
  * recorded.
  */
-import type { CalmBounds } from '../core/calm.ts';
+import type { CalmBounds } from '../core/model/calm.ts';
 import { environmentError } from '../core/errors.ts';
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
-import type { Plan } from '../core/plan.ts';
-import { hasExternalRoles } from '../core/roles.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { hasExternalRoles } from '../core/model/roles.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
 import type { Capability, Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
-import { topologyOf } from '../core/topology.ts';
+import { topologyOf } from '../core/model/topology.ts';
 import { errorLine } from '../runtimes/error-line.ts';
 import { diedAtStart } from '../runtimes/failed-start.ts';
 import { nodeFolder } from '../runtimes/nodes.ts';
 import { prepareRoles } from '../runtimes/start-order.ts';
 import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
-import { calmBoundsOf } from './calm-cluster.ts';
-import { watchHost } from './host-lateness.ts';
-import { hasBuiltInClients } from './definitions.ts';
+import { calmBoundsOf } from './phases/calm-cluster.ts';
+import { watchHost } from './phases/host-lateness.ts';
+import { hasBuiltInClients } from './plan/definitions.ts';
 import { startWithLedger } from './external/start.ts';
-import type { Interpreter } from './interpreter.ts';
-import { linksOpen } from './open-links.ts';
-import { runPhases } from './phases.ts';
-import type { ResolvedPlan } from './resolved-plan.ts';
-import { setUpSystem } from './set-up-system.ts';
-import { settle, type Unsettled } from './settle.ts';
-import type { Stage } from './stage.ts';
-import { userSystem } from './user-system.ts';
+import type { Interpreter } from './interpreter/interpreter.ts';
+import { linksOpen } from './phases/open-links.ts';
+import { runPhases } from './phases/phases.ts';
+import type { ResolvedPlan } from './plan/resolved-plan.ts';
+import { setUpSystem } from './phases/set-up-system.ts';
+import { settle, type Unsettled } from './phases/settle.ts';
+import type { Stage } from './phases/stage.ts';
+import { userSystem } from './clients/user-system.ts';
 
 export interface LiveRun {
   readonly originNs: number;

@@ -9,32 +9,32 @@
 import { join } from 'node:path';
 import { firstFailure, harnessError, messageOf } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { redactRecord } from '../core/redaction/records.ts';
 import { openJudge } from '../judge/judge.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
-import type { Delivery } from '../runtimes/sim/network/medium.ts';
+import type { Delivery } from '../runtimes/delivery.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
 import { openRunLog, type RunLog } from '../store/run-log.ts';
 import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { startClientProgram } from './client-program.ts';
-import { differences } from './determinism.ts';
-import { judgeRun } from './judge.ts';
-import { budgetOf } from './judgements.ts';
+import { startClientProgram } from './clients/client-program.ts';
+import { differences } from './recording/determinism.ts';
+import { judgeRun } from './verdict/judge.ts';
+import { budgetOf } from './verdict/judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
-import { definitionsIn, type Definitions } from './definitions.ts';
-import { type LoadWatchOptions, watchLoad } from './load-watch.ts';
-import { resolvePlan } from './plan.ts';
-import { withCalls } from './record-calls.ts';
-import { keepDeliveries, recordMessages } from './record-messages.ts';
-import { judgeAndRedact } from './redact-folder.ts';
-import { beginRedaction, entryRedaction, mayHaveSecrets } from './redaction.ts';
-import { interceptUncaughtErrors } from './uncaught-errors.ts';
+import { definitionsIn, type Definitions } from './plan/definitions.ts';
+import { type LoadWatchOptions, watchLoad } from './phases/load-watch.ts';
+import { resolvePlan } from './plan/plan.ts';
+import { withCalls } from './recording/record-calls.ts';
+import { keepDeliveries, recordMessages } from './recording/record-messages.ts';
+import { judgeAndRedact } from './recording/redact-folder.ts';
+import { beginRedaction, entryRedaction, mayHaveSecrets } from './recording/redaction.ts';
+import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
 import { watchRun, type RunSnapshot } from './watch.ts';
-import { withFailure } from './with-failure.ts';
+import { withFailure } from './verdict/with-failure.ts';
 
 export interface RunOptions extends LoadWatchOptions {
   /** The definitions that contain the plan's system. */

@@ -3,11 +3,11 @@ import { patterns } from '../../nodes/patterns/registry.ts';
 import { simulatedSystems } from '../../nodes/simulated-systems.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
-import type { Plan } from '../core/plan.ts';
-import { settingsThatShow } from './bug-settings.ts';
-import { builtIn } from './definitions.ts';
-import { makePlan } from './plan.ts';
-import { compareRuns, linesOf } from './same-run.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { settingsThatShow } from './plan/bug-settings.ts';
+import { builtIn } from './plan/definitions.ts';
+import { makePlan } from './plan/plan.ts';
+import { compareRuns, linesOf } from './recording/same-run.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
 const planOf = (config: object): Plan =>

@@ -7,22 +7,22 @@
  */
 import { redactor } from '../core/redaction/current.ts';
 import { redactRecord } from '../core/redaction/records.ts';
-import { topologyOf, serviceNodes } from '../core/topology.ts';
-import { jsonCopy } from '../runtimes/sim/network/json-copy.ts';
+import { topologyOf, serviceNodes } from '../core/model/topology.ts';
+import { jsonCopy } from '../simulator/network/json-copy.ts';
 import { type Entry, isClient } from '../core/history/entry.ts';
 import { firstFailure, messageOf } from '../core/errors.ts';
-import type { Plan } from '../core/plan.ts';
-import { traceOf, type Traced } from '../core/trace.ts';
-import type { CheckResult } from '../core/verdict.ts';
-import { checkerOf } from '../definitions/own-check.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { traceOf, type Traced } from '../core/model/trace.ts';
+import type { CheckResult } from '../core/findings/verdict.ts';
+import { checkerOf } from '../config/definitions/own-check.ts';
 import { runChecks } from '../judge/run-checks.ts';
-import type { StoryInput } from '../judge/story-input.ts';
-import { outputInMemory } from '../runtimes/sim/output.ts';
-import { simRuntime, type SimRuntimeOptions } from '../runtimes/sim/runtime.ts';
-import { budgetOf, specsOf } from './judgements.ts';
+import type { StoryInput } from '../judge/stories/story-input.ts';
+import { outputInMemory } from '../simulator/output.ts';
+import { simRuntime, type SimRuntimeOptions } from '../simulator/runtime.ts';
+import { budgetOf, specsOf } from './verdict/judgements.ts';
 import { historyHeader, liveRun } from './live-run.ts';
-import { builtIn, definitionsIn, type Definitions } from './definitions.ts';
-import { resolvePlan } from './plan.ts';
+import { builtIn, definitionsIn, type Definitions } from './plan/definitions.ts';
+import { resolvePlan } from './plan/plan.ts';
 import {
   beginRedaction,
   entryRedaction,
@@ -30,10 +30,10 @@ import {
   judgesUserValues,
   mayHaveSecrets,
   quotesLogs,
-} from './redaction.ts';
-import { interceptUncaughtErrors } from './uncaught-errors.ts';
-import { verdictFrom, type RunVerdict } from './verdict-from.ts';
-import { withFailure } from './with-failure.ts';
+} from './recording/redaction.ts';
+import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
+import { verdictFrom, type RunVerdict } from './verdict/verdict-from.ts';
+import { withFailure } from './verdict/with-failure.ts';
 
 /** The data that a run would have written to disk. */
 export interface SimulatedRun extends StoryInput {

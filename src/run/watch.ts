@@ -1,9 +1,9 @@
 /** Reports the progress of a run about twice a second of the host's time. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { Cluster, Runtime } from '../core/seams/runtime.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { findLeader } from '../../nemeses/leader.ts';
-import type { Interpreter } from './interpreter.ts';
+import type { Interpreter } from './interpreter/interpreter.ts';
 import type { Progress } from './interpreter/progress.ts';
 
 /**

@@ -3,13 +3,13 @@
  * writes fails.
  */
 import { describe, expect, test } from 'vitest';
-import { builtIn } from './definitions.ts';
+import { builtIn } from './plan/definitions.ts';
 import { workloads } from '../../workloads/registry.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
-import { makePlan } from './plan.ts';
-import { fitOf } from './session-calls.ts';
+import { makePlan } from './plan/plan.ts';
+import { fitOf } from './clients/session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
 async function judgedRun(workload: string, nemesis: string, bug: readonly string[], seed = '1') {

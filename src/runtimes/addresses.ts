@@ -1,6 +1,6 @@
 /** The addresses of a cluster's nodes as functions of the configuration get them. */
-import type { NodeId } from '../core/ids.ts';
-import type { Deployment } from '../core/roles.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { Deployment } from '../core/model/roles.ts';
 import type { AddressedCluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
 

@@ -2,7 +2,7 @@
  * The faults that each runtime can inject. Kept out of the registry, so that commands which start
  * no cluster do not load the runtimes.
  */
-import { usesEnv } from '../core/roles.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 

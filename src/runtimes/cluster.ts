@@ -3,8 +3,8 @@
  * node, and its faults of clocks and disks. What the backend opens is stopped in reverse order,
  * both after a failed start and at the end of the run.
  */
-import { clientsHost, type HostId } from '../core/ids.ts';
-import { present } from '../core/present.ts';
+import { clientsHost, type HostId } from '../core/model/ids.ts';
+import { present } from '../core/data/present.ts';
 import type { Clocks } from '../core/seams/host-faults.ts';
 import type { Cluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { HealthChecks } from './health.ts';

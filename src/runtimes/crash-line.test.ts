@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { messageTitle } from '../core/log-message.ts';
+import { messageTitle } from '../core/text/log-message.ts';
 import { crashLineIn } from './crash-line.ts';
 
 const recorded = (name: string): string =>

@@ -6,9 +6,9 @@
  * messages count, and no message is better than an unrelated one.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { announcesCrash } from '../core/log-message.ts';
-import { stackTraceFilter } from '../core/stack-trace.ts';
-import { shortened } from '../core/visible-text.ts';
+import { announcesCrash } from '../core/text/log-message.ts';
+import { stackTraceFilter } from '../core/text/stack-trace.ts';
+import { shortened } from '../core/text/visible-text.ts';
 
 /** Go prints the stack of every goroutine after the message. */
 export const crashBytesMax = 2 ** 22;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { Clock } from '../core/time.ts';
 import { relaunching } from './dependent-node.ts';
 import { openStage } from './nodes.fixture.ts';

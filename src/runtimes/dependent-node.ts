@@ -5,7 +5,7 @@
  * That is correct, so a restarted node that depends on other roles is relaunched until it has been
  * ready once. One that never gets there fails the check of recovery; an exit after that is a crash.
  */
-import { type Deployment, roleAt } from '../core/roles.ts';
+import { type Deployment, roleAt } from '../core/model/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import type { RunningNode, Launch } from './running-node.ts';
 

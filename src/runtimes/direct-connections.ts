@@ -5,7 +5,7 @@
  * faults do not affect such a connection, so a partition would seem to be in force and change
  * nothing.
  */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 
 /** A node as its peers could reach it without a link. */
 export interface HostedNode {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
-import { nodeId } from '../core/ids.ts';
+import { nodeId } from '../core/model/ids.ts';
 import { diedAtStart, didNotAnswer } from './failed-start.ts';
 
 const server = { node: nodeId(1), system: namedPeers, folder: 'n1' };

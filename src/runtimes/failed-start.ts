@@ -1,10 +1,10 @@
 /** Errors for a node that did not start, with advice for the user. */
 import { type DspError, environmentError, rootCauseOf, rootErrorOf } from '../core/errors.ts';
-import { originOf } from '../core/origin.ts';
-import type { NodeId } from '../core/ids.ts';
-import { usesEnv } from '../core/roles.ts';
+import { originOf } from '../core/host/origin.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
-import { StartError } from '../core/start-error.ts';
+import { StartError } from '../core/host/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
 import { hasPlaceholder } from './network/egress/names.ts';
 

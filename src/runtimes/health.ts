@@ -1,6 +1,6 @@
 /** The controller's requests to nodes for their status, which use no link. */
-import type { NodeId } from '../core/ids.ts';
-import { roleAt } from '../core/roles.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { roleAt } from '../core/model/roles.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';

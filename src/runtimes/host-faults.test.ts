@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replaceFile } from '../../nodes/sdk/files.ts';
 import { faultyHost } from '../../nodes/sdk/host/node-host.ts';
-import { nodeId } from '../core/ids.ts';
+import { nodeId } from '../core/model/ids.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Clocks, Disks } from '../core/seams/host-faults.ts';
 import { injectHostFaults, type HostFaultInjector } from './host-faults.ts';

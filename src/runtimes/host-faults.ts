@@ -13,7 +13,7 @@ import {
 } from '../../nodes/sdk/host/host-faults.ts';
 import { trueNowMs } from '../../nodes/sdk/host/node-host.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Clocks, DiskErrors, DiskHits } from '../core/seams/host-faults.ts';
 import { hostDate } from '../core/time.ts';

@@ -1,11 +1,11 @@
 /** What starts one node, given the addresses and folders that its runtime has chosen. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import { redactor } from '../core/redaction/current.ts';
-import { addressAt, roleAt } from '../core/roles.ts';
+import { addressAt, roleAt } from '../core/model/roles.ts';
 import type { ContainerSettings, Program, Role, RoleNode } from '../core/seams/role.ts';
 import type { ClusterSpec, Version } from '../core/seams/runtime.ts';
 import type { NodeConfig } from '../core/seams/system.ts';
-import { receiversOf, roleOf } from '../core/topology.ts';
+import { receiversOf, roleOf } from '../core/model/topology.ts';
 import { addressesByName } from './addresses.ts';
 import { hasHostFaults } from './capabilities.ts';
 

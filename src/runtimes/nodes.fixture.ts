@@ -1,8 +1,8 @@
 /** Fake nodes that start, answer and end under a test's control, without real processes. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
-import { soleRole } from '../core/topology.ts';
+import { soleRole } from '../core/model/topology.ts';
 import type { Launch, RunningNode } from './running-node.ts';
 
 export interface StagedNode extends RunningNode {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.ts';
-import { nodeIds, type NodeId } from '../core/ids.ts';
+import { nodeIds, type NodeId } from '../core/model/ids.ts';
 import { atTheirAddresses, type HealthChecks } from './health.ts';
 import { launchedNodes, nodeFolder, type NodeDisks } from './nodes.ts';
 import { openStage, type Stage } from './nodes.fixture.ts';

@@ -8,13 +8,13 @@
  */
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
-import type { NodeId } from '../core/ids.ts';
-import { areSettled, roleAt, usesEnv } from '../core/roles.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { areSettled, roleAt, usesEnv } from '../core/model/roles.ts';
 import type { Disks } from '../core/seams/host-faults.ts';
 import type { ClusterSpec, ExitListener, Nodes } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
-import { serviceNodes } from '../core/topology.ts';
-import { createMutex } from '../links/mutex.ts';
+import { serviceNodes } from '../core/model/topology.ts';
+import { createMutex } from '../network/links/mutex.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
 import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';

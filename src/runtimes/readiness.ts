@@ -1,6 +1,6 @@
 /** Waits until a launched node is ready, or until a job has finished. */
-import type { NodeId } from '../core/ids.ts';
-import { usesEnv } from '../core/roles.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import {
   didNotAnswer,

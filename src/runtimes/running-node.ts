@@ -1,5 +1,5 @@
 /** The handle that a runtime returns for each node that it starts. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { NodeAddress } from '../core/seams/system.ts';
 

@@ -1,7 +1,7 @@
 /** The first start of a cluster: each role once those that it depends on are ready or finished. */
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
-import type { NodeId } from '../core/ids.ts';
-import type { Deployment } from '../core/roles.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { Deployment } from '../core/model/roles.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { confineInitFiles } from './user-databases/init-scripts.ts';

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { Role } from '../core/seams/role.ts';
-import { soleRole } from '../core/topology.ts';
+import { soleRole } from '../core/model/topology.ts';
 import { openStage } from './nodes.fixture.ts';
-import { virtualClock, VirtualTime } from './sim/clock/virtual-time.ts';
+import { virtualClock, VirtualTime } from '../simulator/clock/virtual-time.ts';
 import { terminate } from './terminate.ts';
 
 async function terminated(fields: Partial<Role>, graceSeconds?: number, wasKilled = false) {

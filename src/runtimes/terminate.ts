@@ -1,5 +1,5 @@
 /** Shuts a node down as Docker and Kubernetes do: a signal, a grace period, then SIGKILL. */
-import { graceSecondsMax, usualGraceSeconds } from '../core/restarts.ts';
+import { graceSecondsMax, usualGraceSeconds } from '../core/faults/restarts.ts';
 import type { Role } from '../core/seams/role.ts';
 import type { Terminated, Termination } from '../core/seams/runtime.ts';
 import { type Clock, nsPerSecond } from '../core/time.ts';

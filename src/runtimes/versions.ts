@@ -1,5 +1,5 @@
 /** Which version each node runs. A change applies when the node is started again. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import type { Version, Versions } from '../core/seams/runtime.ts';
 
 export function nodeVersions(): Versions {

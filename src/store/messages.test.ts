@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { nodeId } from '../core/ids.ts';
+import { nodeId } from '../core/model/ids.ts';
 import { type Message, readMessages, writeMessages } from './messages.ts';
 
 let folder: string;

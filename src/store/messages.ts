@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HostId } from '../core/ids.ts';
+import type { HostId } from '../core/model/ids.ts';
 import { runFiles } from './run-folder.ts';
 
 export interface Message {

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { planSchema } from './plan-schema.ts';
 import { planText } from './plan-text.ts';
 import { checked } from './read-json.ts';

@@ -1,7 +1,7 @@
 /** The schema of `plan.json`. */
 import { z } from 'zod';
-import { networkChoices, type Plan } from '../core/plan.ts';
-import { roleNameForm } from '../core/topology.ts';
+import { networkChoices, type Plan } from '../core/model/plan.ts';
+import { roleNameForm } from '../core/model/topology.ts';
 import { amount, count, flag, object, text, texts, textsByName } from './read-json.ts';
 
 const seconds = z.tuple([amount, amount], 'two numbers of seconds');

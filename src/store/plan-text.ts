@@ -2,7 +2,7 @@
  * Formats a plan as indented JSON with one line for each operation of its schedule, so that people
  * can read it.
  */
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 
 /** Without a final line end. */
 export function planText({ schedule, ...rest }: Plan): string {

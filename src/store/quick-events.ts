@@ -4,7 +4,7 @@
  * without escapes. All other lines are left to `trace-events.ts`, which reads any form.
  */
 import { eventLabels } from '../../nodes/patterns/registry.ts';
-import type { Traced } from '../core/trace.ts';
+import type { Traced } from '../core/model/trace.ts';
 
 /** What is left in place by each successful `read`. */
 export class QuickEvents {

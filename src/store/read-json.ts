@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { dataError, messageOf } from '../core/errors.ts';
-import { shown } from '../core/shown.ts';
+import { shown } from '../core/text/shown.ts';
 
 /** The content of the file at `path`; throws a data error that names file and field. */
 export function readJson<T>(path: string, schema: z.ZodType<T>): T {

@@ -1,6 +1,6 @@
 /** Reads and validates the plan and the verdict in a run's folder. */
 import { join } from 'node:path';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { planSchema } from './plan-schema.ts';
 import { readJson } from './read-json.ts';
 import { withPlainCommands } from './run-commands.ts';

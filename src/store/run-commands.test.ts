@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgedRun } from '../../test/support/judged-run.ts';
-import { quoted } from '../core/shell-quoting.ts';
+import { quoted } from '../core/text/shell-quoting.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
 import { readVerdict } from './read-run.ts';
 import { writeVerdict } from './run-folder.ts';

@@ -1,5 +1,5 @@
 /** The commands in a run's verdict. */
-import { isPlainCommand, quoted } from '../core/shell-quoting.ts';
+import { isPlainCommand, quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from './verdict-file.ts';
 
 /** The command that repeats a run which flags cannot express. */

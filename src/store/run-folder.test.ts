@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { judgedRun } from '../../test/support/judged-run.ts';
 import { readPlan, readVerdict } from './read-run.ts';
 import { createRunFolder, writeVerdict } from './run-folder.ts';

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
-import type { Plan } from '../core/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { planText } from './plan-text.ts';
 import type { VerdictFile } from './verdict-file.ts';
 

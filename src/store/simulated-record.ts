@@ -6,8 +6,8 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { redactRecord } from '../core/redaction/records.ts';
-import type { ActionCall, Injected, SimulatedRecord } from '../core/simulated-record.ts';
-import type { Statement } from '../core/statements.ts';
+import type { ActionCall, Injected, SimulatedRecord } from '../core/model/simulated-record.ts';
+import type { Statement } from '../core/findings/statements.ts';
 import { amount, object, oneOf, readJson, text, texts } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 

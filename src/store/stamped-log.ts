@@ -1,6 +1,6 @@
 /** Finds the lines of a log around a moment by its stamps (`log-times.ts`), without reading all. */
 import { closeSync, lstatSync, openSync, readSync } from 'node:fs';
-import { firstWhere } from '../core/sorted.ts';
+import { firstWhere } from '../core/data/sorted.ts';
 import { linesOfFile } from './lines.ts';
 import { timesPathOf } from './log-times.ts';
 

@@ -8,7 +8,7 @@
 import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { topologyOf, type Sized } from '../core/topology.ts';
+import { topologyOf, type Sized } from '../core/model/topology.ts';
 import { count, object, readJson } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 

@@ -9,8 +9,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { eventLabels } from '../../nodes/patterns/registry.ts';
 import { dataError } from '../core/errors.ts';
-import { nearestHint } from '../core/nearest.ts';
-import { TornTrace, type Traced } from '../core/trace.ts';
+import { nearestHint } from '../core/text/nearest.ts';
+import { TornTrace, type Traced } from '../core/model/trace.ts';
 import { QuickEvents } from './quick-events.ts';
 import { numberedPiecesOf } from './unnumbered-traces.ts';
 

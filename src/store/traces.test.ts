@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Trace } from '../core/trace.ts';
+import type { Trace } from '../core/model/trace.ts';
 import { traceEnds } from './trace-ends.ts';
 import { readTraces } from './traces.ts';
 

@@ -1,9 +1,9 @@
 /** Reads and merges the traces of a run's nodes, without holding them in memory. */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Plan } from '../core/plan.ts';
-import { topologyOf, type Sized } from '../core/topology.ts';
-import { TornTrace, type Trace, type Traced, type TraceEventName } from '../core/trace.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { topologyOf, type Sized } from '../core/model/topology.ts';
+import { TornTrace, type Trace, type Traced, type TraceEventName } from '../core/model/trace.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';
 import { eventsIn, type TraceFile } from './trace-events.ts';
 

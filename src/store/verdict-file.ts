@@ -2,8 +2,8 @@
  * `verdict.json`: the result of a run. Its schema is versioned and documented in
  * `docs/run-files.md`.
  */
-import type { Goal } from '../core/assertions.ts';
-import type { CheckResult, Finding } from '../core/verdict.ts';
+import type { Goal } from '../core/model/assertions.ts';
+import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {

@@ -1,6 +1,6 @@
 /** The schema of `verdict.json`. */
 import { z } from 'zod';
-import { currentFindingName } from '../core/finding-names.ts';
+import { currentFindingName } from '../core/findings/finding-names.ts';
 import { amount, count, flag, object, oneOf, text, texts } from './read-json.ts';
 import type { VerdictFile } from './verdict-file.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { readVerdict } from '../../src/store/read-run.ts';
 import { writeVerdict } from '../../src/store/run-folder.ts';
 import { readSimulatedRecord } from '../../src/store/simulated-record.ts';

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createCampaignFolder } from '../../src/campaign/campaign-folder.ts';
-import { writeIndex } from '../../src/overview/index-file.ts';
+import { writeIndex } from '../../src/campaign/overview/index-file.ts';
 import { createRunFolder, writeVerdict } from '../../src/store/run-folder.ts';
 import { hasBrowser, launchBrowser } from '../support/browser.ts';
 import { campaignOf } from '../support/campaign.ts';

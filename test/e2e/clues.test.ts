@@ -4,7 +4,7 @@ import { plansOf } from '../../src/cli/plans.ts';
 import { withSelection } from '../../src/cli/select-pattern.ts';
 import { typedSettings } from '../../src/cli/setting-flags.ts';
 import { resolveWithFile } from '../../src/config/resolve.ts';
-import { builtIn } from '../../src/run/definitions.ts';
+import { builtIn } from '../../src/run/plan/definitions.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
 
 /** Of the first seed that shows the bug. */

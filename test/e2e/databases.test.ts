@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { installedPaths } from '../../src/core/installed.ts';
+import { installedPaths } from '../../src/core/host/installed.ts';
 import { launcher } from '../support/dsp.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';

@@ -4,10 +4,10 @@
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { clientsHost, nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { clientsHost, nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { linksOpen } from '../../src/run/open-links.ts';
+import { linksOpen } from '../../src/run/phases/open-links.ts';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';

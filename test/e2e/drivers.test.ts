@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { installedPaths } from '../../src/core/installed.ts';
+import { installedPaths } from '../../src/core/host/installed.ts';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
 import * as servers from '../support/driver-servers.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
@@ -120,7 +120,7 @@ beforeAll(async () => {
   const folder = temporaryFolder();
   project = folder.path;
   cpSync('test/fixtures/drivers', project, { recursive: true });
-  cpSync('src/links/member-lookup.ts', join(project, 'member-lookup.ts'));
+  cpSync('src/network/links/member-lookup.ts', join(project, 'member-lookup.ts'));
   await execa('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund'], {
     cwd: project,
     env: { npm_config_strict_allow_scripts: 'false' },

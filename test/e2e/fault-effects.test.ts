@@ -2,9 +2,9 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { linkName, type NodeId, nodeIds } from '../../src/core/ids.ts';
-import { systemFrom } from '../../src/definitions/system.ts';
-import { linksOpen } from '../../src/run/open-links.ts';
+import { linkName, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
+import { systemFrom } from '../../src/config/definitions/system.ts';
+import { linksOpen } from '../../src/run/phases/open-links.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { awkwardApi } from '../../src/init/openapi/awkward.fixture.ts';
+import { awkwardApi } from '../../src/cli/init/openapi/awkward.fixture.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 let project: OwnProject;

@@ -10,7 +10,7 @@ import { checkHistory } from '../../checkers/check-history.ts';
 import { historyOf } from '../../checkers/linearizability/histories.fixture.ts';
 import { makeChecker } from '../../checkers/registry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { readHistoryFile } from '../../src/formats/read-history.ts';
+import { readHistoryFile } from '../../src/store/formats/read-history.ts';
 import type { JudgedFile } from '../../src/report/file-report.ts';
 import { hasBrowser } from '../support/browser.ts';
 import { eventually, reportInBrowser } from '../support/report-page.ts';

@@ -4,17 +4,17 @@
  */
 import { rmSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { builtIn } from '../../src/run/definitions.ts';
+import { builtIn } from '../../src/run/plan/definitions.ts';
 import { statusOf } from '../../src/cli/verdict-status.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { settingsOf } from '../../src/config/settings.ts';
 import { environmentError } from '../../src/core/errors.ts';
 import { readHistory } from '../../src/store/read-history.ts';
 import type { Cluster, Runtime } from '../../src/core/seams/runtime.ts';
-import { makePlan } from '../../src/run/plan.ts';
+import { makePlan } from '../../src/run/plan/plan.ts';
 import { runPlan } from '../../src/run/run.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
-import { runtimes, type RuntimeEntry } from '../../src/runtimes/registry.ts';
+import { runtimes, type RuntimeEntry } from '../../src/run/plan/runtimes.ts';
 import { freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
 
 /** How the clusters of the next run are lost. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { lostRepliesIn } from '../../src/core/lost-replies.ts';
+import { lostRepliesIn } from '../../src/core/faults/lost-replies.ts';
 import { makeReport } from '../../src/report/make-report.ts';
 import { readRun } from '../../src/report/read-run.ts';
 import { publicImages } from '../../src/runtimes/docker/images.ts';

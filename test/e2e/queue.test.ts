@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readRows } from '../../src/campaign/row-file.ts';
-import { currentOffers, keyOf, queueOptions } from '../../src/queue/offers.ts';
+import { currentOffers, keyOf, queueOptions } from '../../src/campaign/queue/offers.ts';
 import { builtPackage } from '../support/built.ts';
 import { dsp, freshFolder, launcher } from '../support/dsp.ts';
 import { campaignIn, hasRedis, resultsIn, rowsIn, startRedis, until } from '../support/queue.ts';

@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
-import { currentRules } from '../../src/core/rules.ts';
+import { currentRules } from '../../src/core/model/rules.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 
 const out = freshFolder();

@@ -3,7 +3,7 @@ import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync } fr
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { freePort } from '../../src/links/free-port.ts';
+import { freePort } from '../../src/network/links/free-port.ts';
 import { noHostsFile } from '../../src/runtimes/process/hosts-file.ts';
 import { launcher } from '../support/dsp.ts';
 import { isAvailable } from '../support/needs.ts';

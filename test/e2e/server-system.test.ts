@@ -4,11 +4,11 @@
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { RoleNode } from '../../src/core/seams/role.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
-import { topologyOf } from '../../src/core/topology.ts';
-import { linksOpen } from '../../src/run/open-links.ts';
+import { topologyOf } from '../../src/core/model/topology.ts';
+import { linksOpen } from '../../src/run/phases/open-links.ts';
 import type { RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { notAProcess, processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';

@@ -3,10 +3,10 @@ import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { simPlan } from '../../src/run/plan.fixture.ts';
-import { limited } from '../../src/shrink/work-limit.ts';
+import { simPlan } from '../../src/run/plan/plan.fixture.ts';
+import { limited } from '../../src/campaign/shrink/work-limit.ts';
 import { unpackSmallRun } from '../../src/store/small-run.ts';
-import { openWorker } from '../../src/workers/worker.ts';
+import { openWorker } from '../../src/campaign/workers/worker.ts';
 import { hasBrowser, launchBrowser } from '../support/browser.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 

@@ -3,8 +3,8 @@ import { globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:f
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { installedPaths } from '../../src/core/installed.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import { installedPaths } from '../../src/core/host/installed.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { condaPrograms, databaseProject, hasDatabases } from '../support/database-project.ts';
 import { launcher } from '../support/dsp.ts';
 import type { OwnProject } from '../support/own-project.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { runProgram } from '../../src/runtimes/sim/nodejs/simulated-program.fixture.ts';
+import { runProgram } from '../../src/simulator/nodejs/simulated-program.fixture.ts';
 
 const program = join(import.meta.dirname, '../fixtures/npm/node-apis.mjs');
 

@@ -12,12 +12,12 @@ import { settingsOf } from '../../src/config/settings.ts';
 import type { Nemesis } from '../../src/core/seams/nemesis.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
-import { builtIn } from '../../src/run/definitions.ts';
-import { whyUseless } from '../../src/run/families.ts';
-import { makePlan } from '../../src/run/plan.ts';
-import { fitOf } from '../../src/run/session-calls.ts';
+import { builtIn } from '../../src/run/plan/definitions.ts';
+import { whyUseless } from '../../src/run/plan/families.ts';
+import { makePlan } from '../../src/run/plan/plan.ts';
+import { fitOf } from '../../src/run/clients/session-calls.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
-import { notSimulated } from '../../src/runtimes/sim/runtime.ts';
+import { notSimulated } from '../../src/simulator/runtime.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { scaled } from '../support/size.ts';
 

@@ -3,11 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { projectFolder } from '../../src/compose/folder.fixture.ts';
-import { portText } from '../../src/init/env-file.ts';
-import { apiWith } from '../../src/init/openapi/awkward.fixture.ts';
-import { evaluated } from '../../src/init/openapi/written.fixture.ts';
-import { survey } from '../../src/init/survey.ts';
+import { projectFolder } from '../../src/config/compose/folder.fixture.ts';
+import { portText } from '../../src/cli/init/env-file.ts';
+import { apiWith } from '../../src/cli/init/openapi/awkward.fixture.ts';
+import { evaluated } from '../../src/cli/init/openapi/written.fixture.ts';
+import { survey } from '../../src/cli/init/survey.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz } from './fuzzing.ts';
 

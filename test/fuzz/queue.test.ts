@@ -1,8 +1,8 @@
 /** Damaged URLs, and damaged messages in both directions of a queue: each gets one sentence. */
 import { test } from 'vitest';
 import { z } from 'zod';
-import { queueAddress } from '../../src/queue/address.ts';
-import { checkedBatch, offerSchema, parseAnswer } from '../../src/queue/messages.ts';
+import { queueAddress } from '../../src/campaign/queue/address.ts';
+import { checkedBatch, offerSchema, parseAnswer } from '../../src/campaign/queue/messages.ts';
 import { parseJson } from '../../src/store/read-json.ts';
 import { campaignOf, rowWith } from '../support/campaign.ts';
 import { damage, damaged, type Damage } from './damage.ts';

@@ -5,15 +5,15 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, test, vi } from 'vitest';
 import { loadOclif } from '../../src/cli/oclif.ts';
-import { commands } from '../../src/commands/index.ts';
+import { commands } from '../../src/cli/commands/index.ts';
 import { flagName, variableName } from '../../src/config/fields.ts';
 import { resolveWithFile } from '../../src/config/resolve.ts';
 import { configKeys } from '../../src/config/schema.ts';
 import { settingsOf } from '../../src/config/settings.ts';
-import { defineWorkload } from '../../src/definitions/define-workload.ts';
-import { shortest } from '../../src/definitions/definition.fixture.ts';
-import { builtIn, definitionsWith } from '../../src/run/definitions.ts';
-import { makePlan } from '../../src/run/plan.ts';
+import { defineWorkload } from '../../src/config/definitions/define-workload.ts';
+import { shortest } from '../../src/config/definitions/definition.fixture.ts';
+import { builtIn, definitionsWith } from '../../src/run/plan/definitions.ts';
+import { makePlan } from '../../src/run/plan/plan.ts';
 import { planText } from '../../src/store/plan-text.ts';
 import { fuzz, told } from './fuzzing.ts';
 

@@ -8,9 +8,9 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { request } from '../../src/core/http.ts';
-import { proxied } from '../../src/links/conformance/proxied.fixture.ts';
-import { serveEmbedded, type EmbeddedToxiproxy } from '../../src/links/embedded/serve.ts';
+import { request } from '../../src/core/host/http.ts';
+import { proxied } from '../../src/network/links/conformance/proxied.fixture.ts';
+import { serveEmbedded, type EmbeddedToxiproxy } from '../../src/network/toxiproxy/serve.ts';
 import { fuzz } from './fuzzing.ts';
 
 const answerMsMax = 5000;

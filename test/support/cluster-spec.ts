@@ -2,9 +2,9 @@
  * What a runtime is told to start, as a test needs it: three nodes with nothing planted, and
  * whatever the test changes.
  */
-import { nodeIds, type NodeId } from '../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { ClusterSpec } from '../../src/core/seams/runtime.ts';
-import { topologyOf } from '../../src/core/topology.ts';
+import { topologyOf } from '../../src/core/model/topology.ts';
 
 export type SpecChanges = Partial<ClusterSpec> & { readonly nodes?: readonly NodeId[] };
 

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { installedPaths } from '../../src/core/installed.ts';
+import { installedPaths } from '../../src/core/host/installed.ts';
 import { builtPackage } from './built.ts';
 import { hasProgram, isAvailable, type Need } from './needs.ts';
 import { ownProject, type OwnProject } from './own-project.ts';

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa, type Options } from 'execa';
-import { installedPaths } from '../../src/core/installed.ts';
-import { freePort } from '../../src/links/free-port.ts';
+import { installedPaths } from '../../src/core/host/installed.ts';
+import { freePort } from '../../src/network/links/free-port.ts';
 
 const host = '127.0.0.1';
 

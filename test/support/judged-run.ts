@@ -2,9 +2,9 @@
  * A judged run in memory, for the renderers of gates: valid by default, with whatever a test
  * changes.
  */
-import { valid } from '../../src/core/verdict.ts';
-import type { JudgedRun } from '../../src/gate/judged-run.ts';
-import type { Plan } from '../../src/core/plan.ts';
+import { valid } from '../../src/core/findings/verdict.ts';
+import type { JudgedRun } from '../../src/report/gate/judged-run.ts';
+import type { Plan } from '../../src/core/model/plan.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 
 const plan: Plan = {

@@ -3,9 +3,9 @@
  * by name and port alone.
  */
 import { fileURLToPath } from 'node:url';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Address, System } from '../../src/core/seams/system.ts';
-import { soleRole } from '../../src/core/topology.ts';
+import { soleRole } from '../../src/core/model/topology.ts';
 
 const program = fileURLToPath(new URL('../fixtures/programs/named-peers.ts', import.meta.url));
 

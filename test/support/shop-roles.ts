@@ -1,5 +1,5 @@
 /** The roles of a typical service, as a plan records them, for tests that need no cluster. */
-import type { PlannedRole } from '../../src/core/topology.ts';
+import type { PlannedRole } from '../../src/core/model/topology.ts';
 
 export const role = (name: string, changes: Partial<PlannedRole> = {}): PlannedRole => ({
   name,

@@ -4,10 +4,10 @@
  */
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import type { Cluster } from '../../src/core/seams/runtime.ts';
-import type { Traced } from '../../src/core/trace.ts';
-import { settle } from '../../src/run/settle.ts';
-import { outputInMemory } from '../../src/runtimes/sim/output.ts';
-import { simRuntime, type SimRuntimeOptions } from '../../src/runtimes/sim/runtime.ts';
+import type { Traced } from '../../src/core/model/trace.ts';
+import { settle } from '../../src/run/phases/settle.ts';
+import { outputInMemory } from '../../src/simulator/output.ts';
+import { simRuntime, type SimRuntimeOptions } from '../../src/simulator/runtime.ts';
 import { clusterSpec, type SpecChanges } from './cluster-spec.ts';
 
 export interface SimulatedCluster extends Cluster {

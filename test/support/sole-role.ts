@@ -1,7 +1,7 @@
 /** The one role of a system that declares none, for tests that read or change it. */
 import type { Role } from '../../src/core/seams/role.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { soleRole } from '../../src/core/topology.ts';
+import { soleRole } from '../../src/core/model/topology.ts';
 
 export const roleIn = (system: System): Role => system.roles[soleRole]!;
 

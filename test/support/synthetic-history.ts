@@ -5,7 +5,7 @@
  * it otherwise.
  */
 import type { Entry, History } from '../../src/core/history/entry.ts';
-import { type NodeId, nodeIds } from '../../src/core/ids.ts';
+import { type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../../src/core/random.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { Entry } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
-import { type HostId, type NodeId, nodeIds } from '../../src/core/ids.ts';
+import { type HostId, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../../src/core/random.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Message } from '../../src/store/messages.ts';

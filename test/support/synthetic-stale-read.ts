@@ -1,10 +1,10 @@
 /**
  * Plants one stale read in a synthetic history, and the finding that a checker would make of it.
  */
-import type { CounterexampleOperation } from '../../src/core/counterexample.ts';
+import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
-import type { Finding } from '../../src/core/verdict.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { SyntheticFault } from './synthetic-history.ts';
 
 /**

@@ -1,8 +1,14 @@
 /** Verdict files of each kind for synthetic runs. */
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { pair } from '../../src/core/history/operation.ts';
-import type { Plan } from '../../src/core/plan.ts';
-import { type CheckResult, type Finding, invalid, unknown, valid } from '../../src/core/verdict.ts';
+import type { Plan } from '../../src/core/model/plan.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { originNs } from './synthetic-history.ts';
 

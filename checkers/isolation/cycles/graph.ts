@@ -2,7 +2,7 @@
  * Dependency graphs as typed arrays: edges are collected, then sorted by their source (CSR), so
  * that the edges of a node are contiguous. Two nodes may have several edges, one of each kind.
  */
-import { larger } from '../../../src/core/larger.ts';
+import { larger } from '../../../src/core/data/larger.ts';
 import type { Meter } from '../../meter.ts';
 
 /** Bits, so that a set of kinds is one number. */

@@ -7,7 +7,7 @@
  * other level can be refuted, but is proved only by a stronger one.
  */
 import { closureOf, variants } from './anomalies.ts';
-import type { IsolationSummary } from '../../../src/core/isolation.ts';
+import type { IsolationSummary } from '../../../src/core/findings/isolation.ts';
 
 export interface Level {
   readonly forbids: readonly string[];

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { seededRandom } from '../../../src/core/random.ts';
-import { describeVerdict } from '../../../src/core/verdict.ts';
+import { describeVerdict } from '../../../src/core/findings/verdict.ts';
 import { judged } from '../check.fixture.ts';
 import { type DatabaseOptions, type Isolation, simulate } from '../database.fixture.ts';
 import { oracleOf, type Order } from '../oracle.fixture.ts';

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../src/core/random.ts';
-import { describeVerdict } from '../../../src/core/verdict.ts';
-import { readHistoryFile } from '../../../src/formats/read-history.ts';
+import { describeVerdict } from '../../../src/core/findings/verdict.ts';
+import { readHistoryFile } from '../../../src/store/formats/read-history.ts';
 import { check } from '../../linearizability/check.fixture.ts';
 import { anomaliesOf, judged, overlapping, txns } from '../check.fixture.ts';
 import { simulate } from '../database.fixture.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { IsolationCycle } from '../../../src/core/isolation.ts';
+import type { IsolationCycle } from '../../../src/core/findings/isolation.ts';
 import { judged, overlapping } from '../check.fixture.ts';
 
 const inTurn = (transactions: readonly string[]) =>

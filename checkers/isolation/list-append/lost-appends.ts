@@ -5,11 +5,11 @@
  * The finding keeps its type and its cycle, which may prove more: one without real time also
  * violates weaker levels. The two transactions alone are a proof only for a level with real time.
  */
-import { durationText } from '../../../src/core/duration.ts';
+import { durationText } from '../../../src/core/text/duration.ts';
 import { eachEntry } from '../../../src/core/history/entry-columns.ts';
 import type { History } from '../../../src/core/history/entry.ts';
-import type { IsolationCycle, IsolationStep } from '../../../src/core/isolation.ts';
-import type { CheckResult, Finding } from '../../../src/core/verdict.ts';
+import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
+import type { CheckResult, Finding } from '../../../src/core/findings/verdict.ts';
 import { excludedBy } from '../levels/levels.ts';
 
 /** Such a cycle is easy to follow as it is. */

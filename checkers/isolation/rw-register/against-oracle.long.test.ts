@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { History } from '../../../src/core/history/entry.ts';
 import { seededRandom } from '../../../src/core/random.ts';
-import type { CheckResult } from '../../../src/core/verdict.ts';
+import type { CheckResult } from '../../../src/core/findings/verdict.ts';
 import { judged } from '../check.fixture.ts';
 import { type DatabaseOptions, type Isolation, simulate } from '../database.fixture.ts';
 import { oracleOf, type Order } from '../oracle.fixture.ts';

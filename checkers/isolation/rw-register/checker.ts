@@ -8,7 +8,7 @@
  * most.
  */
 import { dataError, usageError } from '../../../src/core/errors.ts';
-import { nearestHint } from '../../../src/core/nearest.ts';
+import { nearestHint } from '../../../src/core/text/nearest.ts';
 import type { NamedChecker } from '../../spec.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
 import { type Graph, inferred } from '../cycles/graph.ts';

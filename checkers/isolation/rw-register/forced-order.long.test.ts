@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
-import type { CheckResult } from '../../../src/core/verdict.ts';
+import type { CheckResult } from '../../../src/core/findings/verdict.ts';
 import { checkSteps, judged, overlapping, txns } from '../check.fixture.ts';
 import { type Oracle, oracleOf } from '../oracle.fixture.ts';
 import { shuffledHistories } from '../shuffled.fixture.ts';

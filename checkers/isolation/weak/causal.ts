@@ -8,7 +8,7 @@
  * does not precede t1 anyway. Clocks are merged in topological order; `before` gives that order in
  * reverse.
  */
-import { firstWhere } from '../../../src/core/sorted.ts';
+import { firstWhere } from '../../../src/core/data/sorted.ts';
 import type { Components } from '../cycles/components.ts';
 import type { Meter } from '../../meter.ts';
 import type { Infer, Sessions } from './sessions.ts';

@@ -10,9 +10,9 @@
  */
 import { usageError } from '../../../src/core/errors.ts';
 import type { History } from '../../../src/core/history/entry.ts';
-import { nearestHint } from '../../../src/core/nearest.ts';
+import { nearestHint } from '../../../src/core/text/nearest.ts';
 import type { Budget } from '../../../src/core/seams/checker.ts';
-import { type CheckResult, unknown } from '../../../src/core/verdict.ts';
+import { type CheckResult, unknown } from '../../../src/core/findings/verdict.ts';
 import type { NamedChecker } from '../../spec.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
 import { simpleAnomalyList, wordsOf } from '../findings.ts';

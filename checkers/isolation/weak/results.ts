@@ -1,6 +1,6 @@
 /** The findings of the checker of weak levels, and which of its levels they exclude. */
-import { withSays } from '../../../src/core/described.ts';
-import type { IsolationCycle, IsolationStep } from '../../../src/core/isolation.ts';
+import { withSays } from '../../../src/core/model/described.ts';
+import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
 import {
   type CheckResult,
   type Finding,
@@ -8,7 +8,7 @@ import {
   unknown,
   valid,
   type Verdict,
-} from '../../../src/core/verdict.ts';
+} from '../../../src/core/findings/verdict.ts';
 import { kinds } from '../cycles/graph.ts';
 import type { SimpleAnomalies, Words } from '../findings.ts';
 import { simpleMeanings } from '../levels/anomalies.ts';

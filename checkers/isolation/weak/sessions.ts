@@ -7,7 +7,7 @@
  * have taken effect after those that followed. Before all sessions there is an initial transaction,
  * number `count`, which wrote the values that are read as nothing.
  */
-import { firstWhere } from '../../../src/core/sorted.ts';
+import { firstWhere } from '../../../src/core/data/sorted.ts';
 import type { Meter } from '../../meter.ts';
 import { lastItem, mopKinds, outcomes, type Transactions } from '../transactions.ts';
 

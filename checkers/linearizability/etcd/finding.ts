@@ -1,5 +1,5 @@
 /** Says why a history of etcd has no order, in terms of its revisions. */
-import type { Finding } from '../../../src/core/verdict.ts';
+import type { Finding } from '../../../src/core/findings/verdict.ts';
 import { findingOfSome } from '../counterexample.ts';
 import type { Limits } from '../engine.ts';
 import type { EtcdCall, Row } from '../models/etcd-calls.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { CheckResult } from '../../../src/core/verdict.ts';
-import { parseHistory } from '../../../src/formats/read-history.ts';
+import type { CheckResult } from '../../../src/core/findings/verdict.ts';
+import { parseHistory } from '../../../src/store/formats/read-history.ts';
 import { scaled } from '../../../test/support/size.ts';
 import { checkHistory } from '../../check-history.ts';
 import { linearizable } from '../checker.ts';

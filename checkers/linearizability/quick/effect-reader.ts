@@ -8,7 +8,7 @@ import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { EntryColumns } from '../../../src/core/history/entry.ts';
 import { noValue } from '../../../src/core/history/lists.ts';
 import { operationAt } from '../../../src/core/history/operation.ts';
-import { type Numbering, numberOf } from '../../../src/core/numbering.ts';
+import { type Numbering, numberOf } from '../../../src/core/data/numbering.ts';
 import type { Model } from '../model.ts';
 import { meaningOf } from '../problem.ts';
 

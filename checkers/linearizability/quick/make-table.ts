@@ -9,7 +9,7 @@ import { DspError } from '../../../src/core/errors.ts';
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { Key, EntryColumns } from '../../../src/core/history/entry.ts';
 import { type PairedEntries, pairEntries } from '../../../src/core/history/paired-entries.ts';
-import { numberOf, numbering } from '../../../src/core/numbering.ts';
+import { numberOf, numbering } from '../../../src/core/data/numbering.ts';
 import type { Meter } from '../../meter.ts';
 import type { Model } from '../model.ts';
 import { effectReader } from './effect-reader.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   simulatedNode,
   type SimulatedNode,
-} from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+} from '../../../src/simulator/simulated-node.fixture.ts';
 import { hybridClock, timesPerMs } from '../hybrid-clock/hybrid-clock.ts';
 import { clockBoundWaitBugs } from './bugs.ts';
 import { clockBoundWait, type MakeClockBoundWait } from './clock-bound-wait.ts';

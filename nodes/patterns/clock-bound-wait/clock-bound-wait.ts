@@ -14,7 +14,7 @@
  * error, or whose error is above the limit, begins no transactions.
  * Source: Corbett et al. 2012, "Spanner: Google's Globally-Distributed Database", section 4.
  */
-import { SessionError } from '../../../src/core/error-registry.ts';
+import { SessionError } from '../../../src/core/model/error-registry.ts';
 import type { Env } from '../../sdk/env.ts';
 import { timesPerMs, type HybridClock } from '../hybrid-clock/hybrid-clock.ts';
 import { rateErrorMax, type TimeInterval, type UncertainClock } from './uncertain-clock.ts';

@@ -1,5 +1,5 @@
 /** Trace events for transactions that take effect or are answered. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const clockBoundWaitEvents = {
   'time-told': {
@@ -14,6 +14,6 @@ export const clockBoundWaitEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof clockBoundWaitEvents> {}
 }

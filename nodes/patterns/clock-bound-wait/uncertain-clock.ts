@@ -12,7 +12,7 @@
  * keeps growing. A measurement that would make the interval larger is ignored.
  * Source: Marzullo, Owicki 1983, "Maintaining the Time in a Distributed System".
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 import type { ClockAnswer } from '../../sdk/wire.ts';
 

@@ -1,5 +1,5 @@
 /** Clues about the lease of an owner that refused work. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
 const leaseOfOwner = clueFinder({

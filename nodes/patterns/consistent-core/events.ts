@@ -1,5 +1,5 @@
 /** Trace events of data nodes that use the core. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const consistentCoreEvents = {
   'lease-consulted': {
@@ -29,6 +29,6 @@ export const consistentCoreEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof consistentCoreEvents> {}
 }

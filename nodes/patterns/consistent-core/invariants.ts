@@ -1,7 +1,7 @@
 /** The guarantees of a consistent core and its data nodes, checked in true time. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 import { partitionName, type GivingState } from '../fixed-partitions/fixed-partitions.ts';
 
 const leaseEvents = ['started', 'lease-consulted', 'reassigned', 'lease-revoked'] as const;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
 import { readAssigned, valuesOf } from './assigned.ts';
 
 const [n4, n5] = [nodeId(4), nodeId(5)] as const;

@@ -8,7 +8,7 @@
  *   later it is to go to n5 again: `n4>n5`; now the first request arrives, and n5 gets a partition
  *     whose data it does not have.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Partition } from './partition-map.ts';
 
 export interface Assigned extends Partition {

@@ -1,5 +1,5 @@
 /** Clues about a key whose partition moved. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
 const movedKey = clueFinder({

@@ -1,5 +1,5 @@
 /** Trace events of nodes that own partitions. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const fixedPartitionsEvents = {
   /** `change` counts the states of the partition. */
@@ -16,6 +16,6 @@ export const fixedPartitionsEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof fixedPartitionsEvents> {}
 }

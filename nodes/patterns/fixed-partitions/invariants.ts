@@ -1,7 +1,7 @@
 /** The guarantees of fixed partitions, checked in true time. */
 import { partitionName } from './fixed-partitions.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 export const onePartitionOwner = eventInvariant<'key-used'>({
   name: 'one-partition-owner',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { partitionAt, withPartition, type PartitionMap } from './partition-map.ts';
 
 const [n1, n2] = ['n1', 'n2'] as NodeId[] as [NodeId, NodeId];

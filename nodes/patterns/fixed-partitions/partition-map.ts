@@ -5,7 +5,7 @@
  * there are no gaps or overlaps, and adding a start splits a partition in two. The map does not
  * know how a key's place is computed, for example by a hash.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 export interface Partition {
   /** Its first place, which identifies it. */

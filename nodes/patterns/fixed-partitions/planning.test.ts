@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeId, type NodeId } from '../../../src/core/ids.ts';
+import { nodeId, type NodeId } from '../../../src/core/model/ids.ts';
 import type { Assigned, Reassignment } from './assigned.ts';
 import { movesToJoin, movesToLeave } from './planning.ts';
 

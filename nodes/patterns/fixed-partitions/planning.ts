@@ -6,7 +6,7 @@
  * scratch moves nearly all of them: of 12 partitions on 3 nodes, 8 change their owner if they are
  * dealt to 4 in turn.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Assigned, Reassignment } from './assigned.ts';
 import type { PartitionMap } from './partition-map.ts';
 

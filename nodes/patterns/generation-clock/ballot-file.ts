@@ -4,7 +4,7 @@
  * A node without this file could vote twice in one generation, so a file that cannot be read stops
  * the node: reading it throws `DiskDamaged`.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Files } from '../../sdk/files.ts';
 import { readSmallFile, writeSmallFile } from '../../sdk/small-file.ts';
 import { noGeneration, type Generation } from './generation.ts';

@@ -1,5 +1,5 @@
 /** Trace events of a generation clock. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const generationClockEvents = {
   'generation-entered': {
@@ -14,6 +14,6 @@ export const generationClockEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof generationClockEvents> {}
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
 import {
   simulatedNode,
   type SimulatedNode,
-} from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+} from '../../../src/simulator/simulated-node.fixture.ts';
 import { DiskDamaged } from '../../sdk/small-file.ts';
 import { generationClockBugs } from './bugs.ts';
 import { generation, noGeneration, type Generation } from './generation.ts';

@@ -13,8 +13,8 @@
  *   it enters 6, then acts on the second check, and is back in 5 with a leader that was deposed.
  * Calls that change the clock must not overlap; the update queue ensures that.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
-import type { Writable } from '../../../src/core/writable.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
+import type { Writable } from '../../../src/core/data/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import { DiskDamaged } from '../../sdk/small-file.ts';
 import { readBallot, writeBallot, type Ballot } from './ballot-file.ts';

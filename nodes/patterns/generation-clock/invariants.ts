@@ -1,7 +1,7 @@
 /** The guarantees of a generation clock. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const generationEvents = ['generation-entered', 'vote-granted', 'leader-elected'] as const;
 type GenerationEvent = (typeof generationEvents)[number];

@@ -1,5 +1,5 @@
 /** Wrong on purpose: gossip that misses nodes, spreads wrong entries, or sends too much. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { writeAheadLogBugs } from '../write-ahead-log/bugs.ts';
 import type { OpenLog } from '../write-ahead-log/write-ahead-log.ts';

@@ -11,7 +11,7 @@
  * have an update, pulling once most do (Demers et al. 1987). Members that are considered dead are
  * partners too. Otherwise the two halves of a partitioned cluster would never reconnect.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership.ts';

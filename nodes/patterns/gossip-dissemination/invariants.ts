@@ -1,7 +1,7 @@
 /** The guarantees of gossip, checked on the nodes' traces. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const entryEvents = ['started', 'entry-known'] as const;
 

@@ -4,7 +4,7 @@
  * Only the member itself increases its incarnation. So a suspicion always refers to a known
  * incarnation, and the member can refute it with the next one. Source: SWIM (Das et al. 2002).
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 /** In ascending order: within one incarnation, the later state in this list wins. */
 const states = ['alive', 'suspect', 'dead', 'left'] as const;

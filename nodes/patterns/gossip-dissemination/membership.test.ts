@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../../src/core/model/ids.ts';
 import { incarnationOfStart, prevailsOver } from './member.ts';
 import { membership } from './membership.ts';
 

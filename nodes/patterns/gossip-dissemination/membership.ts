@@ -9,7 +9,7 @@
  * Source: SWIM (Das et al. 2002); Lifeguard (Dadgar et al. 2017) for nodes that are slow
  * themselves.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import { prevailsOver, type Member } from './member.ts';
 

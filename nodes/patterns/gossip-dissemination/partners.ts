@@ -2,7 +2,7 @@
  * The nodes that a node gossips with in a round. They are drawn at random each time, so that a
  * broken link or a dead node cannot keep updates from any node for long.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Random } from '../../../src/core/random.ts';
 
 export interface Partners {

@@ -8,7 +8,7 @@
  * the receiver, so a suspected node learns of it immediately.
  * Source: SWIM (Das et al. 2002), sections 3.1 and 4.3; Lifeguard's buddy system.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Random } from '../../../src/core/random.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership.ts';

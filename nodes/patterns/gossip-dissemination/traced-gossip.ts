@@ -1,5 +1,5 @@
 /** Traces gossip from outside its parts, so that a part that breaks a guarantee cannot hide it. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Gossip, GossipMessage, GossipOptions } from './gossip-dissemination.ts';
 import type { VersionedEntries } from './versioned-entries.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
 import { scaled } from '../../../test/support/size.ts';
 import { versionedEntries, type Update } from './versioned-entries.ts';
 

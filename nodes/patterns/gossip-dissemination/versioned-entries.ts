@@ -12,7 +12,7 @@
  *     all of n3's writes up to 9, and never ask for 1 to 5.
  * Source: Scuttlebutt (van Renesse et al. 2008).
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 export interface Entry {
   readonly key: string;

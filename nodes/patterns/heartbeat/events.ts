@@ -1,5 +1,5 @@
 /** Trace events about the health of another node. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const heartbeatEvents = {
   'node-suspected': {
@@ -14,6 +14,6 @@ export const heartbeatEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof heartbeatEvents> {}
 }

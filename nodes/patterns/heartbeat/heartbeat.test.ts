@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { WallTimeMs } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { sendHeartbeats } from './heartbeat.ts';
 import { failureDetector, fixedTimeout } from './failure-detector.ts';
 

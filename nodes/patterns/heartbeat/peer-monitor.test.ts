@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { heartbeatBugs } from './bugs.ts';
 import { fixedTimeout } from './failure-detector.ts';
 import { sendHeartbeats } from './heartbeat.ts';

@@ -13,7 +13,7 @@
  *   they have reconnected, so n1 would suspect all of them.
  * So a peer is not suspected before it has had time to connect and send one heartbeat.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 import type { SuspicionPolicy } from './failure-detector.ts';
 import { sendHeartbeats } from './heartbeat.ts';

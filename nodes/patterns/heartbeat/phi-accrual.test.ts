@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { failureDetector } from './failure-detector.ts';
 import { phi, phiAccrual, silenceMsAt, type PhiOptions } from './phi-accrual.ts';
 

@@ -1,5 +1,5 @@
 /** Clues about how entries were committed, kept and removed. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 

@@ -11,7 +11,7 @@
  *   E has entry 66 too, but is in generation 4, and follows its leader, which has another entry 66.
  * E did not count for the commit, so nothing is lost.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
 const keptEvents = [

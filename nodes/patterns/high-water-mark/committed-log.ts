@@ -5,7 +5,7 @@
  * mark is not on disk: after a restart it begins at the node's snapshot, and later entries are
  * applied again to the snapshot's state.
  */
-import type { Writable } from '../../../src/core/writable.ts';
+import type { Writable } from '../../../src/core/data/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import type { HighWaterMark } from './high-water-mark.ts';

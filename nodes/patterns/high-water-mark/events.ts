@@ -1,5 +1,5 @@
 /** Trace events of the high-water mark. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const highWaterMarkEvents = {
   'high-water-mark-moved': {
@@ -14,6 +14,6 @@ export const highWaterMarkEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof highWaterMarkEvents> {}
 }

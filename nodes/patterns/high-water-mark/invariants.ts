@@ -3,7 +3,7 @@
  * ones.
  */
 import { crc32 } from 'node:zlib';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import {
   eventInvariant,
   held,
@@ -11,8 +11,8 @@ import {
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
-import { numbersByPlace } from '../../../src/core/numbers-by-place.ts';
-import type { Trace, Traced } from '../../../src/core/trace.ts';
+import { numbersByPlace } from '../../../src/core/data/numbers-by-place.ts';
+import type { Trace, Traced } from '../../../src/core/model/trace.ts';
 
 type Applied = Traced<'entry-applied'>;
 type Moved = Traced<'high-water-mark-moved'>;

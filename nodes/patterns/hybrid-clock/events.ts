@@ -1,5 +1,5 @@
 /** Trace events of a hybrid clock, in addition to those of a Lamport clock. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const hybridClockEvents = {
   /** After a restart the clock continues from the limit on its disk, which counts as a date. */
@@ -10,6 +10,6 @@ export const hybridClockEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof hybridClockEvents> {}
 }

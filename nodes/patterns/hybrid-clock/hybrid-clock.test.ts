@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WallTimeMs } from '../../../src/core/time.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { hybridClockBugs } from './bugs.ts';
 import { hybridClock, openHybridClock, timesPerMs, type OpenHybridClock } from './hybrid-clock.ts';
 

@@ -1,5 +1,5 @@
 /** The difference between two hybrid times, in words. */
-import { durationText } from '../../../src/core/duration.ts';
+import { durationText } from '../../../src/core/text/duration.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';
 

@@ -1,5 +1,5 @@
 /** Traces the host's date with each time that a clock gives. The check is outside the clock. */
-import { withMembers } from '../../../src/core/with-members.ts';
+import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { Env } from '../../sdk/env.ts';
 import { hostTime, type HybridClock } from './hybrid-clock.ts';
 

@@ -1,5 +1,5 @@
 /** Trace events for requests that are in the log twice. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const idempotentReceiverEvents = {
   'request-repeated': {
@@ -10,6 +10,6 @@ export const idempotentReceiverEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof idempotentReceiverEvents> {}
 }

@@ -1,8 +1,8 @@
 /** Clues about the split that gave a key a new range. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const split = clueFinder({
   name: 'split',

@@ -1,5 +1,5 @@
 /** Trace events of owners of ranges. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const keyRangePartitionsEvents = {
   'range-split': {
@@ -9,6 +9,6 @@ export const keyRangePartitionsEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof keyRangePartitionsEvents> {}
 }

@@ -1,6 +1,6 @@
 /** The guarantees of key ranges, checked in true time. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 /**
  * A range extends to the next start, so the map has no gaps or overlaps as long as each split key

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Assigned } from '../fixed-partitions/assigned.ts';
 import { cutScanBugs, spanToReadBugs } from './bugs.ts';
 import { cutScan, isWithin, spanToRead, type CutScan, type Span } from './scan-pieces.ts';

@@ -1,5 +1,5 @@
 /** Wrong on purpose: Lamport clocks with one classic mistake each. */
-import { withMembers } from '../../../src/core/with-members.ts';
+import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { lamportClock, openLamportClock, type OpenLamportClock } from './lamport-clock.ts';
 

@@ -1,5 +1,5 @@
 /** Trace events of a Lamport clock. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const lamportClockEvents = {
   'time-given': {
@@ -10,6 +10,6 @@ export const lamportClockEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof lamportClockEvents> {}
 }

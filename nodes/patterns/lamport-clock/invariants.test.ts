@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { event, traceFrom, type Untimed } from '../trace.fixture.ts';
 import { timesFollowCauses } from './invariants.ts';
 import { openLamportClock } from './lamport-clock.ts';

@@ -1,7 +1,7 @@
 /** The guarantees of a Lamport clock. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 /**
  * Checked on each direct step from cause to effect: from one event of a node to its next, and from

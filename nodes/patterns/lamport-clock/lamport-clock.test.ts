@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   simulatedNode,
   type SimulatedNode,
-} from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+} from '../../../src/simulator/simulated-node.fixture.ts';
 import { DiskDamaged } from '../../sdk/small-file.ts';
 import { lamportClockBugs } from './bugs.ts';
 import { openLamportClock, type OpenLamportClock } from './lamport-clock.ts';

@@ -2,7 +2,7 @@
  * Traces the times that a clock gives and has received. The check is outside the clock, so a clock
  * that goes back cannot hide it.
  */
-import { withMembers } from '../../../src/core/with-members.ts';
+import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { LamportClock } from './lamport-clock.ts';
 

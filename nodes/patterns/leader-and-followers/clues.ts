@@ -1,7 +1,7 @@
 /** Clues about elections and leaders. */
-import { durationText, offsetText } from '../../../src/core/duration.ts';
+import { durationText, offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 
 const secondVote = clueFinder({

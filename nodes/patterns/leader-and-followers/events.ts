@@ -1,5 +1,5 @@
 /** Trace events of elections and leadership. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const leaderAndFollowersEvents = {
   'leader-elected': {
@@ -26,6 +26,6 @@ export const leaderAndFollowersEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof leaderAndFollowersEvents> {}
 }

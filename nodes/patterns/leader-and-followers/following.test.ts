@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { generation, noGeneration } from '../generation-clock/generation.ts';
 import { openGenerationClock } from '../generation-clock/generation-clock.ts';
 import { reconcile } from '../high-water-mark/conflicting-suffix.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { event, traceFrom, type Untimed } from '../trace.fixture.ts';
 import { followedLeadersStay, oneLeaderPerGeneration } from './invariants.ts';
 

@@ -1,7 +1,7 @@
 /** The guarantees of elections. */
-import { majorityOf, type NodeId } from '../../../src/core/ids.ts';
+import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 export const oneLeaderPerGeneration = eventInvariant<'leader-elected'>({
   name: 'one-leader-per-generation',

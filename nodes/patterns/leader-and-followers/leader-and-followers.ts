@@ -7,8 +7,8 @@
  * change none of these and are handled immediately. If heartbeats waited in the queue, a leader
  * with a slow disk would look dead to its followers, and each election would make its queue longer.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
-import type { SessionErrorCode } from '../../../src/core/error-registry.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
+import type { SessionErrorCode } from '../../../src/core/model/error-registry.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import type { Age } from '../generation-clock/generation-clock.ts';
 import { sendHeartbeats } from '../heartbeat/heartbeat.ts';

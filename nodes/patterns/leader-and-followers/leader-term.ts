@@ -9,7 +9,7 @@
  * So reads wait for the first entry. Then each read waits until a quorum confirms the leadership,
  * and is answered from the state as it is at that moment.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { noGeneration, type Generation } from '../generation-clock/generation.ts';
 import type { SnapshotReceived } from '../low-water-mark/messages.ts';
 import { snapshotSender, type SnapshotSender } from '../low-water-mark/sending.ts';

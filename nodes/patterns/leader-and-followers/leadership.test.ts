@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds, type NodeId } from '../../../src/core/ids.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { nodeIds, type NodeId } from '../../../src/core/model/ids.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { leadershipBugs } from './bugs.ts';
 import { leadership, type MakeLeadership } from './leadership.ts';
 

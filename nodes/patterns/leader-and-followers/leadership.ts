@@ -10,7 +10,7 @@
  *   - a leader that a quorum has not answered for an election timeout steps down.
  * Answers to an earlier round prove nothing: they may have been sent before the partition.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 import { reachedByQuorum } from '../quorum/reached-by-quorum.ts';
 

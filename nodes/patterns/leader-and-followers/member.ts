@@ -1,5 +1,5 @@
 /** A member of a replicated log: the parts that it consists of in every role. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { GenerationClock } from '../generation-clock/generation-clock.ts';
 import type { SuspicionPolicy, TimeoutBounds } from '../heartbeat/failure-detector.ts';

@@ -13,7 +13,7 @@
  * The channel delivers appends, but a busy follower may drop one. If an append is not answered for
  * a while, an empty one is sent to find out what the follower has.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { RequestPipeline } from '../request-pipeline/request-pipeline.ts';
 import {
   logIndex,

@@ -1,5 +1,5 @@
 /** The interfaces of a member as candidate, voter and follower. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { SnapshotChunk, SnapshotReceived } from '../low-water-mark/messages.ts';
 import type {
   VoteAnswer,

@@ -1,5 +1,5 @@
 /** Sends a message that may get lost, and adds the sender's generation. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Member } from './member.ts';
 import type { HeartbeatAnswer, Outdated, VoteAnswer, VoteRequest } from './messages.ts';
 

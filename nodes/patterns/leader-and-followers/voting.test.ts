@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
 import { generation } from '../generation-clock/generation.ts';
 import { logIndex, type LogPosition } from '../write-ahead-log/entry.ts';
 import { votingBugs } from './bugs.ts';

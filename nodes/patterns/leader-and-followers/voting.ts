@@ -10,7 +10,7 @@
  *   if C voted for A's longer log, A would overwrite what clients have seen.
  * Source: Ongaro & Ousterhout 2014, §5.2 and §5.4.1.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { LogPosition } from '../write-ahead-log/entry.ts';
 
 export interface Candidate {

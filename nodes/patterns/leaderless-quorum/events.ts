@@ -1,5 +1,5 @@
 /** Trace events of quorums without a leader. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const leaderlessQuorumEvents = {
   'quorums-chosen': {
@@ -9,6 +9,6 @@ export const leaderlessQuorumEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof leaderlessQuorumEvents> {}
 }

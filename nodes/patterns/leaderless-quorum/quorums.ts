@@ -1,5 +1,5 @@
 /** How many replicas have to answer so that every read has a replica in common with every write. */
-import { majorityOf } from '../../../src/core/ids.ts';
+import { majorityOf } from '../../../src/core/model/ids.ts';
 import type { Quorums } from './leaderless-quorum.ts';
 
 export type ChooseQuorums = typeof chooseQuorums;

@@ -1,5 +1,5 @@
 /** Clues about the node that ended a lease. */
-import { durationText } from '../../../src/core/duration.ts';
+import { durationText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 
 const expiry = clueFinder({

@@ -1,5 +1,5 @@
 /** Trace events for renewed and revoked leases. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const leaseEvents = {
   'lease-renewed': {
@@ -19,6 +19,6 @@ export const leaseEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof leaseEvents> {}
 }

@@ -7,7 +7,7 @@ import {
   violated,
 } from '../../../src/core/seams/invariant.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const leaseEventNames = ['started', 'lease-renewed', 'lease-revoked'] as const;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeIds } from '../../../src/core/ids.ts';
-import { Simulation } from '../../../src/runtimes/sim/simulation.ts';
+import { nodeIds } from '../../../src/core/model/ids.ts';
+import { Simulation } from '../../../src/simulator/simulation.ts';
 import { leaseHolder } from './lease-holder.ts';
 
 /** A client that got a lease of a second; `renew` answers its renewals. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';
 import { fencing } from './fencing.ts';
 import type { Revocation } from './lease-table.ts';

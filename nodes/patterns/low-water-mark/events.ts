@@ -1,5 +1,5 @@
 /** Trace events for snapshots. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const lowWaterMarkEvents = {
   /** Traced when it is written, and again at each start. */
@@ -16,6 +16,6 @@ export const lowWaterMarkEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof lowWaterMarkEvents> {}
 }

@@ -2,9 +2,9 @@
  * The guarantees of a low-water mark: a snapshot covers every discarded entry, and the snapshot is
  * correct.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 type Durable = Traced<'snapshot-durable'>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { generation } from '../generation-clock/generation.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';
 import { snapshotSender } from './sending.ts';

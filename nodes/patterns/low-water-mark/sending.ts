@@ -2,7 +2,7 @@
  * The leader's side of sending snapshots: one chunk at a time to each follower, and the next one
  * after its answer. A snapshot is sent to its end, even if a newer one exists by then.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 import type { SnapshotChunk, SnapshotReceived } from './messages.ts';
 import type { Snapshot, Snapshots } from './snapshots.ts';

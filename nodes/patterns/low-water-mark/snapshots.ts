@@ -7,7 +7,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { replaceFile, type Files } from '../../sdk/files.ts';
-import type { Writable } from '../../../src/core/writable.ts';
+import type { Writable } from '../../../src/core/data/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import { beforeFirst, type LogPosition } from '../write-ahead-log/entry.ts';
 import { LogDamaged } from '../write-ahead-log/log-damaged.ts';

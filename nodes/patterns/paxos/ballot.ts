@@ -8,7 +8,7 @@
  *   n2 learns that the value of ballot 4 is chosen, and assumes that it is "a".
  * So a member promises its ballot to itself, on disk, before it sends it to any other member.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 export type Ballot = number & { readonly __unit: 'ballot' };
 

@@ -2,7 +2,7 @@
  * How a member that lags gets what it missed: the chosen values, or the whole state if another
  * member has discarded some of them. It asks again at each heartbeat, so any message may get lost.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import { noGeneration } from '../generation-clock/generation.ts';
 import { snapshotReceiver } from '../low-water-mark/installing.ts';

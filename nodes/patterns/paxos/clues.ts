@@ -1,7 +1,7 @@
 /** Clues about ballots, promises and the values that proposers chose. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const brokenPromise = clueFinder({
   name: 'broken-promise',

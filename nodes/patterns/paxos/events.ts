@@ -1,5 +1,5 @@
 /** Trace events for ballots and values. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const paxosEvents = {
   'ballot-promised': {
@@ -19,6 +19,6 @@ export const paxosEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof paxosEvents> {}
 }

@@ -1,7 +1,7 @@
 /** The guarantees of Paxos, checked on the values that members accepted and learned. */
-import { majorityOf, type NodeId } from '../../../src/core/ids.ts';
+import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Trace, Traced } from '../../../src/core/trace.ts';
+import type { Trace, Traced } from '../../../src/core/model/trace.ts';
 
 /** Agreement, among all members and across all restarts. */
 export const oneValuePerSlot = eventInvariant<'value-chosen'>({

@@ -6,7 +6,7 @@
  * commands. A value that some members have not accepted is proposed to them again at each
  * heartbeat.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { leadership, type Leadership } from '../leader-and-followers/leadership.ts';
 import type { Proposal } from '../leader-and-followers/leader-and-followers.ts';
 import type { Read } from '../leader-and-followers/leader-term.ts';

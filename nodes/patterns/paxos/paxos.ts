@@ -14,7 +14,7 @@
  *
  * Everything that writes to the journal runs in the update queue, and is answered after its sync.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { sendHeartbeats } from '../heartbeat/heartbeat.ts';
 import {
   failureDetector,

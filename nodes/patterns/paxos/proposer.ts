@@ -8,7 +8,7 @@
  * takes that of the highest ballot: the proposer of that ballot saw every lower one, and none was
  * chosen.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Quorum } from '../quorum/quorum.ts';
 import { logIndex, type LogIndex } from '../write-ahead-log/entry.ts';
 import type { Accepted, SlotValue } from './messages.ts';

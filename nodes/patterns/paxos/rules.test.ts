@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { quorum } from '../quorum/quorum.ts';
 import { logIndex, noEntry } from '../write-ahead-log/entry.ts';
 import { acceptor, emptyAcceptor, type AcceptorChange } from './acceptor.ts';

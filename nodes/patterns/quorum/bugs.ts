@@ -1,5 +1,5 @@
 /** Wrong on purpose: quorums that may have no member in common. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { elections } from '../leader-and-followers/elections.ts';
 import type { MakeElections } from '../leader-and-followers/member.ts';

@@ -1,6 +1,6 @@
 /** Clues about entries that were committed with too few copies: what they have in common. */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const fewCopies = clueFinder({
   name: 'few-copies',

@@ -1,7 +1,7 @@
 /** The guarantee of a quorum: a decision survives the loss of any minority. */
-import { majorityOf, type NodeId } from '../../../src/core/ids.ts';
+import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const copyEvents = ['started', 'entry-appended', 'suffix-cut', 'entry-applied'] as const;
 type CopyEvent = (typeof copyEvents)[number];

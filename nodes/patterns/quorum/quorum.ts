@@ -7,7 +7,7 @@
  * thing while the three agree on another. Half is wrong too: of four members, two and two would
  * both be enough.
  */
-import { majorityOf, type NodeId } from '../../../src/core/ids.ts';
+import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 
 export interface Quorum {
   /** How many members are enough. */

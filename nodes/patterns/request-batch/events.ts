@@ -1,5 +1,5 @@
 /** Trace events of batches. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const requestBatchEvents = {
   'batch-repeated': {
@@ -15,6 +15,6 @@ export const requestBatchEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof requestBatchEvents> {}
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';
 import { requestBatchBugs } from './bugs.ts';
 import {

@@ -12,7 +12,7 @@
  *     deposed;
  *   meanwhile another client overwrites 1; retrying both brings the old 1 back.
  */
-import type { SessionErrorCode } from '../../../src/core/error-registry.ts';
+import type { SessionErrorCode } from '../../../src/core/model/error-registry.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';

@@ -1,5 +1,5 @@
 /** Traces batches that are sent again, and results that reach another request than their own. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';
 import type {

@@ -1,5 +1,5 @@
 /** Trace events for requests in flight. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const requestPipelineEvents = {
   'requests-in-flight': {
@@ -20,6 +20,6 @@ export const requestPipelineEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof requestPipelineEvents> {}
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { event, traceFrom } from '../trace.fixture.ts';
 import { requestPipelineBugs } from './bugs.ts';
 import { requestsInFlightAreBounded } from './invariants.ts';

@@ -11,7 +11,7 @@
  * No number is reused, not even that of a cancelled request: its answer may still arrive, and would
  * be matched to another request.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 
 export interface RequestPipeline<Answer> {

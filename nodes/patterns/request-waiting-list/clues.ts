@@ -1,6 +1,6 @@
 /** Clues about answers that did not wait for their own entry. */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const earlyAnswer = clueFinder({
   name: 'early-answer',

@@ -1,5 +1,5 @@
 /** Trace events for requests that waited. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const requestWaitingListEvents = {
   'request-answered': {
@@ -14,6 +14,6 @@ export const requestWaitingListEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof requestWaitingListEvents> {}
 }

@@ -1,7 +1,7 @@
 /** The guarantee of a request waiting list. */
-import { durationText } from '../../../src/core/duration.ts';
+import { durationText } from '../../../src/core/text/duration.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 /** A retried request gets an entry of its own, so it may be answered again. */
 export const answeredOnce = eventInvariant<'request-answered'>({

@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { simulatedNode } from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+import { simulatedNode } from '../../../src/simulator/simulated-node.fixture.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';
 import { correlationBugs, requestWaitingListBugs } from './bugs.ts';
 import { correlation } from './correlation.ts';

@@ -1,5 +1,5 @@
 /** Trace events for the files of a segmented log. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const segmentedLogEvents = {
   'segment-begun': {
@@ -14,6 +14,6 @@ export const segmentedLogEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof segmentedLogEvents> {}
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   simulatedNode,
   type SimulatedNode,
-} from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+} from '../../../src/simulator/simulated-node.fixture.ts';
 import { generation } from '../generation-clock/generation.ts';
 import { event, traceFrom } from '../trace.fixture.ts';
 import { beforeFirst, logIndex, type LogPosition } from '../write-ahead-log/entry.ts';

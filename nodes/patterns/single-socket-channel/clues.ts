@@ -1,5 +1,5 @@
 /** Clues about the connection over which a message came out of order. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 
 const newConnection = clueFinder({

@@ -1,5 +1,5 @@
 /** Trace events for connections to peers and the order of received messages. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const singleSocketChannelEvents = {
   'peer-connected': {
@@ -20,6 +20,6 @@ export const singleSocketChannelEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof singleSocketChannelEvents> {}
 }

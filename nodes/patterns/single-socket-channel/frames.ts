@@ -5,7 +5,7 @@
  * `resume` with the number of messages it has of that stream, and the sender continues from there.
  * Datagrams have no number.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 export interface Hello {
   readonly kind: 'hello';

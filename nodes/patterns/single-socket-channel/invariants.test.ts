@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { event, traceFrom, type Untimed } from '../trace.fixture.ts';
 import { appendsArriveInOrder, oneConnectionToEachPeer } from './invariants.ts';
 import { tracedOrder } from './traced-channel.ts';

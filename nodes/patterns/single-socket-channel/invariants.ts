@@ -6,7 +6,7 @@ import {
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 const connectionEvents = ['started', 'peer-connected', 'peer-disconnected'] as const;
 

@@ -5,7 +5,7 @@
  * Only the newest connection of a peer is used; it closes the previous one. Duplicate messages are
  * dropped. A gap closes the connection, and the sender resumes from the last message that arrived.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Connection, ConnectionEvents, Frame } from '../../sdk/network.ts';

@@ -1,9 +1,9 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { nodeIds, type NodeId } from '../../../src/core/ids.ts';
+import { nodeIds, type NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import { listen } from '../../kit/listen.ts';
-import { Simulation } from '../../../src/runtimes/sim/simulation.ts';
+import { Simulation } from '../../../src/simulator/simulation.ts';
 import type { Connection } from '../../sdk/network.ts';
 import { singleSocketChannel, type Channel, type ChannelLimits } from './single-socket-channel.ts';
 import { channelReceiver } from './receiver.ts';

@@ -15,7 +15,7 @@
  * Messages that are useless when late, such as heartbeats and votes, are sent as datagrams outside
  * the stream.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Connection, Frame } from '../../sdk/network.ts';

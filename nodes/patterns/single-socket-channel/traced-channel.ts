@@ -2,7 +2,7 @@
  * Traces a channel's open connections and the order in which its messages arrive. The check is
  * outside the channel, so a part that breaks a guarantee cannot hide it.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 
 /** The same Env, with a trace event for every connection to a peer that is opened or closed. */

@@ -1,5 +1,5 @@
 /** Clues about a queue that skipped updates. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt } from '../../../src/core/seams/clue.ts';
 
 const fullQueue = clueFinder({

@@ -1,5 +1,5 @@
 /** Trace events of the update queue. */
-import type { EventLabels, EventsOf } from '../../../src/core/trace.ts';
+import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const singularUpdateQueueEvents = {
   'updates-waiting': {
@@ -19,6 +19,6 @@ export const singularUpdateQueueEvents = {
   },
 } satisfies EventLabels;
 
-declare module '../../../src/core/trace.ts' {
+declare module '../../../src/core/model/trace.ts' {
   interface TraceEvents extends EventsOf<typeof singularUpdateQueueEvents> {}
 }

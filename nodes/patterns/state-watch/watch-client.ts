@@ -2,7 +2,7 @@
  * The client's side of a watch: it has its own connection, buffers the events until they are read,
  * and resumes from the revision after the last one that was read.
  */
-import { SessionError } from '../../../src/core/error-registry.ts';
+import { SessionError } from '../../../src/core/model/error-registry.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Connection, DialEvents, Frame } from '../../sdk/network.ts';
 import type { ChangeEvent } from './change-history.ts';

@@ -1,5 +1,5 @@
 /** Wrong on purpose: each coordinator or participant breaks one guarantee. */
-import { withMembers } from '../../../src/core/with-members.ts';
+import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { participant, type MakeParticipant } from './participant.ts';
 import type { Decision, TransactionId } from './transaction.ts';

@@ -1,6 +1,6 @@
 /** The guarantees of two-phase commit. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 export const transactionsEndAlike = eventInvariant<'transaction-ended'>({
   name: 'transactions-end-alike',

@@ -8,7 +8,7 @@
  * So it repeats its vote until the coordinator, which may have restarted, answers with the outcome.
  * Until then the keys stay locked, and other transactions on them wait.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Locks } from './locks.ts';
 import type { TransactionTable } from './transaction-table.ts';

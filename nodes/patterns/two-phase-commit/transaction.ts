@@ -1,5 +1,5 @@
 /** The messages between coordinators and participants, and the records that each has on disk. */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 
 /** Unique within a cluster, and never reused. */
 export type TransactionId = string;

@@ -14,7 +14,7 @@
  * that the other one waits for. Source: Gray 1978, "Notes on Data Base Operating Systems"; Mohan,
  * Lindsay, Obermarck 1986, on presumed abort.
  */
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { TransactionTable } from './transaction-table.ts';

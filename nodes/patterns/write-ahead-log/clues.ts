@@ -1,5 +1,5 @@
 /** Clues about what nodes found on their disks when they restarted. */
-import { offsetText } from '../../../src/core/duration.ts';
+import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
 

@@ -1,5 +1,5 @@
 /** The nodes' logs on disk, as far as their traces tell. */
-import type { Traced } from '../../../src/core/trace.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 export const logChanges = [
   'log-opened',

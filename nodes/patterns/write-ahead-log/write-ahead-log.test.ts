@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest';
 import {
   simulatedNode,
   type SimulatedNode,
-} from '../../../src/runtimes/sim/simulated-node.fixture.ts';
+} from '../../../src/simulator/simulated-node.fixture.ts';
 import { generation } from '../generation-clock/generation.ts';
 import { segmentName } from '../segmented-log/segment.ts';
 import { writeAheadLogBugs } from './bugs.ts';

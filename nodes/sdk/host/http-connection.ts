@@ -9,9 +9,9 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import { SessionError } from '../../../src/core/error-registry.ts';
+import { SessionError } from '../../../src/core/model/error-registry.ts';
 import { messageOf } from '../../../src/core/errors.ts';
-import { Agent, request } from '../../../src/core/http.ts';
+import { Agent, request } from '../../../src/core/host/http.ts';
 import type { Address } from '../../../src/core/seams/system.ts';
 
 export interface HttpRequest {

@@ -7,7 +7,7 @@
  */
 import { flushCompileCache } from 'node:module';
 import type { NodeConfig } from '../../../src/core/seams/system.ts';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { exitStatus, messageOf } from '../../../src/core/errors.ts';
 import type { Env } from '../env.ts';
 import { exitStatusFor, exitMessage } from '../../kit/exit-report.ts';

@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/core/model/ids.ts';
 import { TraceFile } from './trace-file.ts';
 
 let folder: string;

@@ -5,9 +5,9 @@
  * during a run.
  */
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/core/model/ids.ts';
 import { trueTimeNow } from '../../../src/core/time.ts';
-import type { TraceEventName, TraceEvents } from '../../../src/core/trace.ts';
+import type { TraceEventName, TraceEvents } from '../../../src/core/model/trace.ts';
 
 export class TraceFile {
   readonly #node: NodeId;

@@ -15,7 +15,7 @@ import { fromText } from '../../config/fields.ts';
 import type { ResolvedConfig } from '../../config/resolve.ts';
 import { settingsOf } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Definitions } from '../../run/definitions.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
 import { wholeNumber } from '../numbers.ts';
 

@@ -15,18 +15,18 @@ import type { IsFree } from '../../campaign/variation.ts';
 import { flagName } from '../../config/fields.ts';
 import { resolveConfig, resolveWithFile, type ConfigSources } from '../../config/resolve.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Given, Plan } from '../../core/plan.ts';
-import { usesEnv } from '../../core/roles.ts';
-import { writtenGoals } from '../../coverage/written-goals.ts';
-import { settingsThatShow } from '../../run/bug-settings.ts';
+import type { Given, Plan } from '../../core/model/plan.ts';
+import { usesEnv } from '../../core/model/roles.ts';
+import { writtenGoals } from '../../runtimes/coverage/written-goals.ts';
+import { settingsThatShow } from '../../run/plan/bug-settings.ts';
 import {
   type Definitions,
   definitionsFor,
   definitionsWith,
   builtIn,
-} from '../../run/definitions.ts';
+} from '../../run/plan/definitions.ts';
 import { hasPreview } from '../../run/external/previews.ts';
-import { checkPlan } from '../../run/plan.ts';
+import { checkPlan } from '../../run/plan/plan.ts';
 import { versions } from '../../run/versions.ts';
 import { announce } from '../announce.ts';
 import { wholeNumber } from '../numbers.ts';

@@ -2,8 +2,8 @@
 import { localRuns } from '../../campaign/local-runs.ts';
 import type { RowSource } from '../../campaign/run-campaign.ts';
 import { usageError } from '../../core/errors.ts';
-import { lostSecondsMax } from '../../queue/messages.ts';
-import { quoted } from '../../core/shell-quoting.ts';
+import { lostSecondsMax } from '../../campaign/queue/messages.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
 import { wholeNumber } from '../numbers.ts';
 import { say } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
@@ -51,8 +51,8 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
       (name) => `--${name} ${quoted(name === 'queue' ? address.shown : (flags[name] as string))}`,
     );
   return async () => {
-    const { connect } = await import('../../queue/server.ts');
-    const { coordinate } = await import('../../queue/coordinator.ts');
+    const { connect } = await import('../../campaign/queue/server.ts');
+    const { coordinate } = await import('../../campaign/queue/coordinator.ts');
     let note: (line: string) => void = say;
     const onNote = (line: string): void => note(line);
     const server = await connect(address, { awaySecondsMax: idleSeconds, onNote });

@@ -1,6 +1,6 @@
 /** Reads the flags and variables that coordinator and workers share. Loads no client of Redis. */
-import { present } from '../../core/present.ts';
-import { queueAddress, type QueueAddress } from '../../queue/address.ts';
+import { present } from '../../core/data/present.ts';
+import { queueAddress, type QueueAddress } from '../../campaign/queue/address.ts';
 import { wholeNumber } from '../numbers.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 

@@ -2,9 +2,9 @@
 import { hostname } from 'node:os';
 import { resolveConfig } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
-import type { Plan } from '../../core/plan.ts';
-import { serve } from '../../queue/serve.ts';
-import { connect } from '../../queue/server.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { serve } from '../../campaign/queue/serve.ts';
+import { connect } from '../../campaign/queue/server.ts';
 import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { say } from '../output.ts';

@@ -14,7 +14,7 @@ import { workersFor } from '../../campaign/runtime.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { settingsOf } from '../../config/settings.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
-import { definitionsWith } from '../../run/definitions.ts';
+import { definitionsWith } from '../../run/plan/definitions.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { wholeNumber } from '../numbers.ts';
 import { print, printJson } from '../output.ts';

@@ -2,7 +2,7 @@
  * The progress of shrinking on one line: the current pass, the number of candidates tried, and the
  * size of the smallest run so far.
  */
-import type { Size } from '../../shrink/scheduled-plan.ts';
+import type { Size } from '../../campaign/shrink/scheduled-plan.ts';
 import type { Snapshot } from './snapshot.ts';
 
 export interface ShrinkSnapshot extends Snapshot {

@@ -1,7 +1,7 @@
 /** Entries can be restored from columns unchanged. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nodeId } from '../ids.ts';
+import { nodeId } from '../model/ids.ts';
 import { eachEntry, entryCount, operationCount } from './entry-columns.ts';
 import { type Entry, isClient } from './entry.ts';
 import { columnsOfEntries, operationsIn } from './paired-entries.ts';

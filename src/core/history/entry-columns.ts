@@ -5,10 +5,10 @@
  *
  * Processes, functions, keys, nodes and values are numbered in the order of their first appearance.
  */
-import { larger } from '../larger.ts';
-import { isSmall, numbering, type Numbering, numberOf } from '../numbering.ts';
-import type { NodeId } from '../ids.ts';
-import type { Writable } from '../writable.ts';
+import { larger } from '../data/larger.ts';
+import { isSmall, numbering, type Numbering, numberOf } from '../data/numbering.ts';
+import type { NodeId } from '../model/ids.ts';
+import type { Writable } from '../data/writable.ts';
 import {
   type Entry,
   type EntryType,

@@ -6,7 +6,7 @@
  * whose operation ended in `info` is retired, because that operation may still take effect at any
  * later time.
  */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { Lists } from './lists.ts';
 
 export type EntryType = 'invoke' | 'ok' | 'fail' | 'info';

@@ -6,7 +6,7 @@
  * negative one is the place of a list in `items`: first its length, then its items, which are
  * values again.
  */
-import { larger } from '../larger.ts';
+import { larger } from '../data/larger.ts';
 
 /** All lists, one after the other. */
 export interface Lists {

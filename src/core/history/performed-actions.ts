@@ -1,5 +1,5 @@
 /** The actions of a history, for `once` and `invariants` and for the checkers of their results. */
-import type { Writable } from '../writable.ts';
+import type { Writable } from '../data/writable.ts';
 import { type Entry, isClient, type Key } from './entry.ts';
 
 /** An action that a client has started, with its outcome so far. */

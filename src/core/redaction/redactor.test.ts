@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { messageTitle } from '../log-message.ts';
+import { messageTitle } from '../text/log-message.ts';
 import { equalButForSecrets, placeholders } from './placeholder.ts';
 import { redactTitle } from './records.ts';
 import { Redactor } from './redactor.ts';

@@ -1,5 +1,5 @@
 /** The part of the runtime seam that reaches into the nodes' code. */
-import type { AssertionReport, Firing } from '../assertions.ts';
+import type { AssertionReport, Firing } from '../model/assertions.ts';
 
 export interface Assertions {
   /** Also reports what the nodes have said before this call. */

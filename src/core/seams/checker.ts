@@ -1,9 +1,9 @@
 /** The checker seam: a pure function from a run's recorded data to a verdict. */
-import type { Described } from '../described.ts';
+import type { Described } from '../model/described.ts';
 import type { History } from '../history/entry.ts';
-import type { NodeId } from '../ids.ts';
-import type { Trace } from '../trace.ts';
-import type { CheckResult } from '../verdict.ts';
+import type { NodeId } from '../model/ids.ts';
+import type { Trace } from '../model/trace.ts';
+import type { CheckResult } from '../findings/verdict.ts';
 
 /** A check that reaches either limit returns `unknown` and says how far it got. */
 export interface Budget {

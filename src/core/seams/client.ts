@@ -2,7 +2,7 @@
  * The client seam: turns one operation into its completion. Clients never retry: that is up to the
  * workload.
  */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { OperationSpec } from './generator.ts';
 
 export type Completion =

@@ -2,7 +2,7 @@
  * Clues: facts from the traces that help to explain a finding, such as a node that restarted with a
  * shorter log. A clue says what the nodes recorded. It claims no cause and changes no verdict.
  */
-import type { TraceEventName, Traced } from '../trace.ts';
+import type { TraceEventName, Traced } from '../model/trace.ts';
 
 export interface ClueFinder<Name extends TraceEventName = TraceEventName> {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The part of the runtime seam that acts on single connections. Probes are never affected. */
-import type { HostPair, NodeId } from '../ids.ts';
+import type { HostPair, NodeId } from '../model/ids.ts';
 
 export interface Connections {
   /**

@@ -1,6 +1,6 @@
 /** The part of the runtime seam that injects faults into clocks and disks. */
-import type { NodeId } from '../ids.ts';
-import type { PowerLoss } from '../power-loss.ts';
+import type { NodeId } from '../model/ids.ts';
+import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
 
 /** A node's clocks, read at one moment of true time. */

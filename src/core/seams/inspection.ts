@@ -1,10 +1,10 @@
 /**
  * The inspection seam: a look at the state of the system, outside of any client's operation. The
- * run decides when to look and for how long to wait (`src/run/inspector.ts`).
+ * run decides when to look and for how long to wait (`src/run/phases/inspector.ts`).
  */
-import type { Ending, NoteMark } from '../action-marks.ts';
+import type { Ending, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { NodeAddresses } from './system.ts';
 
 export interface InspectionContext {

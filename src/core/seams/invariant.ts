@@ -6,7 +6,7 @@
  * tested.
  */
 import type { TrueTimeNs } from '../time.ts';
-import type { Trace, TraceEventName, Traced } from '../trace.ts';
+import type { Trace, TraceEventName, Traced } from '../model/trace.ts';
 
 export interface Invariant<Name extends TraceEventName = TraceEventName> extends Claim<Name> {
   check(trace: Trace, healedNs?: HealedNs): Judgement;

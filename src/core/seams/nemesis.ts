@@ -5,9 +5,9 @@
  * cluster, such as which node leads, is resolved when a fault is applied and recorded in the
  * history.
  */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../model/topology.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
 import type { Stability } from './stability.ts';

@@ -1,5 +1,5 @@
 /** What systems and their roles share: the addresses, options, status and probe of a node. */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 
 /** A host and a port. */
 export interface Address {

@@ -2,7 +2,7 @@
  * The pattern seam: the interface of a pattern to the rest of dsp. The patterns themselves are in
  * `nodes/patterns`, each with its own folder and a line in the registry, which names it.
  */
-import type { EventLabels } from '../trace.ts';
+import type { EventLabels } from '../model/trace.ts';
 import type { ClueFinder } from './clue.ts';
 import type { Invariant } from './invariant.ts';
 import type { BugTrigger } from './system.ts';

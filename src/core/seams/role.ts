@@ -2,7 +2,7 @@
  * A role of a system: one program, and how dsp starts its nodes and checks their health. It is
  * independent of runtimes, which supply the addresses and folders.
  */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { ExternalNode } from './external.ts';
 import type {
   Address,

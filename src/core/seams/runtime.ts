@@ -3,12 +3,12 @@
  * It gives access to the nodes and links of a cluster, to clocks and disks where it can, and
  * declares which faults it supports.
  */
-import type { BlockedCall } from '../blocked-calls.ts';
-import type { Injected } from '../simulated-record.ts';
+import type { BlockedCall } from '../model/blocked-calls.ts';
+import type { Injected } from '../model/simulated-record.ts';
 import type { Clock } from '../time.ts';
-import type { HostPair, Link, NodeId } from '../ids.ts';
-import type { LostReply } from '../lost-replies.ts';
-import type { Topology } from '../topology.ts';
+import type { HostPair, Link, NodeId } from '../model/ids.ts';
+import type { LostReply } from '../faults/lost-replies.ts';
+import type { Topology } from '../model/topology.ts';
 import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
@@ -35,7 +35,7 @@ export interface ClusterSpec {
   /** The name of the run's workload. */
   readonly workload?: string;
   readonly seed: string;
-  /** The rules of the run's plan (`src/core/rules.ts`); 1 if absent. */
+  /** The rules of the run's plan (`src/core/model/rules.ts`); 1 if absent. */
   readonly rules?: number | undefined;
   readonly bugs: readonly string[];
   readonly options: Readonly<Record<string, string>>;
@@ -219,8 +219,8 @@ export interface Terminated {
 export type ExitListener = (node: NodeId, how: string, error?: string) => void;
 
 /**
- * A fault of the traffic from one host to another. `src/links` translates it into Toxiproxy's terms
- * and units.
+ * A fault of the traffic from one host to another. `src/network/links` translates it into
+ * Toxiproxy's terms and units.
  */
 export type LinkFault =
   /** Silently drops what `from` sends to `to`; connections stay open. */

@@ -2,7 +2,7 @@
  * The seam of nodes that have no ports: they read messages on standard input and write them on
  * standard output, one JSON object a line, and dsp is their network. See `docs/maelstrom.md`.
  */
-import type { HostPair, NodeId } from '../ids.ts';
+import type { HostPair, NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
 import type { ReturnType } from './calls.ts';
 

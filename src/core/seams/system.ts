@@ -3,12 +3,12 @@
  * which bugs can be planted. A system is independent of runtimes: it declares what a node needs,
  * such as addresses and folders, and the runtime supplies them.
  */
-import type { CalmBounds } from '../calm.ts';
+import type { CalmBounds } from '../model/calm.ts';
 import type { ClientProgram } from './client-program.ts';
-import type { NodeId } from '../ids.ts';
-import type { OutsideAddress } from '../outside.ts';
-import type { Plan } from '../plan.ts';
-import type { PlannedRole } from '../topology.ts';
+import type { NodeId } from '../model/ids.ts';
+import type { OutsideAddress } from '../model/outside.ts';
+import type { Plan } from '../model/plan.ts';
+import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
 import type { Address, NodeAddress, NodeAddresses, OptionValues, Held } from './node.ts';
 import type { Role, RuntimeName } from './role.ts';

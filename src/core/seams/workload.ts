@@ -1,7 +1,7 @@
 /** The workload seam: operations, the client that performs them, and the checks that judge them. */
-import type { NoteMark } from '../action-marks.ts';
+import type { NoteMark } from '../model/action-marks.ts';
 import type { Key } from '../history/entry.ts';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
 import type { CallTable } from './calls.ts';
 import type { CheckerSpec, OwnChecker } from './checker.ts';
@@ -17,7 +17,7 @@ export interface WorkloadContext {
   readonly options: Readonly<Record<string, string>>;
   /** Calls of the workload that the system does not offer; absent if it offers all. */
   readonly lacks?: readonly string[];
-  /** The rules of the run's plan (`src/core/rules.ts`); 1 if absent. */
+  /** The rules of the run's plan (`src/core/model/rules.ts`); 1 if absent. */
   readonly rules?: number | undefined;
 }
 

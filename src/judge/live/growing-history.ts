@@ -6,12 +6,12 @@
  * Memory is limited: the keys that have been idle for longest are forgotten first, and then never
  * judged again.
  */
-import { signatureOf } from '../../core/finding-title.ts';
+import { signatureOf } from '../../core/findings/finding-title.ts';
 import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
 import type { EarlyCheck } from '../../../checkers/early.ts';
 import type { Budget } from '../../core/seams/checker.ts';
-import { traceOf } from '../../core/trace.ts';
-import type { Finding } from '../../core/verdict.ts';
+import { traceOf } from '../../core/model/trace.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
 import type { LiveRequest, Violation } from './messages.ts';
 
 export interface GrowingHistory {

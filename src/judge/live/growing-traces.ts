@@ -8,8 +8,8 @@
  */
 import { earlyInvariants } from '../../../checkers/early.ts';
 import { openPass } from '../../../checkers/trace-pass.ts';
-import { topologyOf } from '../../core/topology.ts';
-import type { Traced, TraceEventName } from '../../core/trace.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import type { Traced, TraceEventName } from '../../core/model/trace.ts';
 import { TraceReader } from '../../store/trace-events.ts';
 import { tracePath } from '../../store/trace-ends.ts';
 import { readTraces } from '../../store/traces.ts';

@@ -1,6 +1,6 @@
 /** What the process of the live judge and its parent tell each other. */
 import type { CheckerSpec } from '../../core/seams/checker.ts';
-import type { Sized } from '../../core/topology.ts';
+import type { Sized } from '../../core/model/topology.ts';
 
 export interface LiveRequest extends Sized {
   /** The folder of a run whose load has begun. */

@@ -1,5 +1,5 @@
 /** Truncates texts to the room that a drawing has for them. */
-import { shortened } from '../../core/visible-text.ts';
+import { shortened } from '../../core/text/visible-text.ts';
 
 /** The width of a letter in a drawing's small text, in pixels. */
 export const letterWidth = 6.1;

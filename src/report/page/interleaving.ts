@@ -1,5 +1,5 @@
 /** The statements of a finding as a table: a column for each action, and time downwards. */
-import type { Interleaving, InterleavingRow } from '../../core/statements.ts';
+import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import { el } from './dom.ts';
 import { duration, moment } from './format.ts';
 import './styles/interleaving.css';

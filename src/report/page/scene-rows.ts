@@ -1,5 +1,5 @@
 /** Selects what the small picture of a finding shows: its evidence, and faults and leaders then. */
-import { withRunTimes } from '../../core/timestamps.ts';
+import { withRunTimes } from '../../core/text/timestamps.ts';
 import type { Report, ReportFault, ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';

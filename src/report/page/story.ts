@@ -1,5 +1,5 @@
 /** A finding at a glance: its sentences, its picture, and what the nodes printed meanwhile. */
-import { lineBreak } from '../../core/quoted-lines.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';

@@ -2,7 +2,7 @@
  * The positions of everything on the timeline, in CSS pixels: pure arithmetic shared by drawing and
  * pointer handling.
  */
-import { firstWhere } from '../../core/sorted.ts';
+import { firstWhere } from '../../core/data/sorted.ts';
 import type { Report } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Operations } from './operations.ts';

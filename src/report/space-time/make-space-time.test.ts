@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
-import { type HostId, nodeId, nodeIds } from '../../core/ids.ts';
+import { type HostId, nodeId, nodeIds } from '../../core/model/ids.ts';
 import type { TrueTimeNs } from '../../core/time.ts';
-import { traceOf } from '../../core/trace.ts';
+import { traceOf } from '../../core/model/trace.ts';
 import type { Message } from '../../store/messages.ts';
 import type { ReportFault } from '../model.ts';
 import {

@@ -3,9 +3,9 @@
  * counted.
  */
 import { eventsShownIn } from '../../../nodes/patterns/registry.ts';
-import { clientsHost } from '../../core/ids.ts';
+import { clientsHost } from '../../core/model/ids.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import type { Trace } from '../../core/trace.ts';
+import type { Trace } from '../../core/model/trace.ts';
 import type { Message } from '../../store/messages.ts';
 import { markOf, runMarkOf } from '../marks.ts';
 import { toUs } from '../micros.ts';

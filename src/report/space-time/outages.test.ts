@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
-import { nodeId } from '../../core/ids.ts';
-import { traceOf } from '../../core/trace.ts';
+import { nodeId } from '../../core/model/ids.ts';
+import { traceOf } from '../../core/model/trace.ts';
 import type { TrueTimeNs } from '../../core/time.ts';
 import { outagesOf } from './outages.ts';
 

@@ -6,9 +6,9 @@
  * kind of fault has been healed, or when any nemesis has found the node running; otherwise it lasts
  * until the end of the history.
  */
-import { fields } from '../../core/fields.ts';
+import { fields } from '../../core/data/fields.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
-import type { Trace } from '../../core/trace.ts';
+import type { Trace } from '../../core/model/trace.ts';
 import { nodeExited } from '../marks.ts';
 import { toUs } from '../micros.ts';
 import { textOfLine } from '../text-table.ts';

@@ -1,5 +1,5 @@
 /** Selects the period that a diagram shows, and which items to keep if there are too many. */
-import { firstWhere } from '../../core/sorted.ts';
+import { firstWhere } from '../../core/data/sorted.ts';
 import type { TimeRange } from '../time-model.ts';
 
 const marginUsMin = 3000;

@@ -1,13 +1,13 @@
 /** One fault of a user's nemesis at one node: its steps with their time limits and errors. */
 import { DspError, environmentError, messageOf, usageError } from '../../core/errors.ts';
-import { originOf } from '../../core/origin.ts';
+import { originOf } from '../../core/host/origin.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Command, ExternalFault, FaultLedger } from '../../core/seams/external.ts';
-import { shown } from '../../core/shown.ts';
-import { isCommand } from '../../definitions/check-definition.ts';
-import type { FaultContext, FaultStepContext } from '../../definitions/define-nemesis.ts';
-import type { DefinedNemesis } from '../../definitions/definitions.ts';
-import { checkedCommand, timeoutSecondsDefault } from '../../definitions/external-role.ts';
+import { shown } from '../../core/text/shown.ts';
+import { isCommand } from '../../config/definitions/check-definition.ts';
+import type { FaultContext, FaultStepContext } from '../../config/definitions/define-nemesis.ts';
+import type { DefinedNemesis } from '../../config/definitions/definitions.ts';
+import { checkedCommand, timeoutSecondsDefault } from '../../config/definitions/external-role.ts';
 
 export interface Strike extends Omit<FaultContext, 'random'> {
   readonly seed: string;

@@ -9,15 +9,15 @@ import {
   type TargetedFault,
   targetOption,
 } from '../../../nemeses/targets.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { present } from '../../core/present.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { present } from '../../core/data/present.ts';
 import type { Random } from '../../core/random.ts';
 import type { FaultReport, Nemesis } from '../../core/seams/nemesis.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
-import { commandLine } from '../../core/shell-quoting.ts';
-import { roleOf, type Topology } from '../../core/topology.ts';
-import type { DefinedNemesis } from '../../definitions/definitions.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
+import { roleOf, type Topology } from '../../core/model/topology.ts';
+import type { DefinedNemesis } from '../../config/definitions/definitions.ts';
 import { commandOfStep, customFault, type Strike } from './custom-fault.ts';
 
 type Drawn = TargetedFault & { readonly seed: string };

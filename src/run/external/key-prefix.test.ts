@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { workloads } from '../../../workloads/registry.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { workloadFrom } from '../../definitions/workload.ts';
+import { workloadFrom } from '../../config/definitions/workload.ts';
 import { whyNoPrefix, withKeyPrefix } from './key-prefix.ts';
 
 const steps = (key: string) => [['r', key, null]];

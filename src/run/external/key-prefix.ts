@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Session, System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { fitOf } from '../session-calls.ts';
+import { fitOf } from '../clients/session-calls.ts';
 
 /**
  * Not from the seed, which may be run twice. It has no punctuation, which some databases ignore

@@ -1,12 +1,12 @@
 /** What a run may do outside dsp's own processes: the hosts, and the user's commands. */
-import type { NodeId } from '../../core/ids.ts';
-import type { Plan } from '../../core/plan.ts';
-import { hasExternalRoles, roleAt } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles, roleAt } from '../../core/model/roles.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { Address } from '../../core/seams/system.ts';
-import { commandLine } from '../../core/shell-quoting.ts';
-import { faultNodes, topologyOf } from '../../core/topology.ts';
-import type { ResolvedPlan } from '../resolved-plan.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
+import { faultNodes, topologyOf } from '../../core/model/topology.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { reachOf } from './reach.ts';
 
 /** Lines for the user; none for a run without external nodes and custom nemeses. */

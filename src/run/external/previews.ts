@@ -1,7 +1,7 @@
 /** The preview of many runs: one for each system, with the nemeses of all its runs. */
-import type { Plan } from '../../core/plan.ts';
-import { type Definitions, hasCustomNemeses } from '../definitions.ts';
-import { resolvePlan } from '../plan.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { type Definitions, hasCustomNemeses } from '../plan/definitions.ts';
+import { resolvePlan } from '../plan/plan.ts';
 import { previewOf } from './preview.ts';
 
 /** Known without the configuration. */

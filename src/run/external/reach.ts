@@ -4,12 +4,12 @@
  * sees the other roles as if they had `faults: false`.
  */
 import { type DspError, usageError } from '../../core/errors.ts';
-import type { Plan } from '../../core/plan.ts';
-import { hasExternalRoles } from '../../core/roles.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { Capability, Cluster } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
-import { faultNodes, type Topology } from '../../core/topology.ts';
+import { faultNodes, type Topology } from '../../core/model/topology.ts';
 import { hasHostFaults } from '../../runtimes/capabilities.ts';
 
 interface Obstacle {

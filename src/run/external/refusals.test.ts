@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { configSchema } from '../../config/schema.ts';
 import { settingsOf } from '../../config/settings.ts';
-import { topologyOf } from '../../core/topology.ts';
-import { definitionsWith } from '../definitions.ts';
-import { familiesOf } from '../families.ts';
-import { makePlan } from '../plan.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import { definitionsWith } from '../plan/definitions.ts';
+import { familiesOf } from '../plan/families.ts';
+import { makePlan } from '../plan/plan.ts';
 import { previewsOf } from './previews.ts';
 
 const db = { addresses: { a: 'h1', b: 'h2:9', c: '[::1]' }, ports: { client: 1 }, status() {} };

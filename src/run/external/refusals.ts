@@ -1,11 +1,11 @@
 /** Refuses the settings of a plan that cannot work with external nodes or a user's nemeses. */
 import { roleShapeNames, shapeNames } from '../../../nemeses/partition-roles.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Plan } from '../../core/plan.ts';
-import { hasExternalRoles, startsNoNode } from '../../core/roles.ts';
-import { topologyOf } from '../../core/topology.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles, startsNoNode } from '../../core/model/roles.ts';
+import { topologyOf } from '../../core/model/topology.ts';
 import { exposure } from '../../runtimes/network/exposure.ts';
-import type { ResolvedPlan } from '../resolved-plan.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { previewOf } from './preview.ts';
 import { whyNoPrefix } from './key-prefix.ts';
 import { unreachable } from './reach.ts';

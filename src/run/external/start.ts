@@ -1,9 +1,9 @@
 /** Starts a run's cluster, with a ledger if it has external nodes or a user's nemeses. */
-import type { Plan } from '../../core/plan.ts';
-import { hasExternalRoles } from '../../core/roles.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { openLedger } from '../../runtimes/external/ledger.ts';
-import type { ResolvedPlan } from '../resolved-plan.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { newKeyPrefix } from './key-prefix.ts';
 import { previewOf } from './preview.ts';
 

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { harnessError } from '../../core/errors.ts';
 import { seededRandom } from '../../core/random.ts';
 import { type Completion, fail, info, ok } from '../../core/seams/client.ts';
-import { limit, repeat } from '../../generator/limit.ts';
-import { constant, fromFunction, once } from '../../generator/operations.ts';
-import { stagger } from '../../generator/pace.ts';
-import { timeLimit } from '../../generator/time-limit.ts';
+import { limit, repeat } from '../../core/generator/limit.ts';
+import { constant, fromFunction, once } from '../../core/generator/operations.ts';
+import { stagger } from '../../core/generator/pace.ts';
+import { timeLimit } from '../../core/generator/time-limit.ts';
 import { afterMs, lines, never, Refused, timesMs, world } from './world.fixture.ts';
 
 const read = { f: 'read', value: null };

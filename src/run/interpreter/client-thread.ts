@@ -8,7 +8,7 @@
  */
 import { DspError, messageOf } from '../../core/errors.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { type Client, type Completion, fail } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import { nsPerMs } from '../../core/time.ts';

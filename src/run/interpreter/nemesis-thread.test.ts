@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { ok } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
-import { any } from '../../generator/any.ts';
-import { limit } from '../../generator/limit.ts';
-import { onClients, onNemesis } from '../../generator/on-threads.ts';
-import { constant, once } from '../../generator/operations.ts';
-import { delay } from '../../generator/pace.ts';
-import { sequence } from '../../generator/sequence.ts';
+import { any } from '../../core/generator/any.ts';
+import { limit } from '../../core/generator/limit.ts';
+import { onClients, onNemesis } from '../../core/generator/on-threads.ts';
+import { constant, once } from '../../core/generator/operations.ts';
+import { delay } from '../../core/generator/pace.ts';
+import { sequence } from '../../core/generator/sequence.ts';
 import { afterMs, lines, never, timesMs, world } from './world.fixture.ts';
 
 const start: OperationSpec = { f: 'start', value: { shape: 'halves' } };

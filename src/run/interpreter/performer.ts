@@ -6,7 +6,7 @@
  * its known outcome and must not continue with it: its signal is aborted, and the result of its
  * promise is ignored.
  */
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 

@@ -10,7 +10,7 @@ import {
 } from '../../core/history/entry.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { Clock } from '../../core/time.ts';
-import type { Writable } from '../../core/writable.ts';
+import type { Writable } from '../../core/data/writable.ts';
 import type { RecordedCompletion } from './performer.ts';
 
 export class Recorder {

@@ -7,10 +7,10 @@ import { type Entry, isClient } from '../../core/history/entry.ts';
 import { pair } from '../../core/history/operation.ts';
 import { type Completion, fail, info, ok } from '../../core/seams/client.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { any } from '../../generator/any.ts';
-import { limit } from '../../generator/limit.ts';
-import { onClients, onNemesis } from '../../generator/on-threads.ts';
-import { constant, fromFunction } from '../../generator/operations.ts';
+import { any } from '../../core/generator/any.ts';
+import { limit } from '../../core/generator/limit.ts';
+import { onClients, onNemesis } from '../../core/generator/on-threads.ts';
+import { constant, fromFunction } from '../../core/generator/operations.ts';
 import { seededRandom } from '../../core/random.ts';
 import { afterMs, never, Refused, world, type World } from './world.fixture.ts';
 

@@ -3,7 +3,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import { type Client, type Completion, fail, info } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
-import { type InterpreterOptions, openInterpreter } from '../interpreter.ts';
+import { type InterpreterOptions, openInterpreter } from './interpreter.ts';
 import { VirtualClock } from './virtual-clock.fixture.ts';
 
 /** An error that means that an operation definitely did not happen. */

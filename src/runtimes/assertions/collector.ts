@@ -1,5 +1,5 @@
 /** Collects the lines of a cluster's nodes, wherever they come from. */
-import type { AssertionReport, Firing } from '../../core/assertions.ts';
+import type { AssertionReport, Firing } from '../../core/model/assertions.ts';
 import type { Assertions } from '../../core/seams/assertions.ts';
 import { readLine } from './read-line.ts';
 

@@ -1,10 +1,14 @@
 /** Reads one JSON line of `dsp-harness/assert` or of an Antithesis SDK. */
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type AssertionReport, type Firing, messageLengthMax } from '../../core/assertions.ts';
-import { fields } from '../../core/fields.ts';
-import { isFileOfDsp, pathInDsp } from '../../core/origin.ts';
-import { shortened } from '../../core/visible-text.ts';
+import {
+  type AssertionReport,
+  type Firing,
+  messageLengthMax,
+} from '../../core/model/assertions.ts';
+import { fields } from '../../core/data/fields.ts';
+import { isFileOfDsp, pathInDsp } from '../../core/host/origin.ts';
+import { shortened } from '../../core/text/visible-text.ts';
 
 export type Line =
   | { readonly report: AssertionReport }

@@ -6,13 +6,13 @@
 import { chmodSync, mkdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failpointsVariable, outputVariable } from '../../assert/protocol.ts';
-import { placeRecorder, recorderName } from '../../coverage/place-recorder.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { rulesOf } from '../../core/rules.ts';
+import { placeRecorder, recorderName } from '../coverage/place-recorder.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import type { ActiveFailpoints, Assertions } from '../../core/seams/assertions.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import { faultNodes } from '../../core/topology.ts';
+import { faultNodes } from '../../core/model/topology.ts';
 import { nodeFolder } from '../nodes.ts';
 import { Collector } from './collector.ts';
 import { OutputFile } from './output-file.ts';

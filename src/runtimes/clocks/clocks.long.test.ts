@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { isAvailable } from '../../../test/support/needs.ts';
-import { type NodeId, nodeIds } from '../../core/ids.ts';
+import { type NodeId, nodeIds } from '../../core/model/ids.ts';
 import { hostDate } from '../../core/time.ts';
 import { signalNode } from '../supervisor/group.ts';
 import { type ProcessClocks, processClocks } from './clocks.ts';

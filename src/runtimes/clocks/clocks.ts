@@ -6,8 +6,8 @@
  * from their first instruction.
  */
 import { correctClock, NodeClock, type ClockState } from '../../../nodes/sdk/node-clock.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { usesEnv } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { usesEnv } from '../../core/model/roles.ts';
 import type { ClockReading, Clocks } from '../../core/seams/host-faults.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../core/time.ts';

@@ -1,5 +1,5 @@
 /** What the controller and the tracer say to each other. Settings are those of `settings.ts`. */
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 
 /** The names of the launcher's process, before and after it has permitted the tracer to attach. */
 export const launcherName = 'dsp-clocks';

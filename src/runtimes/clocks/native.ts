@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateSync } from 'node:zlib';
-import { cachedTemplate } from '../../core/template-cache.ts';
+import { cachedTemplate } from '../../core/host/template-cache.ts';
 import { launcherName } from './messages.ts';
 import { nativeCode } from './native-code.ts';
 

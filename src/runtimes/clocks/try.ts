@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { messageOf } from '../../core/errors.ts';
-import { nodeIds } from '../../core/ids.ts';
+import { nodeIds } from '../../core/model/ids.ts';
 import { hostDate } from '../../core/time.ts';
 import { type ProcessClocks, processClocks } from './clocks.ts';
 

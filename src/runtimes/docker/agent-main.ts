@@ -8,9 +8,9 @@
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { messageOf } from '../../core/errors.ts';
-import { createLocalServer } from '../../core/http.ts';
-import { acceptsConnection, probeLink } from '../../links/probe.ts';
-import { createRelay } from '../../links/replies/relay.ts';
+import { createLocalServer } from '../../core/host/http.ts';
+import { acceptsConnection, probeLink } from '../../network/links/probe.ts';
+import { createRelay } from '../../network/relay/relay.ts';
 import { injectHostFaults } from '../host-faults.ts';
 import type { AgentConfig, AgentQuestions } from './agent.ts';
 import { perform } from './host-calls.ts';

@@ -3,12 +3,12 @@
  * access to the nodes' disks, for everything that cannot be done from this host.
  */
 import { environmentError } from '../../core/errors.ts';
-import type { Link, NodeId } from '../../core/ids.ts';
+import type { Link, NodeId } from '../../core/model/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
-import type { Topology } from '../../core/topology.ts';
-import type { RelayCall } from '../../links/replies/relay.ts';
-import { createTransport } from '../../links/transport.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { RelayCall } from '../../network/relay/relay.ts';
+import { createTransport } from '../../network/links/transport.ts';
 import type { HostCall } from './host-calls.ts';
 
 /** The agent's configuration at its start, as JSON. */

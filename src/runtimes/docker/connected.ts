@@ -1,10 +1,10 @@
 /** How a run's containers are connected: by a gate in a network of Docker, or directly. */
-import type { NodeId } from '../../core/ids.ts';
-import { probeScripts } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { probeScripts } from '../../core/model/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
-import { serviceNodes } from '../../core/topology.ts';
-import { openLinks, type OpenLinks } from '../../links/links.ts';
-import type { CallRelay } from '../../links/replies/relay.ts';
+import { serviceNodes } from '../../core/model/topology.ts';
+import { openLinks, type OpenLinks } from '../../network/links/links.ts';
+import type { CallRelay } from '../../network/relay/relay.ts';
 import { needsRelay } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';

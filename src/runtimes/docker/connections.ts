@@ -1,6 +1,6 @@
 /** Lists the TCP connections of a container with the container's own `cat`. */
 import { text } from 'node:stream/consumers';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { HostedNode } from '../direct-connections.ts';
 import { readTcpTable } from '../tcp-table.ts';
 import type { RunningContainer } from './container.ts';

@@ -9,7 +9,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Pack } from 'tar-stream';
 import { DspError, environmentError } from '../../core/errors.ts';
-import { realPath } from '../../core/paths.ts';
+import { realPath } from '../../core/host/paths.ts';
 import { copyFiles, entriesOf, type Entry, resultsAround } from '../files/copy.ts';
 import { copiesFolder } from '../leftovers/disks.ts';
 import { daemonSaid } from './daemon.ts';

@@ -4,7 +4,7 @@ import { namedPeers } from '../../../test/support/named-peers.ts';
 import { withServer } from '../../../test/support/sole-role.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { soleRole } from '../../core/topology.ts';
+import { soleRole } from '../../core/model/topology.ts';
 import { dataFolderIn } from './data-folder.ts';
 
 const folderIn = (spec: ClusterSpec, volumes: readonly string[]) =>

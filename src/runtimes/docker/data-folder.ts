@@ -3,8 +3,8 @@
  * disk: it has the disk's faults, and `kill.disk=empty` empties it.
  */
 import { usageError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { nameOfRole } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { nameOfRole } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { needServedDisks } from '../disks/served/disks-of-servers.ts';
 import { launchSpec, trialPlacement } from '../launch-spec.ts';

@@ -1,6 +1,6 @@
 /** The nodes' disks: one volume each. */
 import { environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { daemonSaid } from './daemon.ts';
 import { startContainer } from './container.ts';
 import { type DockerRun, nameOf, sidecarSpec } from './docker-run.ts';

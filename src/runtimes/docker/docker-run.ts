@@ -1,11 +1,11 @@
 /** Names, ports and settings that all parts of a run in Docker share. */
 import { resolve, join } from 'node:path';
-import type { NodeId } from '../../core/ids.ts';
-import { addressAt, hostNamesOf } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { addressAt, hostNamesOf } from '../../core/model/roles.ts';
 import type { ServerPorts } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
-import { roleOf } from '../../core/topology.ts';
+import { roleOf } from '../../core/model/topology.ts';
 import type { ContainerSpec } from './container.ts';
 import type { Docker } from './daemon.ts';
 import type { RunImages } from './images.ts';

@@ -6,14 +6,20 @@
  * published on loopback. An agent in the same network probes links from inside.
  */
 import { readFileSync } from 'node:fs';
-import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
-import { clientPortsOf, portsOfLink, probeScripts, roleAt, usesEnv } from '../../core/roles.ts';
+import {
+  clientPortsOf,
+  portsOfLink,
+  probeScripts,
+  roleAt,
+  usesEnv,
+} from '../../core/model/roles.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
-import type { ProxyAddresses } from '../../links/links.ts';
-import type { Prober } from '../../links/probe.ts';
-import { toxiproxyAt } from '../../links/toxiproxy.ts';
+import type { ProxyAddresses } from '../../network/links/links.ts';
+import type { Prober } from '../../network/links/probe.ts';
+import { toxiproxyAt } from '../../network/links/toxiproxy.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { type Agent, agentAt, type AgentConfig } from './agent.ts';
 import { type RunningContainer, startContainer } from './container.ts';

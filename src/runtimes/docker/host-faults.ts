@@ -6,7 +6,7 @@
  * same inode numbers, whichever user owns them. None of that is certain on this host: Docker may
  * run in a virtual machine, or map users.
  */
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { HostFaultInjector } from '../host-faults.ts';
 import type { Agent } from './agent.ts';
 import { calledBy } from './host-calls.ts';

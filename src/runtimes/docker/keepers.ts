@@ -4,7 +4,7 @@
  */
 import { PassThrough } from 'node:stream';
 import { environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { closeEgress, type Egress } from '../network/egress/egress.ts';
 import { type GuardProcess, guardProgram } from '../network/egress/guard.ts';
 import { nodeFlags } from '../node-flags.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Link, nodeIds } from '../../core/ids.ts';
+import { type Link, nodeIds } from '../../core/model/ids.ts';
 import { linkAddresses } from './network.ts';
 
 /** All links between `count` nodes, without those of clients. */

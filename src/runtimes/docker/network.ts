@@ -1,5 +1,5 @@
 /** The private network of a run, and the links' addresses in it. */
-import { type Link, linkName } from '../../core/ids.ts';
+import { type Link, linkName } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
 import { daemonSaid, type Docker } from './daemon.ts';
 import type { Labels } from './labels.ts';

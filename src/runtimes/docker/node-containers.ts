@@ -4,12 +4,12 @@
  */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import type { NodeId, Link } from '../../core/ids.ts';
-import { present } from '../../core/present.ts';
-import { clientPortsOf, roleAt } from '../../core/roles.ts';
+import type { NodeId, Link } from '../../core/model/ids.ts';
+import { present } from '../../core/data/present.ts';
+import { clientPortsOf, roleAt } from '../../core/model/roles.ts';
 import type { ContainerSettings } from '../../core/seams/role.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
-import { receiversOf } from '../../core/topology.ts';
+import { receiversOf } from '../../core/model/topology.ts';
 import type { Version, Versions } from '../../core/seams/runtime.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';

@@ -2,7 +2,7 @@
  * Servers in containers with the same networks of their own as servers that are processes of this
  * host.
  */
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
 import { inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';

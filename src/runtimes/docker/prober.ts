@@ -1,6 +1,6 @@
 /** Probes links from inside a run's network, with the system's own protocol. */
 import type { LinkProbe } from '../../core/seams/runtime.ts';
-import { type Prober, scriptFor, type ProbeScripts } from '../../links/probe.ts';
+import { type Prober, scriptFor, type ProbeScripts } from '../../network/links/probe.ts';
 import type { Agent } from './agent.ts';
 
 export const proberBy = (agent: Agent, scripts: ProbeScripts): Prober => ({

@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { environmentError } from '../../core/errors.ts';
-import type { Plan } from '../../core/plan.ts';
-import { nameOfRole } from '../../core/roles.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { nameOfRole } from '../../core/model/roles.ts';
 import type { ImageBuild } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';

@@ -6,8 +6,8 @@
  */
 import { mkdirSync } from 'node:fs';
 import { environmentError } from '../../core/errors.ts';
-import type { Plan } from '../../core/plan.ts';
-import { usesEnv, nameOfRole } from '../../core/roles.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { usesEnv, nameOfRole } from '../../core/model/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';

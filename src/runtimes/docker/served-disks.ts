@@ -9,7 +9,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { type ServedDisks, serveDisks } from '../disks/served/disks-of-servers.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { RunningContainer } from './container.ts';

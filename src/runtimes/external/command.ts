@@ -11,8 +11,8 @@ import { closeSync, fstatSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
 import type { Command, FaultLedger } from '../../core/seams/external.ts';
-import { commandLine } from '../../core/shell-quoting.ts';
-import { shortened } from '../../core/visible-text.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
+import { shortened } from '../../core/text/visible-text.ts';
 
 const outputBytesMax = 1 << 20;
 const loggedLinesMax = 40;

@@ -9,9 +9,9 @@
 import { spawnSync } from 'node:child_process';
 import { DspError } from '../../core/errors.ts';
 import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
-import { commandLine } from '../../core/shell-quoting.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
-import { createMutex, type Mutex } from '../../links/mutex.ts';
+import { createMutex, type Mutex } from '../../network/links/mutex.ts';
 import { claimNodes } from '../leftovers/undo-record.ts';
 import { commandRunner } from './command.ts';
 

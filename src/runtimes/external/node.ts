@@ -7,11 +7,11 @@
  * live node that has no quorum.
  */
 import { environmentError } from '../../core/errors.ts';
-import { clientsHost, type NodeId } from '../../core/ids.ts';
-import { addressAt, probeScripts, roleAt } from '../../core/roles.ts';
+import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { addressAt, probeScripts, roleAt } from '../../core/model/roles.ts';
 import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { probeLink } from '../../links/probe.ts';
+import { probeLink } from '../../network/links/probe.ts';
 import type { RunningNode } from '../running-node.ts';
 
 const undoneBy = { kill: 'start', pause: 'resume' } as const;

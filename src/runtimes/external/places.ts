@@ -1,7 +1,7 @@
 /** The addresses of a run with external nodes: links listen on this host, and lead to theirs. */
 import { DspError, environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/model/roles.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import { freeAddresses } from '../network/loopback.ts';
 import { loopbackPerNode, type Places } from '../network/places.ts';

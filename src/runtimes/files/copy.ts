@@ -2,7 +2,7 @@
 import * as fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { isWithin, realPath } from '../../core/paths.ts';
+import { isWithin, realPath } from '../../core/host/paths.ts';
 
 export interface Entry {
   /** Relative to the source; `.` for the source itself. */

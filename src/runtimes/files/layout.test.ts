@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 import { layoutOf } from './layout.ts';
 

@@ -1,7 +1,7 @@
 /** Decides which storage of the run is behind each mount of the nodes that are processes. */
 import { join, relative } from 'node:path';
-import type { NodeId } from '../../core/ids.ts';
-import { isWithin } from '../../core/paths.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { isWithin } from '../../core/host/paths.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 
 /** A file or folder that lasts as long as the run. */

@@ -7,7 +7,7 @@
  */
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isWithin, realPath } from '../../core/paths.ts';
+import { isWithin, realPath } from '../../core/host/paths.ts';
 import type { Bind } from './layout.ts';
 
 /**

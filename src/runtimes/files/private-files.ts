@@ -1,9 +1,9 @@
 /** Keeps nodes that are processes from writing to the user's files (docs/compose.md#files). */
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { NodeId } from '../../core/ids.ts';
-import { isWithin, realPath } from '../../core/paths.ts';
-import { roleAt } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { isWithin, realPath } from '../../core/host/paths.ts';
+import { roleAt } from '../../core/model/roles.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';

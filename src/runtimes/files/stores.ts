@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { execa } from 'execa';
 import { environmentError } from '../../core/errors.ts';
-import { isWithin } from '../../core/paths.ts';
+import { isWithin } from '../../core/host/paths.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { copyFiles } from './copy.ts';
 import type { Store } from './layout.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { namedPeers } from '../../../test/support/named-peers.ts';
 import { withRole } from '../../../test/support/sole-role.ts';
-import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/ids.ts';
+import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/model/ids.ts';
 import type { ServerPorts } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
-import { topologyOf, type Topology } from '../../core/topology.ts';
+import { topologyOf, type Topology } from '../../core/model/topology.ts';
 import { loopbackPerNode, portsOfOneHost, type Places } from './places.ts';
 
 const nodes = nodeIds(3);

@@ -6,11 +6,11 @@
  * name. So every node and every link has its own loopback address, and each node has a hosts file
  * that maps a peer's name to the link to that peer.
  */
-import { clientsHost, type Link, linkName, type NodeId } from '../../core/ids.ts';
-import { addressAt, type Deployment, portsOfLink, roleAt } from '../../core/roles.ts';
+import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
+import { addressAt, type Deployment, portsOfLink, roleAt } from '../../core/model/roles.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
-import type { Topology } from '../../core/topology.ts';
-import type { ProxyAddresses } from '../../links/links.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { ProxyAddresses } from '../../network/links/links.ts';
 import { freeAddresses, freeHosts } from './loopback.ts';
 
 export interface Places {

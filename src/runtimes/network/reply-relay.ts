@@ -4,12 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
 import { execa } from 'execa';
 import { environmentError } from '../../core/errors.ts';
-import { createMutex } from '../../links/mutex.ts';
-import type { CallRelay } from '../../links/replies/relay.ts';
+import { createMutex } from '../../network/links/mutex.ts';
+import type { CallRelay } from '../../network/relay/relay.ts';
 import { nodeFlags } from '../node-flags.ts';
 
 const program = fileURLToPath(
-  new URL(`../../links/replies/relay-main${extname(import.meta.url)}`, import.meta.url),
+  new URL(`../../network/relay/relay-main${extname(import.meta.url)}`, import.meta.url),
 );
 
 export interface RelayProcess extends AsyncDisposable {

@@ -1,10 +1,10 @@
 /** Starts a run's Toxiproxy and opens all links through it. */
 import { join } from 'node:path';
-import { probeScripts } from '../../core/roles.ts';
+import { probeScripts } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { openLinks, type OpenLinks } from '../../links/links.ts';
-import { proberFor } from '../../links/probe.ts';
-import { startToxiproxy } from '../../links/serve.ts';
+import { openLinks, type OpenLinks } from '../../network/links/links.ts';
+import { proberFor } from '../../network/links/probe.ts';
+import { startToxiproxy } from '../../network/links/serve.ts';
 import { needsRelay } from '../capabilities.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';

@@ -1,8 +1,8 @@
 /** Finds what servers in the host's network have beside their links, or miss there. */
-import type { NodeId } from '../../core/ids.ts';
-import { isBetweenPeers, usesEnv } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { isBetweenPeers, usesEnv } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
-import type { RoleNodes } from '../../core/topology.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';

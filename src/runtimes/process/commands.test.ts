@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../../../nodes/replicated-log/system.ts';
 import { clusterSpec } from '../../../test/support/cluster-spec.ts';
 import { withServer } from '../../../test/support/sole-role.ts';
-import { nodeIds, type NodeId } from '../../core/ids.ts';
+import { nodeIds, type NodeId } from '../../core/model/ids.ts';
 import type { ServerNode, Role } from '../../core/seams/role.ts';
 import type { NodeConfig } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';

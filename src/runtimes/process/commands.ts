@@ -2,11 +2,11 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { clientsHost, type NodeId } from '../../core/ids.ts';
-import { present } from '../../core/present.ts';
-import { hostNamesOf, roleAt } from '../../core/roles.ts';
+import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { present } from '../../core/data/present.ts';
+import { hostNamesOf, roleAt } from '../../core/model/roles.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
-import { receiversOf } from '../../core/topology.ts';
+import { receiversOf } from '../../core/model/topology.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import type { PrivateFiles } from '../files/private-files.ts';
 import { hidingSockets } from '../user-databases/host-sockets.ts';

@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeId } from '../../core/ids.ts';
-import { hostNamesOf } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { hostNamesOf } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { placeholder } from '../network/egress/names.ts';
 import { allowedNames } from '../network/egress/policy.ts';

@@ -4,9 +4,15 @@
  * Start order: supervisor, network, Toxiproxy, all links, nodes.
  */
 import { mkdirSync } from 'node:fs';
-import type { NodeId } from '../../core/ids.ts';
-import type { Plan } from '../../core/plan.ts';
-import { hasExternalRoles, nameOfRole, roleAt, startsNoNode, usesEnv } from '../../core/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import {
+  hasExternalRoles,
+  nameOfRole,
+  roleAt,
+  startsNoNode,
+  usesEnv,
+} from '../../core/model/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';

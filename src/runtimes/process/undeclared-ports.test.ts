@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
-import { type NodeId, nodeIds } from '../../core/ids.ts';
+import { type NodeId, nodeIds } from '../../core/model/ids.ts';
 import { freeAddresses } from '../network/loopback.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 

@@ -7,7 +7,7 @@
  * which all members listen themselves, and closes every incoming connection.
  */
 import { createServer, type Server } from 'node:net';
-import type { Link } from '../../core/ids.ts';
+import type { Link } from '../../core/model/ids.ts';
 import type { UndeclaredPort } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';

@@ -1,6 +1,6 @@
 /** A client of one node: it sends one request at a time, and checks the form of the response. */
 import type { DspError } from '../../core/errors.ts';
-import { clientsHost, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import type { Body, MessageCalls, ResponseFields } from '../../core/seams/stdio.ts';
 import { exactBody, type Message, messageOf, protocolError } from './message.ts';
 import type { MessageNetwork } from './network.ts';

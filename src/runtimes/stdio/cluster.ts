@@ -3,10 +3,10 @@
  * at each start, and their clients. The runtime only starts the program and passes lines.
  */
 import { type DspError, environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Body, StdioSettings } from '../../core/seams/stdio.ts';
-import { StartError } from '../../core/start-error.ts';
+import { StartError } from '../../core/host/start-error.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { HealthChecks } from '../health.ts';
 import { messageClient } from './client.ts';

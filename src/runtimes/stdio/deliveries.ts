@@ -1,5 +1,5 @@
 /** Turns messages into the deliveries that a report's diagram is made from. */
-import type { Delivery } from '../sim/network/medium.ts';
+import type { Delivery } from '../delivery.ts';
 import type { Transit } from './network.ts';
 
 /** Gossip may carry a node's whole state in every message, and thousands of them are kept. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import { networkFaults } from './faults.ts';
 

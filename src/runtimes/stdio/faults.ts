@@ -1,5 +1,5 @@
 /** The faults of a network of messages, as the runtime seam's `Links`, and what they do to one. */
-import { type HostId, type HostPair, type Link, linkName } from '../../core/ids.ts';
+import { type HostId, type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind, Links } from '../../core/seams/runtime.ts';
 import type { MessageFault } from '../../core/seams/stdio.ts';

@@ -1,7 +1,7 @@
 /** Reads the lines that a node writes, and says what is wrong with one that is not a message. */
 import { type DspError, environmentError } from '../../core/errors.ts';
 import type { Body } from '../../core/seams/stdio.ts';
-import { shortened } from '../../core/visible-text.ts';
+import { shortened } from '../../core/text/visible-text.ts';
 
 export interface Message {
   readonly src: string;

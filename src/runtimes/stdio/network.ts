@@ -1,5 +1,5 @@
 /** The network of nodes that speak on standard input and output. It runs on any clock. */
-import { clientsHost, type HostId, type NodeId } from '../../core/ids.ts';
+import { clientsHost, type HostId, type NodeId } from '../../core/model/ids.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
 import type { Body, MessageCounts, StdioSettings } from '../../core/seams/stdio.ts';

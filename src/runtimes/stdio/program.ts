@@ -2,7 +2,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { quoted } from '../../core/shell-quoting.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
 
 /** Names a folder of the node's own, which is kept when the node is killed. */
 export const dataVariable = 'DSP_NODE_DATA';

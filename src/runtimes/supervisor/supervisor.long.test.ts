@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { nodeId } from '../../core/ids.ts';
+import { nodeId } from '../../core/model/ids.ts';
 import { errorLine } from '../error-line.ts';
 import {
   abandonedRuns,

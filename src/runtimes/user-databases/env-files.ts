@@ -2,8 +2,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import type { Variables } from '../../core/database-addresses.ts';
-import { decodeText } from '../../core/decode-text.ts';
+import type { Variables } from '../../core/host/database-addresses.ts';
+import { decodeText } from '../../core/text/decode-text.ts';
 import { usageError } from '../../core/errors.ts';
 
 export interface VariableSource {

@@ -3,8 +3,8 @@
  * its own database, any other is probably the developer's, and a migration would wipe it.
  */
 import { usageError } from '../../core/errors.ts';
-import { isDatabase } from '../../core/roles.ts';
-import { rulesOf } from '../../core/rules.ts';
+import { isDatabase } from '../../core/model/roles.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';

@@ -4,10 +4,10 @@ import {
   type DatabaseAddress,
   databaseAddresses,
   type Variables,
-} from '../../core/database-addresses.ts';
-import { formatOutside, type OutsideAddress } from '../../core/outside.ts';
-import { realPath } from '../../core/paths.ts';
-import { hostNamesOf } from '../../core/roles.ts';
+} from '../../core/host/database-addresses.ts';
+import { formatOutside, type OutsideAddress } from '../../core/model/outside.ts';
+import { realPath } from '../../core/host/paths.ts';
+import { hostNamesOf } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { VariableSource } from './env-files.ts';
 

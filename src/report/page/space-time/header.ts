@@ -1,5 +1,5 @@
 /** The names above a diagram's lines; they stay visible while it is scrolled. */
-import { shortened } from '../../../core/visible-text.ts';
+import { shortened } from '../../../core/text/visible-text.ts';
 import type { ReportRole } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';

@@ -5,7 +5,7 @@
  * message or only what follows would be visible. So the distance between two neighbouring moments
  * is to scale only between a minimum and a maximum height. Shortened parts are marked.
  */
-import { firstWhere } from '../../../core/sorted.ts';
+import { firstWhere } from '../../../core/data/sorted.ts';
 import type { TimeRange } from '../../time-model.ts';
 import { widen } from '../widen.ts';
 

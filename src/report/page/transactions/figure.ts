@@ -3,7 +3,7 @@
  * precede the next. Pointing at an arrow, a sentence or a transaction highlights what belongs to
  * it, here, in the timeline and in the table.
  */
-import type { DependencyName } from '../../../core/isolation.ts';
+import type { DependencyName } from '../../../core/findings/isolation.ts';
 import type { DrawnTransactions } from '../../evidence-model.ts';
 import { chooseOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';

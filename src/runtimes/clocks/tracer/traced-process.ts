@@ -4,7 +4,7 @@
  * next trap, and the last one to arrive starts the work.
  */
 import { readFileSync } from 'node:fs';
-import type { NodeId } from '../../../core/ids.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
 import { groupState } from '../../supervisor/group.ts';
 import type { Obstacle, ProcessClock } from '../messages.ts';
 import { type Skew, skewOf } from '../settings.ts';

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/ids.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
 import { membersOf } from '../../supervisor/group.ts';
 import { launcherName, type ProcessClock, waitingName } from '../messages.ts';
 import { Killed, nextStop, type Stop, Thread } from './thread.ts';

@@ -2,7 +2,7 @@
  * A simulated disk that tracks what has been synced. A killed process loses none of its writes; a
  * power failure loses some or all unsynced data.
  */
-import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import type { DiskErrors, DiskHits } from '../../../core/seams/host-faults.ts';
 import { SimulatedFile } from './file.ts';

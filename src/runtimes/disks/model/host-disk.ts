@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { fileNumbers, type DiskEvent } from '../../../../nodes/sdk/host/disk-journal.ts';
 import { hostFolders } from '../../../../nodes/sdk/host/host-faults.ts';
 import type { Random } from '../../../core/random.ts';
-import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { emptyFolder } from './empty-folder.ts';
 import { flipBit, isFlipped, unflip, type FlippedBit } from './flipped-bit.ts';
 import { JournalReader } from './journal-reader.ts';

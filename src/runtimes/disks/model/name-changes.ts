@@ -1,6 +1,6 @@
 /** What a power failure did to the names of a disk's files. */
 import { basename } from 'node:path';
-import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 
 /** A folder that is lost may have any number of files. */
 const namesMax = 100;

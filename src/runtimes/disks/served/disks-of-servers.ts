@@ -5,8 +5,8 @@
 import { mkdirSync } from 'node:fs';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/ids.ts';
-import { usesEnv } from '../../../core/roles.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
+import { usesEnv } from '../../../core/model/roles.ts';
 import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { DiskInjector } from '../../nodes.ts';
 import { dataFolderOf } from '../../process/commands.ts';

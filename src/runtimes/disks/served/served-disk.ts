@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
 import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
-import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
 import type { Served } from './fuse/handler.ts';
 import { OperationError } from './fuse/protocol.ts';

@@ -11,7 +11,7 @@ import {
   type DiskForTests,
   mountedDisk,
 } from '../../../../test/support/served-disk.ts';
-import { lossText } from '../../../core/fault-effect.ts';
+import { lossText } from '../../../core/faults/fault-effect.ts';
 
 const append = ({ inside }: DiskForTests): void =>
   fs.appendFileSync(join(inside, 'log'), 'x'.repeat(100_000));

@@ -4,7 +4,7 @@
  * A removed file is kept while a process has it open, which the kernel reports, and while a power
  * failure may bring back its name.
  */
-import type { PowerLoss } from '../../../core/power-loss.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import { FileTree } from '../model/file-tree.ts';
 import { SimulatedDisk } from '../model/disk.ts';

@@ -1,5 +1,5 @@
 /** Reads from a node's firewall what it has blocked. */
-import type { BlockedTarget } from '../../../core/blocked-calls.ts';
+import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
 import type { OutsideNames } from './names.ts';
 import type { EgressPolicy } from './policy.ts';
 

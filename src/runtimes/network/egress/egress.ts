@@ -1,8 +1,8 @@
 /** Closes the networks of all nodes to the outside, except for `outside` of their system. */
-import { type BlockedCall, describeBlocked } from '../../../core/blocked-calls.ts';
+import { type BlockedCall, describeBlocked } from '../../../core/model/blocked-calls.ts';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/ids.ts';
-import { clientPortsOf, roleAt } from '../../../core/roles.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
+import { clientPortsOf, roleAt } from '../../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { hostNetworkHint } from '../exposure.ts';

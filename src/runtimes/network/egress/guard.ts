@@ -4,8 +4,8 @@ import { extname } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import type { BlockedTarget } from '../../../core/blocked-calls.ts';
-import { formatOutside } from '../../../core/outside.ts';
+import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
+import { formatOutside } from '../../../core/model/outside.ts';
 import type { Route } from './policy.ts';
 import { Tunnel, type TunnelMessage } from './tunnel.ts';
 

@@ -1,6 +1,6 @@
 /** Translates `outside` of a system into the destinations that one node may connect to. */
 import { isIP } from 'node:net';
-import type { OutsideAddress } from '../../../core/outside.ts';
+import type { OutsideAddress } from '../../../core/model/outside.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { placeholder } from './names.ts';
 

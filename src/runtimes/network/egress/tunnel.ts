@@ -4,7 +4,7 @@
  * nor holds up other connections.
  */
 import type { Socket } from 'node:net';
-import { resetSocket } from '../../../links/reset-socket.ts';
+import { resetSocket } from '../../../network/links/reset-socket.ts';
 
 export type TunnelMessage =
   | { readonly kind: 'data'; readonly id: number; readonly base64: string }

@@ -3,7 +3,7 @@
  * reserves for measurements, so that neither the internet nor a company's network uses them.
  * Without root they are loopback addresses; see `../rootless/gateway.ts`.
  */
-import { clientsHost, type HostId, type Link, type NodeId } from '../../../core/ids.ts';
+import { clientsHost, type HostId, type Link, type NodeId } from '../../../core/model/ids.ts';
 
 /** Addresses below it are the nodes'; the same with this added reaches a node without its links. */
 const directFrom = 100;

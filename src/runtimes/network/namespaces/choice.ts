@@ -3,8 +3,8 @@
  * choice is made before any node starts, and nothing that a node does changes it.
  */
 import { DspError, environmentError } from '../../../core/errors.ts';
-import type { NetworkChoice } from '../../../core/plan.ts';
-import { hasExternalRoles, startsNoNode, usesEnv } from '../../../core/roles.ts';
+import type { NetworkChoice } from '../../../core/model/plan.ts';
+import { hasExternalRoles, startsNoNode, usesEnv } from '../../../core/model/roles.ts';
 import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { Backend } from '../../cluster.ts';
 import { isAddressProblem } from '../../error-line.ts';

@@ -2,10 +2,10 @@
  * Links whose cuts are made by the kernel: nothing confirms or answers what it drops, whatever port
  * or protocol is used. All other faults are the proxies'.
  */
-import { clientsHost, type HostPair, type NodeId } from '../../../core/ids.ts';
+import { clientsHost, type HostPair, type NodeId } from '../../../core/model/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
-import type { OpenLinks } from '../../../links/links.ts';
-import { createMutex } from '../../../links/mutex.ts';
+import type { OpenLinks } from '../../../network/links/links.ts';
+import { createMutex } from '../../../network/links/mutex.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
 import { elementsOf } from './set-elements.ts';

@@ -1,5 +1,5 @@
 /** Connects a network's hub with this host: by a veth pair as root, otherwise by a gateway. */
-import type { NodeId } from '../../../core/ids.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
 import { type Gateway, openGateway } from '../rootless/gateway.ts';
 import { addressesOf, type NetworkAddresses, networksMax, prefixOf } from './addresses.ts';
 import { configureHost } from './host-routes.ts';

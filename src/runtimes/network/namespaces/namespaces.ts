@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/ids.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
 import { type NetworkAddresses, networksMax, probeSource } from './addresses.ts';
 import { isRootless, newNetworkFlags, toolsEnvironment } from './privileges.ts';
 

@@ -2,10 +2,10 @@
  * A run's own network: every node has an address and all ports to itself. The controller reaches
  * the nodes from this host; the links' proxies are in the middle.
  */
-import { type Link, linkName, type NodeId } from '../../../core/ids.ts';
-import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/roles.ts';
+import { type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
+import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/model/roles.ts';
 import type { Address } from '../../../core/seams/system.ts';
-import type { ProxyAddresses } from '../../../links/links.ts';
+import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
 import { type Places, toxiproxyPort } from '../places.ts';

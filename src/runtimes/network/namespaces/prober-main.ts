@@ -4,9 +4,9 @@
  */
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
-import { clientsHost } from '../../../core/ids.ts';
+import { clientsHost } from '../../../core/model/ids.ts';
 import { realSurroundings, type Surroundings } from '../../../core/seams/surroundings.ts';
-import { probeLink } from '../../../links/probe.ts';
+import { probeLink } from '../../../network/links/probe.ts';
 import { probeSource } from './addresses.ts';
 import type { ProbeRequest } from './prober.ts';
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
-import { clientsHost, type HostId, type Link } from '../../../core/ids.ts';
+import { clientsHost, type HostId, type Link } from '../../../core/model/ids.ts';
 import type { LinkProbe } from '../../../core/seams/runtime.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import {
@@ -17,7 +17,7 @@ import {
   probeLink,
   scriptFor,
   type ProbeScripts,
-} from '../../../links/probe.ts';
+} from '../../../network/links/probe.ts';
 import { nodeFlags } from '../../node-flags.ts';
 import { inNetworkOf } from './namespaces.ts';
 import type { Network } from './network.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clientsHost, type Link, nodeId } from '../../../core/ids.ts';
+import { clientsHost, type Link, nodeId } from '../../../core/model/ids.ts';
 import { addressesOf, probeSource } from './addresses.ts';
 import { addPair, hubRules, nodeRules, removeAll, removePair } from './rules.ts';
 

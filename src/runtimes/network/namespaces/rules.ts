@@ -9,8 +9,8 @@
  * A cut drops packets before and after these replacements, so that no kernel on the way confirms
  * anything: both ends notice it as they would notice a pulled cable.
  */
-import { type HostPair, type Link, type NodeId } from '../../../core/ids.ts';
-import type { ProxyAddresses } from '../../../links/links.ts';
+import { type HostPair, type Link, type NodeId } from '../../../core/model/ids.ts';
+import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { type NetworkAddresses, probeSource } from './addresses.ts';
 
 export const table = 'dsp';

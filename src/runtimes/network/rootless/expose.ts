@@ -1,7 +1,7 @@
 /** Makes all nodes of a network reachable from this host through its gateway. */
-import { clientsHost } from '../../../core/ids.ts';
+import { clientsHost } from '../../../core/model/ids.ts';
 import type { NodeAddress } from '../../../core/seams/system.ts';
-import type { Topology } from '../../../core/topology.ts';
+import type { Topology } from '../../../core/model/topology.ts';
 import type { Namespaces } from '../namespaces/namespaces.ts';
 import type { Places } from '../places.ts';
 import type { Gateway } from './gateway.ts';

@@ -11,9 +11,9 @@
  * node listens there. TCP only.
  */
 import { environmentError } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/ids.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
 import type { Address, NodeAddress } from '../../../core/seams/system.ts';
-import { createMutex } from '../../../links/mutex.ts';
+import { createMutex } from '../../../network/links/mutex.ts';
 import { loopbackSubnets } from '../loopback.ts';
 import { hubOf } from '../namespaces/addresses.ts';
 import { inNetworkOf } from '../namespaces/namespaces.ts';

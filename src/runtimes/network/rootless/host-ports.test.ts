@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Address } from '../../../core/seams/system.ts';
-import { freePort } from '../../../links/free-port.ts';
-import { acceptsConnection } from '../../../links/probe.ts';
+import { freePort } from '../../../network/links/free-port.ts';
+import { acceptsConnection } from '../../../network/links/probe.ts';
 import { HostPorts } from './host-ports.ts';
 
 const host = '127.0.0.1';

@@ -1,6 +1,6 @@
 /** Joins two TCP connections, so that each peer sees the other's data, half-close and reset. */
 import type { Socket } from 'node:net';
-import { resetSocket } from '../../../links/reset-socket.ts';
+import { resetSocket } from '../../../network/links/reset-socket.ts';
 
 export function splice(one: Socket, other: Socket): void {
   forward(one, other);

@@ -1,0 +1,46 @@
+/** Each campaign with its matrix and its failures; the newest is open. */
+import { type Child, el } from '../../../report/page/dom.ts';
+import { count } from '../../../report/page/format.ts';
+import type { ListedCampaign, MatrixCell } from '../model.ts';
+import { addressOf, coloured, distinct, table } from './parts.ts';
+
+export const campaignList = (all: readonly ListedCampaign[]): HTMLElement | undefined =>
+  all.length === 0 ? undefined : el('div', {}, ...all.map(campaign));
+
+function campaign(listed: ListedCampaign, place: number): HTMLElement {
+  const { cells, groups, started, seed, verdict, summary, folder } = listed;
+  const facts = [started, seed && `seed ${seed}`, summary].filter(Boolean);
+  return el(
+    'details',
+    { open: place === 0 },
+    el('summary', {}, coloured(verdict), ` · ${facts.join(' · ')}`),
+    cells.length === 0 ? undefined : matrix(cells),
+    el('ul', {}, ...groups.map((line) => el('li', {}, line))),
+    el('p', {}, el('a', { href: addressOf(`${folder}/`) }, folder)),
+  );
+}
+
+/** Focusable, so that a wide matrix can be scrolled with the keyboard. */
+function matrix(cells: readonly MatrixCell[]): HTMLElement {
+  const columns = distinct(cells.map(({ column }) => column));
+  const rowOf = (name: string): Child[] => [
+    name,
+    ...columns.map((each) =>
+      countsOf(cells.find(({ row, column }) => row === name && column === each)),
+    ),
+  ];
+  return el(
+    'div',
+    { class: 'matrix', tabindex: 0, role: 'group', 'aria-label': 'Matrix' },
+    table(['System, workload', ...columns], distinct(cells.map(({ row }) => row)).map(rowOf)),
+  );
+}
+
+function countsOf(cell: MatrixCell | undefined): Child {
+  if (cell === undefined) return undefined;
+  const counts = (['valid', 'invalid', 'unknown', 'error'] as const)
+    .filter((verdict) => cell[verdict] > 0)
+    .map((verdict) => el('div', {}, coloured(verdict, `${count(cell[verdict])} ${verdict}`)));
+  const missing = cell.runs < cell.planned ? `${count(cell.planned - cell.runs)} not made` : '';
+  return el('div', { title: cell.confidence }, ...counts, missing);
+}

@@ -1,0 +1,60 @@
+/** Two runs side by side, in a dialog: closing it returns to the same place in a long list. */
+import { el, fill } from '../../../report/page/dom.ts';
+import type { ListedRun } from '../model.ts';
+import { distinct, nemesesOf, runLink, table } from './parts.ts';
+
+export interface Comparison {
+  readonly dialog: HTMLElement;
+  checkbox(run: ListedRun): HTMLElement;
+}
+
+/** The first run stays selected when filters hide it; closing the dialog deselects both. */
+export function openComparison(): Comparison {
+  let first: ListedRun | undefined;
+  const dialog = el('dialog', { id: 'comparison', 'aria-label': 'Side by side', close: deselect });
+  function deselect(): void {
+    first = undefined;
+    for (const box of document.querySelectorAll<HTMLInputElement>('#runs :checked'))
+      box.checked = false;
+  }
+  function toggle(run: ListedRun): void {
+    if (first === run) return deselect();
+    if (first === undefined) return void (first = run);
+    const close = el('button', { type: 'button', click: () => dialog.close() }, 'Close');
+    const title = el('h2', {}, 'Side by side, with the differences marked');
+    fill(dialog, el('header', {}, title, close), sideBySide([first, run]));
+    dialog.showModal();
+  }
+  return {
+    dialog,
+    checkbox: (run) =>
+      el('input', {
+        type: 'checkbox',
+        checked: run === first,
+        'aria-label': `compare ${run.folder}`,
+        change: () => toggle(run),
+      }),
+  };
+}
+
+function sideBySide(runs: readonly ListedRun[]): HTMLElement {
+  const sides = runs.map(factsOf);
+  const rows = distinct(sides.flatMap((side) => Object.keys(side))).flatMap((name) => {
+    const values = sides.map((side) => String(side[name] ?? ''));
+    const label = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+    const cells = values[0] === values[1] ? values : values.map((value) => el('mark', {}, value));
+    return values.join('') === '' ? [] : [[label, ...cells]];
+  });
+  return table(['run', ...runs.map((run) => runLink(run))], rows);
+}
+
+const factsOf = (run: ListedRun): ListedRun['facts'] => ({
+  verdict: run.verdict,
+  summary: run.summary,
+  failures: run.fingerprints.join(', '),
+  system: run.system,
+  workload: run.workload,
+  nemesis: nemesesOf(run).join(', '),
+  seed: run.seed,
+  ...run.facts,
+});

@@ -1,0 +1,58 @@
+/** Tables, links and verdicts, for all parts of the page. */
+import { type Child, el } from '../../../report/page/dom.ts';
+import { count } from '../../../report/page/format.ts';
+import type { ListedRun } from '../model.ts';
+
+export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
+
+export const nemesesOf = ({ nemeses, verdict }: ListedRun): readonly string[] =>
+  nemeses.length === 0 && verdict !== 'unreadable' ? ['none'] : nemeses;
+
+export const coloured = (verdict: string, text = verdict): HTMLElement =>
+  el('b', { class: verdict }, text);
+
+/** Always relative, whatever the folder is called. */
+export const addressOf = (path: string): string =>
+  `./${path.split('/').map(encodeURIComponent).join('/')}`;
+
+export const runLink = (run: ListedRun, text = run.started || run.folder): HTMLElement =>
+  el('a', { href: addressOf(`${run.folder}/${run.hasReport ? 'report.html' : ''}`) }, text);
+
+const row = (cells: readonly Child[]): HTMLElement =>
+  el('tr', {}, ...cells.map((cell) => el('td', {}, cell)));
+
+export function table(head: readonly Child[], rows: readonly Child[][]): HTMLTableElement {
+  const names = head.map((name) => el('th', { scope: 'col' }, name));
+  return el(
+    'table',
+    {},
+    el('thead', {}, el('tr', {}, ...names)),
+    el('tbody', {}, ...rows.map(row)),
+  );
+}
+
+/** Shows the first rows, and four times as many at each click. Undefined without items. */
+export function growingTable<T>(
+  head: readonly string[],
+  items: readonly T[],
+  firstRows: number,
+  cellsOf: (item: T) => Child[],
+): HTMLElement | undefined {
+  if (items.length === 0) return undefined;
+  const whole = table(head, []);
+  const body = whole.tBodies[0]!;
+  const more = el('button', { type: 'button' });
+  function growTo(length: number): void {
+    body.append(...items.slice(body.rows.length, length).map(cellsOf).map(row));
+    more.hidden = length >= items.length;
+    more.textContent = `Show more (${count(items.length - body.rows.length)} left)`;
+  }
+  more.addEventListener('click', () => {
+    const shown = body.rows.length;
+    growTo(shown * 4);
+    // The button has moved to the end, or is gone.
+    body.rows[shown]?.querySelector<HTMLElement>('input, a')?.focus();
+  });
+  growTo(firstRows);
+  return el('div', { class: 'list' }, whole, more);
+}

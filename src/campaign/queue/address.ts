@@ -1,0 +1,87 @@
+/** Where the queue's server is, and how to log in. No message here repeats what the user typed. */
+import { readFileSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { createSecureContext, type ConnectionOptions } from 'node:tls';
+import { messageOf, usageError } from '../../core/errors.ts';
+import { present } from '../../core/data/present.ts';
+
+export interface QueueAddress {
+  /** The URL without its password, for messages. */
+  readonly shown: string;
+  readonly options: {
+    readonly host: string;
+    readonly port: number;
+    readonly db: number;
+    readonly username?: string;
+    readonly password?: string;
+    readonly tls?: ConnectionOptions;
+  };
+}
+
+/** Paths of PEM files. */
+export type TlsFiles = Readonly<Partial<Record<'ca' | 'cert' | 'key', string>>>;
+
+/** A password in the URL takes precedence. Throws a usage error. */
+export function queueAddress(text: string, password?: string, files: TlsFiles = {}): QueueAddress {
+  const url = URL.parse(text.trim());
+  if (url === null || !/^rediss?:$/.test(url.protocol) || url.hostname === '') throw notUrl();
+  if (!/^(\/\d{0,5})?$/.test(url.pathname) || url.search !== '' || url.hash !== '') throw notUrl();
+  const host = url.hostname.replace(/^\[(.*)\]$/, '$1');
+  const hasTls = url.protocol === 'rediss:';
+  const [file] = Object.keys(files);
+  if (!hasTls && file !== undefined)
+    throw usageError(`--queue-${file} needs TLS`, 'begin the URL with rediss://');
+  const login = present({
+    username: decoded(url.username) || undefined,
+    password: decoded(url.password) || password || undefined,
+    tls: hasTls ? tlsOptions(host, files) : undefined,
+  });
+  // redis-cli reads `redis://WORD@host` as a password, so the word must not be shown as a name.
+  if (login.username !== undefined && login.password === undefined)
+    throw usageError('--queue names a user, but no password', `${form}, or DSP_QUEUE_PASSWORD`);
+  url.password = '';
+  const [port, db] = [Number(url.port || 6379), Number(url.pathname.slice(1))];
+  return { shown: url.href, options: { host, port, db, ...login } };
+}
+
+const form = 'redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]';
+
+const notUrl = (): Error =>
+  usageError(
+    `--queue must be a URL like ${form}, or rediss:// for TLS`,
+    'a password with characters such as / # ? % can be given in DSP_QUEUE_PASSWORD',
+  );
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw notUrl();
+  }
+}
+
+function tlsOptions(host: string, files: TlsFiles): ConnectionOptions {
+  if ((files.cert === undefined) !== (files.key === undefined))
+    throw usageError('--queue-cert and --queue-key are only valid together');
+  const texts = Object.fromEntries(
+    Object.entries(files).map(([name, path]) => [name, pemIn(path, `--queue-${name}`)]),
+  );
+  try {
+    createSecureContext(texts);
+  } catch (thrown) {
+    throw usageError(`--queue-cert and --queue-key cannot be used: ${messageOf(thrown)}`);
+  }
+  // Hosted servers are selected by this name, which Node does not send by default.
+  return { ...texts, ...(isIP(host) === 0 && { servername: host }) };
+}
+
+function pemIn(path: string, flag: string): string {
+  let text: string;
+  try {
+    text = readFileSync(path, 'utf8');
+  } catch (thrown) {
+    throw usageError(`${flag}: ${path} cannot be read: ${messageOf(thrown)}`);
+  }
+  if (text.includes('-----BEGIN ')) return text;
+  throw usageError(`${flag}: ${path} is not a PEM file`);
+}

@@ -1,0 +1,62 @@
+/** Decides whether this worker may serve an offer: it has the same code, and allows the plans. */
+import type { Cell } from '../campaign.ts';
+import { withNemeses } from '../variation.ts';
+import { usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { definitionsFor } from '../../run/plan/definitions.ts';
+import { resolvePlan, checkPlan } from '../../run/plan/plan.ts';
+import { planSchema } from '../../store/plan-schema.ts';
+import { checked, object, parseJson, text } from '../../store/read-json.ts';
+import { buildOfDsp } from './build.ts';
+import { offerSchema, type Offer } from './messages.ts';
+import { userFiles } from './user-files.ts';
+
+/** Replaces the programs, images and modules of a plan by this user's own, or throws. */
+export type Trust = (plan: Plan) => Promise<Plan>;
+
+/** The offer with plans that are safe to run. Rejects with the reason for a refusal. */
+export async function admit(json: string, trust: Trust): Promise<Offer> {
+  const { build } = parseJson(json, object({ build: text }), 'the campaign');
+  const ownBuild = buildOfDsp();
+  if (build !== ownBuild) throw usageError(`it has dsp ${ownBuild}, the campaign has ${build}`);
+  const offer = parseJson(json, offerSchema, 'the campaign');
+  const cells: Cell[] = [];
+  for (const cell of offer.campaign.cells) {
+    const plan = await trust(cell.plan);
+    if (plan.runtime === 'docker') refuseOther(plan.images, cell.plan.images, 'image for ');
+    cells.push({ ...cell, plan });
+  }
+  const campaign = { ...offer.campaign, cells };
+  refuseOther(await userFiles(campaign), offer.files, '');
+  for (const cell of cells) await checkCell(cell);
+  return { ...offer, campaign };
+}
+
+function refuseOther(own: Offer['files'], wanted: Offer['files'], kind: string): void {
+  const name = Object.keys({ ...wanted, ...own }).find((each) => own[each] !== wanted[each]);
+  if (name === undefined) return;
+  throw usageError(
+    Object.hasOwn(own, name)
+      ? `its ${kind}${name} differs from the campaign's`
+      : `it does not have the campaign's ${kind}${name}`,
+  );
+}
+
+/** What a seed draws becomes part of a plan, so it has the same limits. */
+async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
+  const definitions = await definitionsFor(plan, process.cwd());
+  const { system } = checkPlan(plan, definitions);
+  for (const nemeses of variation.nemeses ?? []) resolvePlan({ ...plan, nemeses }, definitions);
+  for (const nodes of [plan.nodes, ...(variation.nodes ?? [])]) {
+    const concurrency = nodes * (variation.clientsPerNode ?? 1);
+    checked({ ...plan, nodes, concurrency }, planSchema, 'the campaign');
+  }
+  for (const name of Object.keys(variation.options ?? {}))
+    if (!Object.hasOwn({ ...system.varied, ...system.rarePaths }, name))
+      throw usageError(`its ${system.name} does not vary the option ${name}`);
+  for (const { load, workload, options: own, checks } of variation.workloads ?? []) {
+    const largest = Object.entries(load).map(([name, values]) => [name, values.at(-1) ?? '']);
+    const options = { ...own, ...Object.fromEntries(largest) };
+    checkPlan(withNemeses({ ...plan, workload, checks, options }, plan.nemeses), definitions);
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Gets the rows of a campaign from workers: keeps a few batches for each of them in the queue, and
+ * collects the finished ones.
+ *
+ * `rows.jsonl` is the only state that counts. The server holds nothing that cannot be made again:
+ * if it has lost anything, the coordinator starts a new queue with the runs that have no row.
+ */
+import { hash, randomBytes } from 'node:crypto';
+import { hostname } from 'node:os';
+import { resolve } from 'node:path';
+import type { Work } from '../run-campaign.ts';
+import { environmentError } from '../../core/errors.ts';
+import { openBacklog, type Backlog } from './backlog.ts';
+import { openBatchQueue, type BatchQueue } from './batch-queue.ts';
+import { buildOfDsp } from './build.ts';
+import type { Batch, Offer } from './messages.ts';
+import { currentOffers, publish, receiveNotes, withdraw } from './offers.ts';
+import { openReceiver } from './receiver.ts';
+import type { QueueServer } from './server.ts';
+import { download } from './transfer.ts';
+import { userFiles } from './user-files.ts';
+import { pause, unlessAborted } from './waiting.ts';
+
+export interface CoordinatorOptions {
+  readonly server: QueueServer;
+  readonly lostSeconds: number;
+  /** How long the campaign waits while no worker has a batch. */
+  readonly idleSeconds: number;
+}
+
+interface Coordinator extends CoordinatorOptions {
+  readonly work: Work;
+  readonly backlog: Backlog;
+  /** Waits for the server, but not beyond the end of the campaign. */
+  readonly ask: <T>(command: Promise<T>) => Promise<T>;
+}
+
+const pollMs = 100;
+/** Batches for workers that have yet to come. */
+const spareBatches = 16;
+
+/** Rejects with an environment error if the server or all workers stay away. */
+export async function coordinate(work: Work, options: CoordinatorOptions): Promise<void> {
+  const { server, lostSeconds } = options;
+  const { redis } = server;
+  const { campaign } = work;
+  const ended = AbortSignal.any([work.noMore, server.failed]);
+  const ask = <T>(command: Promise<T>): Promise<T> => unlessAborted(command, ended);
+  const backlog = openBacklog(work.missing, work.missingCount);
+  const files = await userFiles(campaign);
+  const offer: Offer = { build: buildOfDsp(), files, campaign, lostSeconds };
+  const owner = hash('sha256', `${hostname()} ${resolve(work.folder)}`).slice(0, 16);
+  try {
+    // What a killed coordinator of this campaign has left would keep workers until it expires.
+    for (const id of await ask(currentOffers(redis)))
+      if (id.startsWith(owner)) await ask(withdraw(redis, id));
+    const [seconds, microseconds] = await ask(redis.time());
+    while (backlog.left() > 0) {
+      const id = `${owner}-${randomBytes(6).toString('hex')}`;
+      await ask(publish(redis, id, offer, Number(seconds) + Number(microseconds) / 1e6));
+      await using queue = openBatchQueue(server, id, offer);
+      await feed(queue, id, { ...options, work, backlog, ask });
+      if (backlog.left() === 0) return;
+      work.onNote('the queue has lost data: the runs without a row are queued again');
+      for (const batch of queue.open.values()) backlog.giveBack(batch);
+      await pause(1000, ended);
+    }
+  } catch (thrown) {
+    if (thrown === work.noMore.reason) return;
+    server.onError(thrown);
+    throw server.failed.reason ?? thrown;
+  }
+}
+
+/** Resolves when all runs have rows, or the queue has lost data. */
+async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Promise<void> {
+  const { work, backlog, server, ask } = coordinator;
+  const receive = openReceiver(work, backlog, (name) => ask(download(server.redis, id, name)));
+  const watchIdle = idleWatch(id, coordinator);
+  while (backlog.left() > 0) {
+    const active = await ask(queue.active());
+    if (active === undefined) return;
+    work.onActive(active);
+    // Finished batches count as open, so workers wait for a coordinator that falls behind.
+    const batches = nextBatches(backlog, queue.open.size, 2 * active + spareBatches);
+    // Jobs that a broken connection did not add are noticed as lost data.
+    await ask(queue.add(batches).catch(server.onError));
+    const finished = await ask(queue.finished());
+    for (const [job, result] of finished) {
+      const batch = queue.open.get(job);
+      if (batch !== undefined) await receive(batch, result);
+    }
+    await ask(queue.remove([...finished.keys()]));
+    for (const line of await ask(receiveNotes(server.redis, id))) work.onNote(line);
+    await watchIdle(active + finished.size === 0);
+    if (finished.size === 0) await pause(pollMs, work.noMore);
+  }
+}
+
+function nextBatches(backlog: Backlog, open: number, wanted: number): Batch[] {
+  const batches: Batch[] = [];
+  for (let batch; open + batches.length < wanted && (batch = backlog.take(wanted));)
+    batches.push(batch);
+  return batches;
+}
+
+const idleNoteSeconds = 5;
+
+/** Says why nothing happens, and gives up after `idleSeconds`. */
+function idleWatch(id: string, coordinator: Coordinator): (isIdle: boolean) => Promise<void> {
+  const { server, idleSeconds, work, ask } = coordinator;
+  let sinceMs: number | undefined;
+  let isNoted = false;
+  return async (isIdle) => {
+    sinceMs = isIdle ? (sinceMs ?? performance.now()) : undefined;
+    isNoted &&= isIdle;
+    const seconds = sinceMs === undefined ? 0 : (performance.now() - sinceMs) / 1000;
+    if (seconds < idleSeconds && (isNoted || seconds < idleNoteSeconds)) return;
+    const advice =
+      (await ask(currentOffers(server.redis))).indexOf(id) > 0
+        ? 'they serve an older campaign first, if they can'
+        : `npx dsp worker --queue ${server.shown} starts one`;
+    if (seconds >= idleSeconds)
+      throw environmentError(
+        `no worker has taken a run for ${idleSeconds} s`,
+        `${advice}; --idle-seconds waits longer`,
+      );
+    work.onNote(`waiting for workers: ${advice}`);
+    isNoted = true;
+  };
+}

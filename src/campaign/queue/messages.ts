@@ -1,0 +1,72 @@
+/** What coordinator and workers send each other. Each side checks all that it receives. */
+import { z } from 'zod';
+import { runNumberOf, runsInMatrix, type Campaign } from '../campaign.ts';
+import { campaignSchema } from '../campaign-schema.ts';
+import { withOwnReplay, type Row } from '../row.ts';
+import { checkedRow } from '../row-file.ts';
+import { dataError } from '../../core/errors.ts';
+import { checked, count, object, parseJson, text, textsByName } from '../../store/read-json.ts';
+
+export const messageBytesMax = 16 * 2 ** 20;
+export const batchRunsMax = 100;
+export const lostSecondsMax = 3600;
+
+export interface Offer {
+  /** See `buildOfDsp`. The only field that all versions must be able to read. */
+  readonly build: string;
+  /** See `userFiles`. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly campaign: Campaign;
+  /** How long a worker may be silent before its batches go to others. */
+  readonly lostSeconds: number;
+}
+
+export const offerSchema: z.ZodType<Offer> = object({
+  build: text,
+  files: textsByName,
+  campaign: campaignSchema,
+  lostSeconds: count.min(1, 'at least 1').max(lostSecondsMax, `at most ${lostSecondsMax}`),
+});
+
+/** The data of a job: the numbers of its runs. */
+export type Batch = readonly number[];
+
+export function checkedBatch(data: unknown, campaign: Campaign): Batch {
+  const run = count.lt(runsInMatrix(campaign), 'a run of the campaign');
+  return checked(data, z.array(run, 'a list').max(batchRunsMax, 'a shorter list'), 'the batch');
+}
+
+export interface MadeRun {
+  readonly row: Row;
+  /** The name under which the run's folder was uploaded. */
+  readonly archive?: string;
+}
+
+/** The result of a job. Runs of the batch that it lacks are queued again. */
+export interface JobResult {
+  readonly worker: string;
+  readonly made: readonly MadeRun[];
+}
+
+const answerSchema = object({
+  worker: text.max(300, 'a short string'),
+  made: z.array(object({ row: z.unknown(), archive: z.uuid('a UUID').exactOptional() }), 'a list'),
+});
+
+/** The runs by their numbers. Throws a data error, also for a row that was not asked for. */
+export function parseAnswer(
+  json: string,
+  batch: Batch,
+  campaign: Campaign,
+): { readonly worker: string; readonly made: ReadonlyMap<number, MadeRun> } {
+  const { worker, made: sent } = parseJson(json, answerSchema, 'the response of a worker');
+  const made = new Map<number, MadeRun>();
+  for (const each of sent) {
+    const row = checkedRow(each.row, `a row of worker ${worker}`);
+    const run = runNumberOf(campaign, row);
+    if (run === undefined || !batch.includes(run) || made.has(run))
+      throw dataError(`worker ${worker} sent a row that is not of its batch`);
+    made.set(run, { ...each, row: withOwnReplay(row, campaign, run) });
+  }
+  return { worker, made };
+}

@@ -1,0 +1,77 @@
+/**
+ * How workers find campaigns. A coordinator publishes an offer under a new id, and all its keys,
+ * including those of its BullMQ queue, begin with `dsp:ID:`. An offer expires unless it is renewed,
+ * and any dsp that finds one expired removes its keys. Ids are never used again, so a removal
+ * cannot damage a queue that is in use.
+ */
+import type { QueueOptions, WorkerOptions } from 'bullmq';
+import type { Redis } from 'ioredis';
+import { shortened } from '../../core/text/visible-text.ts';
+import { messageBytesMax, type Offer } from './messages.ts';
+
+const prefix = 'dsp';
+const offersKey = `${prefix}:offers`;
+export const keyOf = (id: string, name: string): string => `${prefix}:${id}:${name}`;
+
+/** `connect` checks the server once; BullMQ would warn for each connection. */
+export const queueOptions = (redis: Redis): QueueOptions => ({
+  connection: redis,
+  prefix,
+  skipVersionCheck: true,
+});
+
+/** BullMQ hands a batch out again when its lock has expired, and fails it the second time. */
+export const workerOptions = (redis: Redis, lostSeconds: number): WorkerOptions => ({
+  ...queueOptions(redis),
+  lockDuration: lostSeconds * 1000,
+  stalledInterval: lostSeconds * 200,
+  maxStalledCount: 1,
+  runRetryDelay: 1000,
+});
+
+export const offerSeconds = 60;
+
+/** Workers serve the offer with the lowest rank first. */
+export async function publish(redis: Redis, id: string, offer: Offer, rank: number): Promise<void> {
+  await redis.set(keyOf(id, 'offer'), JSON.stringify(offer), 'EX', offerSeconds);
+  await redis.zadd(offersKey, rank, id);
+}
+
+export const renew = (redis: Redis, id: string): Promise<number> =>
+  redis.expire(keyOf(id, 'offer'), offerSeconds);
+
+export const isOffered = async (redis: Redis, id: string): Promise<boolean> =>
+  (await redis.exists(keyOf(id, 'offer'))) === 1 && (await redis.zscore(offersKey, id)) !== null;
+
+/** Empty if the offer has ended. */
+export const offerText = (redis: Redis, id: string): Promise<string> =>
+  redis.getrange(keyOf(id, 'offer'), 0, messageBytesMax);
+
+/** The ids by rank. Removes what expired offers have left. */
+export async function currentOffers(redis: Redis): Promise<string[]> {
+  const current: string[] = [];
+  for (const id of await redis.zrange(offersKey, 0, 999)) {
+    if (!/^[\da-f]+-[\da-f]+$/.test(id)) continue;
+    if (await isOffered(redis, id)) current.push(id);
+    else await withdraw(redis, id);
+  }
+  return current;
+}
+
+/** The id is removed last, so that another dsp completes an interrupted removal. */
+export async function withdraw(redis: Redis, id: string): Promise<void> {
+  await redis.unlink(keyOf(id, 'offer'));
+  const pages: AsyncIterable<string[]> = redis.scanStream({ match: keyOf(id, '*'), count: 1000 });
+  for await (const keys of pages) if (keys.length > 0) await redis.unlink(keys);
+  await redis.zrem(offersKey, id);
+}
+
+/** Leaves a sentence for the coordinator to print. */
+export async function sendNote(redis: Redis, id: string, line: string): Promise<void> {
+  const key = keyOf(id, 'notes');
+  await redis.rpush(key, line);
+  await redis.expire(key, offerSeconds);
+}
+
+export const receiveNotes = async (redis: Redis, id: string): Promise<string[]> =>
+  ((await redis.lpop(keyOf(id, 'notes'), 20)) ?? []).map((line) => shortened(line, 1000));

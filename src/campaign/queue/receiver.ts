@@ -1,0 +1,66 @@
+/** Turns the result of a batch into rows and run folders, and gives its other runs back. */
+import { plannedRun } from '../campaign.ts';
+import { adoptRun, withoutFolder } from '../foreign-run.ts';
+import { rowOf, type Row } from '../row.ts';
+import type { Work } from '../run-campaign.ts';
+import { isVirtual } from '../runtime.ts';
+import { messageOf } from '../../core/errors.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import { unpackFolder } from './archive.ts';
+import type { Backlog } from './backlog.ts';
+import type { BatchResult } from './batch-queue.ts';
+import { parseAnswer, type Batch, type MadeRun } from './messages.ts';
+
+export type Receiver = (batch: Batch, result: BatchResult) => Promise<void>;
+
+export function openReceiver(
+  work: Pick<Work, 'campaign' | 'folder' | 'record' | 'onNote'>,
+  backlog: Backlog,
+  download: (archive: string) => Promise<Buffer>,
+): Receiver {
+  const { campaign, onNote } = work;
+  const withErrors = new Set<string>();
+  const record = (run: number, row: Row): void => {
+    work.record(row);
+    backlog.done(run, row.wallSeconds);
+  };
+  const fail = (batch: Batch, why: string): void => {
+    const message = shortened(why, 500);
+    onNote(`a batch failed: ${message}`);
+    for (const run of batch)
+      if (!backlog.isolate(run))
+        record(run, rowOf(plannedRun(campaign, run), { how: 'crashed', message, wallSeconds: 0 })!);
+  };
+  /** Undefined if the run is made again. */
+  const withFolder = async (run: number, { row, archive }: MadeRun): Promise<Row | undefined> => {
+    if (archive === undefined) return withoutFolder(row);
+    const bytes = await download(archive);
+    try {
+      return await adoptRun(work.folder, row, (path) => unpackFolder(bytes, path));
+    } catch (thrown) {
+      // Only a simulated run is sure to show its violation again.
+      if (isVirtual(plannedRun(campaign, run).plan) && backlog.isolate(run)) return undefined;
+      onNote(`the folder of ${row.cell} seed ${row.seed} is left out: ${messageOf(thrown)}`);
+      return withoutFolder(row);
+    }
+  };
+  return async (batch, result) => {
+    if ('failure' in result) return fail(batch, result.failure);
+    let answer: ReturnType<typeof parseAnswer>;
+    try {
+      answer = parseAnswer(result.answer, batch, campaign);
+    } catch (thrown) {
+      return fail(batch, messageOf(thrown));
+    }
+    const { worker, made } = answer;
+    backlog.giveBack(batch.filter((run) => !made.has(run)));
+    for (const [run, each] of made) {
+      const row = await withFolder(run, each);
+      if (row !== undefined) record(run, row);
+      if (row?.verdict !== 'error' || withErrors.has(worker)) continue;
+      // Rows do not name their machine, which may be the cause.
+      onNote(`first error on worker ${worker}: ${shortened(row.summary, 300)}`);
+      withErrors.add(worker);
+    }
+  };
+}

@@ -1,0 +1,119 @@
+/**
+ * The connection to Redis or Valkey. The first attempt must succeed, so that a wrong URL or
+ * password is reported at once. After that, ioredis reconnects and sends unanswered commands again:
+ * every command of ours must be safe to repeat.
+ */
+import { Redis } from 'ioredis';
+import { environmentError, messageOf, rootCauseOf, type DspError } from '../../core/errors.ts';
+import type { QueueAddress } from './address.ts';
+import { unlessAborted } from './waiting.ts';
+
+export interface QueueServer extends Disposable {
+  readonly redis: Redis;
+  readonly shown: string;
+  /** Aborts with an environment error if the server stays away or refuses to work. */
+  readonly failed: AbortSignal;
+  /** For errors of commands and of BullMQ. Those that pass by themselves are ignored. */
+  readonly onError: (thrown: unknown) => void;
+}
+
+export interface ServerOptions {
+  readonly awaySecondsMax: number | undefined;
+  readonly onNote: (line: string) => void;
+}
+
+const connectSecondsMax = 15;
+/** Without it, a connection that drops all packets would last until TCP gives up. */
+const silenceMsMax = 30_000;
+
+/** Rejects with an environment error. */
+export async function connect(address: QueueAddress, options: ServerOptions): Promise<QueueServer> {
+  const { shown } = address;
+  const redis = new Redis({
+    ...address.options,
+    lazyConnect: true,
+    maxRetriesPerRequest: null,
+    socketTimeout: silenceMsMax,
+    disconnectTimeout: 100,
+    // After a failover, the same name leads to the new primary. 2 also repeats the command.
+    reconnectOnError: ({ message }) => message.includes('READONLY') && 2,
+  });
+  const first = new AbortController();
+  redis.on('error', (error) => first.abort(error));
+  const late = new Error(`no response in ${connectSecondsMax} s`);
+  const timer = setTimeout(() => first.abort(late), connectSecondsMax * 1000);
+  try {
+    await unlessAborted(redis.connect(), first.signal);
+    checkServer(await unlessAborted(redis.info(), first.signal), options.onNote);
+  } catch (thrown) {
+    redis.disconnect();
+    throw unusable(shown, thrown);
+  } finally {
+    clearTimeout(timer);
+  }
+  return watched(redis, shown, options);
+}
+
+function checkServer(info: string, onNote: ServerOptions['onNote']): void {
+  const field = (name: string): string => new RegExp(`^${name}:(.*)`, 'm').exec(info)?.[1] ?? '';
+  const version = field('redis_version');
+  if (/^([1-5]|6\.[01])\./.test(version)) throw new Error(`Redis ${version} is older than 6.2`);
+  if (field('cluster_enabled') === '1') throw new Error('cluster mode is not supported');
+  if (field('role') === 'slave') throw new Error('it is a replica');
+  const policy = field('maxmemory_policy');
+  if (policy !== '' && policy !== 'noeviction')
+    onNote(`the queue may drop batches: its maxmemory-policy is ${policy}, not noeviction`);
+}
+
+function watched(redis: Redis, shown: string, options: ServerOptions): QueueServer {
+  const { awaySecondsMax, onNote } = options;
+  const failed = new AbortController();
+  let isAway = false;
+  let timer: NodeJS.Timeout | undefined;
+  const onError = (thrown: unknown): void => {
+    if (lasting.test(messageOf(thrown))) failed.abort(unusable(shown, thrown));
+  };
+  redis.on('error', onError).on('reconnecting', () => {
+    if (isAway) return;
+    isAway = true;
+    onNote(`lost the connection to ${shown}; reconnecting`);
+    if (awaySecondsMax === undefined) return;
+    const error = environmentError(`the queue at ${shown} has been away for ${awaySecondsMax} s`);
+    timer = setTimeout(() => failed.abort(error), awaySecondsMax * 1000);
+  });
+  redis.on('ready', () => {
+    if (isAway) onNote(`connected to ${shown} again`);
+    isAway = false;
+    clearTimeout(timer);
+  });
+  const close = (): void => {
+    clearTimeout(timer);
+    redis.disconnect();
+  };
+  return { redis, shown, failed: failed.signal, onError, [Symbol.dispose]: close };
+}
+
+const lasting = /\b(ERR|OOM|NOPERM|NOAUTH|WRONGPASS|WRONGTYPE|MISCONF) (?!max number of clients)/;
+
+const hints: readonly (readonly [RegExp, string])[] = [
+  [/NOAUTH|WRONGPASS/, 'the password goes into DSP_QUEUE_PASSWORD, or redis://:PASSWORD@HOST'],
+  [/NOPERM/, 'the user needs the rights ~dsp:* +@all -@dangerous +info'],
+  [/OOM /, 'raise its maxmemory, or use --keep none'],
+  [/certificate required/, '--queue-cert and --queue-key name the certificate of this client'],
+  [/altnames/, 'use the host name that its certificate has'],
+  [/certificate/, '--queue-ca names the certificate of a private authority'],
+  [/ECONNREFUSED|ENOTFOUND|EAI_AGAIN/, 'is Redis or Valkey running there?'],
+  [
+    /EPIPE|ECONNRESET|ETIMEDOUT|closed|no response|SSL|TLS/,
+    'rediss:// is with TLS, redis:// without; it may want --queue-cert',
+  ],
+];
+
+/** Without the cause, which holds the failed command: that may be AUTH with the password. */
+function unusable(shown: string, thrown: unknown): DspError {
+  const why = rootCauseOf(thrown)
+    .replace(/^.*:SSL routines:[^:]*:([^:]+):.*/s, 'TLS: $1')
+    .replace(/(,? with args| script: |\n).*/s, '');
+  const hint = hints.find(([pattern]) => pattern.test(why))?.[1];
+  return environmentError(`the queue at ${shown} cannot be used: ${why}`, hint);
+}

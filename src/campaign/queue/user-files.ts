@@ -1,0 +1,117 @@
+/**
+ * Identifies the user's code that a campaign runs: the configuration, the files of the project that
+ * its servers' commands name, what these import, and the versions of the packages among that. Each
+ * machine makes its own list; no path is taken from the queue.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import type { Campaign } from '../campaign.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { isFileOfDsp } from '../../core/host/origin.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { roleAt } from '../../core/model/roles.ts';
+import type { RuntimeName } from '../../core/seams/role.ts';
+import type { Version } from '../../core/seams/runtime.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import { definitionsFor, type Definitions } from '../../run/plan/definitions.ts';
+import { launchSpec, trialPlacement } from '../../runtimes/launch-spec.ts';
+import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { isNodeJs } from '../../simulator/node-command.ts';
+
+/** Digests by path from the configuration's folder, and versions by `package NAME`. */
+export async function userFiles({ cells }: Campaign): Promise<Record<string, string>> {
+  const named = new Set<string>();
+  let home = '';
+  for (const { plan } of cells) {
+    const definitions = await definitionsFor(plan, process.cwd());
+    if (definitions.file === undefined) continue;
+    const config = realpathSync(definitions.file);
+    home = dirname(config);
+    named.add(config);
+    for (const path of commandWords(plan, definitions).flatMap(asFile))
+      if (isScript(path) || [home, process.cwd()].some((folder) => path.startsWith(`${folder}/`)))
+        named.add(path);
+  }
+  const found: Record<string, string> = {};
+  for (const path of [...(await withImports(named))].toSorted()) {
+    const [folder, name] = inPackage.exec(path) ?? [];
+    if (folder === undefined) found[relative(home, path)] = await digestOf(path);
+    else found[`package ${name}`] = versionIn(folder);
+  }
+  return found;
+}
+
+const inPackage = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
+const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
+
+/** A command may write files to its node's folders. They are gone when this returns. */
+function commandWords(plan: Plan, { systems }: Definitions): string[] {
+  const system = systems[plan.system];
+  if (system === undefined) return [];
+  using scratch = temporaryFolder();
+  const spec = { ...plan, system, topology: topologyOf(plan) };
+  const wordsOf = (node: NodeId, version: Version): string[] => {
+    try {
+      const placement = trialPlacement(spec, node, plan.runtime as RuntimeName, scratch.path);
+      const { command = [] } = launchSpec(spec, node, placement, version);
+      const { workingFolder = '.' } = roleAt(spec, node);
+      // Also the words of a line for `sh -c`, and the values in `--flag=value`.
+      return command
+        .flatMap((word) => word.split(/[\s='";]/).concat(word))
+        .map((word) => resolve(workingFolder, word));
+    } catch {
+      // The runs report this failure.
+      return [];
+    }
+  };
+  return spec.topology.roles.flatMap(({ nodes: [first] }) =>
+    wordsOf(first!, 'current').concat(wordsOf(first!, 'next')),
+  );
+}
+
+function asFile(word: string): string[] {
+  const isFile = !isNodeJs(word) && existsSync(word) && statSync(word).isFile();
+  return isFile ? [realpathSync(word)] : [];
+}
+
+async function withImports(files: ReadonlySet<string>): Promise<Set<string>> {
+  const all = new Set(files);
+  const input = [...files].filter((path) => isScript(path) && !inPackage.test(path));
+  if (input.length === 0) return all;
+  const { rolldown } = await import('rolldown');
+  await using build = await rolldown({
+    input,
+    platform: 'node',
+    logLevel: 'silent',
+    external: ['dsp-harness'],
+    plugins: {
+      name: 'list-imports',
+      async resolveId(id, importer, { kind }) {
+        if (importer === undefined) return null;
+        const path = (await this.resolve(id, importer, { kind, skipSelf: true }))?.id ?? '';
+        if (!isAbsolute(path) || !existsSync(path) || isFileOfDsp(path)) return false;
+        all.add(path);
+        return isScript(path) && !inPackage.test(path) && path;
+      },
+    },
+  });
+  // A program with a syntax error is reported by its runs, as without a queue.
+  await build.generate().catch(() => undefined);
+  return all;
+}
+
+async function digestOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  return hash.digest('hex');
+}
+
+function versionIn(folder: string): string {
+  try {
+    const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
+    return String((JSON.parse(manifest) as { version?: string }).version);
+  } catch {
+    return 'unknown';
+  }
+}

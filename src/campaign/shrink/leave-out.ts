@@ -1,0 +1,87 @@
+/**
+ * Passes that leave things out: the phases after the load, whole threads and keys, faults, single
+ * operations.
+ */
+import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
+import { fewerGroups, firstOf, type Pass } from './pass.ts';
+import { withOperations } from './scheduled-plan.ts';
+
+export const noCalm: Pass = {
+  name: 'no-calm',
+  description: 'leaves out recovery and final reads',
+  run: (plan, attempt) => {
+    const candidate = { ...plan, schedule: { ...plan.schedule, calm: false } };
+    return firstOf(plan, plan.schedule.calm ? [candidate] : [], attempt);
+  },
+};
+
+/**
+ * Uses bisection, although a shorter run may pass where an even shorter one fails: the result is a
+ * failing run all the same, and takes only a few attempts.
+ */
+export const endSooner: Pass = {
+  name: 'end-sooner',
+  description: 'ends the load sooner',
+  async run(plan, attempt) {
+    const { operations } = plan.schedule;
+    let smallest = plan;
+    let passes = 0;
+    let fails = operations.length;
+    while (fails - passes > 1) {
+      const middle = Math.floor((passes + fails) / 2);
+      const accepted = await attempt(withOperations(smallest, operations.slice(0, middle)));
+      smallest = accepted ?? smallest;
+      if (accepted === undefined) passes = middle;
+      else fails = middle;
+    }
+    return smallest;
+  },
+};
+
+/** The node of a removed thread may still be a member of the cluster. */
+export const fewerThreads: Pass = {
+  name: 'fewer-threads',
+  description: 'leaves out all that a client thread, or a nemesis, does',
+  run: (plan, attempt) => fewerGroups(plan, ({ thread }) => thread, attempt),
+};
+
+/** Faults have no key, so they are kept. */
+export const fewerKeys: Pass = {
+  name: 'fewer-keys',
+  description: 'leaves out all operations of a key',
+  run: (plan, attempt) => fewerGroups(plan, ({ key }) => key, attempt),
+};
+
+/**
+ * Removes starts and stops in pairs: a stop without its start has nothing to heal, and a start
+ * without its stop is a different fault.
+ */
+export const fewerFaults: Pass = {
+  name: 'fewer-faults',
+  description: 'leaves out a fault, its start with its stop',
+  run(plan, attempt) {
+    const ordinals = faultOrdinals(plan.schedule.operations);
+    return fewerGroups(plan, (operation) => ordinals.get(operation), attempt);
+  },
+};
+
+/** The last and most expensive pass: it takes at least as many runs as there are operations. */
+export const fewerOperations: Pass = {
+  name: 'fewer-operations',
+  description: 'leaves out single operations, and the stops of faults',
+  run: (plan, attempt) => fewerGroups(plan, (operation) => operation, attempt),
+};
+
+/** `partition 1` for the first start of a partition and for the following stop. */
+function faultOrdinals(
+  operations: readonly ScheduledOperation[],
+): ReadonlyMap<ScheduledOperation, string> {
+  const begun = new Map<unknown, number>();
+  const ordinals = new Map<ScheduledOperation, string>();
+  for (const operation of operations.filter(isFault)) {
+    const { thread, f } = operation;
+    if (f === 'start') begun.set(thread, (begun.get(thread) ?? 0) + 1);
+    ordinals.set(operation, `${thread} ${begun.get(thread) ?? 0}`);
+  }
+  return ordinals;
+}

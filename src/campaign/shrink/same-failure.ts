@@ -1,0 +1,52 @@
+/**
+ * Decides whether a smaller run has the same failure as the original: it must be invalid with the
+ * same kind, and have a finding of the same type and title. So a crash does not shrink to another
+ * crash. The cause is then probably the same, but this is not proved.
+ */
+import { titleOf, unclassified } from '../../core/findings/finding-title.ts';
+import type { Finding, InvalidKind } from '../../core/findings/verdict.ts';
+import type { BriefVerdict } from '../workers/task.ts';
+
+export interface Failure {
+  /** Of the original run. */
+  readonly kind: InvalidKind;
+  /** The type of the finding. */
+  readonly finding: string;
+  /** Absent if any title will do. */
+  readonly title?: string;
+}
+
+type Judged = Pick<BriefVerdict, 'verdict' | 'kind' | 'findings'>;
+type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>;
+
+/**
+ * The failure of `chosen`, by default of the most severe finding. Undefined for a run that did not
+ * fail.
+ */
+export function failureOf(
+  { verdict, kind, findings }: Judged,
+  chosen?: BriefFinding,
+): Failure | undefined {
+  const finding = chosen ?? findings[0];
+  if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
+  // Crashes and log lines of earlier versions have no title that a new run could match.
+  const title = finding.type === 'not-linearizable' ? titleOf(finding) : (finding.title ?? '');
+  // With fewer concurrent operations, a contradiction often turns out to be a plain stale read.
+  const isOpen = title === '' || (title === unclassified && chosen === undefined);
+  return { kind, finding: finding.type, ...(isOpen ? {} : { title }) };
+}
+
+export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): boolean =>
+  found.type === finding && (title === undefined || titleOf(found) === title);
+
+/**
+ * Whether the run has this failure, possibly among others. A crash that was chosen from a run with
+ * a safety violation may lose that violation.
+ */
+export const failsAs = (failure: Failure, { verdict, kind, findings }: Judged): boolean =>
+  verdict === 'invalid' &&
+  findings.some(
+    (found) =>
+      isFindingOf(failure, found) &&
+      (kind === failure.kind || (failure.kind === 'safety' && found.kind === kind)),
+  );

@@ -1,0 +1,49 @@
+/**
+ * The short search that follows a simulated run that failed. Its result is one more file in that
+ * run's folder. All runs are made by a worker, so none can crash the process that has the verdict.
+ */
+import { harnessError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
+import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { packSmallRun } from '../../store/small-run.ts';
+import type { RunCounts } from '../../store/verdict-file.ts';
+import { openWorker } from '../workers/worker.ts';
+import { failsAs } from './same-failure.ts';
+import { failedRun, shrinkWith } from './shrink-run.ts';
+import { hungSeconds, limited, type WorkLimit } from './work-limit.ts';
+
+const limit: WorkLimit = { unitsMax: 2500, cpuSecondsMax: 6 };
+
+/** The counts of the smaller run; undefined if none was found, or the signal aborted. */
+export async function shrinkBriefly(
+  folder: string,
+  plan: Plan,
+  definitions: Definitions,
+  signal: AbortSignal,
+  finding?: Finding,
+): Promise<RunCounts | undefined> {
+  const failed = await failedRun(folder, plan, finding);
+  using scratch = temporaryFolder();
+  await using worker = openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
+  signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
+  const searcher = limited(worker, limit);
+  const shrunk = await shrinkWith(searcher, failed, {
+    definitions,
+    trials: 1,
+    signal: AbortSignal.any([signal, searcher.spent]),
+    onProgress: () => {},
+  });
+  if (shrunk?.isSmaller !== true) return undefined;
+  const outcome = await worker.run(
+    { mode: 'run', plan: shrunk.smallest, outFolder: scratch.path, secondsMax: hungSeconds },
+    signal,
+  );
+  if (signal.aborted) return undefined;
+  if (outcome.how !== 'judged') throw harnessError(`the smaller run was lost: ${outcome.message}`);
+  if (!failsAs(failed.failure, outcome.verdict))
+    throw harnessError('the smaller run did not fail again; try --check-determinism');
+  packSmallRun(outcome.folder!, folder, shrunk.isSmallest);
+  return outcome.verdict.counts;
+}

@@ -1,0 +1,119 @@
+/** Reduces a recorded run that failed to the smallest plan with the same failure. */
+import { usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasSteppedRoles } from '../../core/model/roles.ts';
+import { isFault, scheduleOf } from '../../core/model/schedule.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { judgeRun } from '../../run/verdict/judge.ts';
+import { readHistory } from '../../store/read-history.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
+import { checkPlan } from '../../run/plan/plan.ts';
+import { readVerdict } from '../../store/read-run.ts';
+import { hasVerdict } from '../../store/run-folder.ts';
+import { openWorker } from '../workers/worker.ts';
+import { evidenceOf, type Evidence } from './evidence.ts';
+import { guesses } from './guesses.ts';
+import { renumbered } from './renumber.ts';
+import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
+import type { ScheduledPlan } from './scheduled-plan.ts';
+import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
+import { howOften, tryCandidate, type Trials } from './trials.ts';
+
+export interface FailedRun {
+  readonly failure: Failure;
+  /** The plan with the recorded load as its schedule. */
+  readonly start: ScheduledPlan;
+  readonly evidence: Evidence;
+}
+
+export interface ShrinkRunOptions {
+  readonly definitions: Definitions;
+  readonly trials: number;
+  /** The time limit for trying candidates. It starts when the original run has failed again. */
+  readonly budgetMs?: number;
+  /** Aborts to try no more candidates; the current one ends normally. */
+  readonly signal: AbortSignal;
+  /** Aborts to abandon the current candidate too. */
+  readonly stopNow: AbortSignal;
+  readonly onProgress: (progress: ShrinkProgress) => void;
+}
+
+/**
+ * Reads the run of `plan` in `folder`; throws a usage error if it did not fail. `chosen` is the
+ * finding to preserve, by default the most severe one.
+ */
+export async function failedRun(folder: string, plan: Plan, chosen?: Finding): Promise<FailedRun> {
+  const history = readHistory(folder);
+  const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
+  const failure = failureOf(verdict, chosen);
+  if (failure === undefined)
+    throw usageError(
+      `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
+      'dsp test --until-fail repeats the test until a run fails',
+    );
+  const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
+  const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
+  return { failure, start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
+}
+
+/** Undefined if the original run no longer fails. Leaves no process and no folder behind. */
+export async function shrinkRun(
+  failed: FailedRun,
+  { stopNow, ...options }: ShrinkRunOptions,
+): Promise<Shrunk | undefined> {
+  await using worker = openWorker({ memoryMegabytes: failed.start.checkMemoryMegabytes });
+  stopNow.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
+  // The `await` is necessary, because the worker is disposed of when this function returns.
+  return await shrinkWith(worker, failed, options);
+}
+
+/** Shrinks a failed run on a worker that the caller owns. */
+export async function shrinkWith(
+  worker: Trials['worker'],
+  failed: FailedRun,
+  { definitions, trials, budgetMs, signal: ended, onProgress }: Omit<ShrinkRunOptions, 'stopNow'>,
+): Promise<Shrunk | undefined> {
+  const { failure, start } = failed;
+  const { system, workload } = checkPlan(start, definitions);
+  const trial = { worker, failure, trials, signal: ended };
+  // With a database even a small run takes a second, so other seeds are spent on the guesses.
+  const isSlow = hasSteppedRoles(system);
+  // Every client makes a trial after the load. Those of idle clients would race with each other,
+  // and the search would end with twenty trials in place of two actions.
+  const dropsIdleClients = start.runtime === 'sim' && workload.inspections !== undefined;
+  const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
+  const part =
+    start.runtime === 'sim' ? await failingPart(failed, asRun, isSlow, trial) : undefined;
+  const often = part === undefined ? await howOften(start, trial) : 'mostly';
+  if (often === undefined) return undefined;
+  const signal =
+    budgetMs === undefined ? ended : AbortSignal.any([ended, AbortSignal.timeout(budgetMs)]);
+  const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
+    const failing = await tryCandidate(asRun(candidate), often, {
+      ...trial,
+      signal,
+      smallest,
+      ...(isSlow && { seedsMore: 2 }),
+    });
+    return failing && { ...candidate, seed: failing.seed };
+  };
+  const options = { nodesMin: system.nodesMin, isCut: part !== undefined, stillFails, onProgress };
+  const shrunk = await shrink(part ?? start, { ...options, signal });
+  const isSmaller = shrunk.smallest !== start;
+  return { ...shrunk, smallest: isSmaller ? asRun(shrunk.smallest) : start, isSmaller };
+}
+
+async function failingPart(
+  { start, evidence }: FailedRun,
+  asRun: (plan: ScheduledPlan) => ScheduledPlan,
+  isSlow: boolean,
+  trial: Trials,
+): Promise<ScheduledPlan | undefined> {
+  for (const guess of guesses(start, evidence)) {
+    const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;
+    const seeds = isSlow && { seedsMore: isTiny ? 8 : 1 };
+    const failing = await tryCandidate(asRun(guess), 'once', { ...trial, ...seeds });
+    if (failing !== undefined) return failing;
+  }
+  return undefined;
+}

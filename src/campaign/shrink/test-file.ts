@@ -1,0 +1,69 @@
+/**
+ * Writes a regression test for the user's test suite: it replays a failing plan, and fails as long
+ * as the bug exists.
+ *
+ * It needs only dsp-harness and vitest, so it can be moved to the other tests.
+ */
+import type { Entry } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { redactor } from '../../core/redaction/current.ts';
+import { visibleLine } from '../../core/text/visible-text.ts';
+import { storyOf } from '../../report/gate/story.ts';
+import { planText } from '../../store/plan-text.ts';
+
+export interface ShrunkFailure {
+  readonly plan: Plan;
+  /** The history of the failed run, followed by its finding and summary. */
+  readonly entries: readonly Entry[];
+  readonly finding: string;
+  readonly summary: string;
+  readonly replay: string;
+  /** The number of runs if the result is not deterministic. */
+  readonly trials: number;
+}
+
+export function testFile(found: ShrunkFailure): string {
+  const { plan, finding, summary, replay, trials } = found;
+  const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
+  const chance = plan.runtime === 'sim' ? '' : chanceLines(plan.runtime);
+  const repeats = plan.runtime === 'sim' ? '' : `, repeats: ${trials - 1}`;
+  return `/**
+ * ${comment(title)}
+ *
+ * Found by dsp, and made as small as it could. It fails while the bug is there:
+ *
+ *     ${comment(summary)}
+ *
+ * What happened when it was found:
+ *
+${storyOf(found.entries)
+  .map((line) => ` *     ${comment(line)}\n`)
+  .join('')} *
+${chance} * The same with a report: ${comment(replay)}
+ */
+import { expect, test } from 'vitest';
+import { replayPlan, type Plan } from 'dsp-harness';
+
+const plan: Plan = ${planText(plan)};
+
+test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)}${repeats} }, async () => {
+  const { findings } = await replayPlan(plan);
+  expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
+});
+`;
+}
+
+const chanceLines = (runtime: string): string =>
+  ` * Under --runtime ${runtime} processes interleave as they will, so it is run several times, and may miss the bug all the same.
+ *
+`;
+
+/** A summary may contain text from a node. */
+const comment = (text: string): string =>
+  visibleLine(redactor().text(text)).replaceAll('*/', '* /');
+
+/** Generous, because the run's duration depends on the machine. */
+const timeoutMs = (plan: Plan): number =>
+  plan.runtime === 'sim'
+    ? 60_000
+    : (120 + plan.timeLimitSeconds + plan.recoveryBoundSeconds + plan.quietSeconds) * 1000;

@@ -1,0 +1,99 @@
+/**
+ * Runs a candidate once, or as often as necessary to decide whether it fails.
+ *
+ * Under the simulator a run is deterministic. But removing an operation shifts everything after it,
+ * so a candidate may pass by chance although it would fail with another seed. So a few other seeds
+ * are tried too for small schedules, whose runs are fast, and for candidates that would save much.
+ * In other runtimes a candidate fails if most of its trials do. If one failure were enough, the
+ * search would move from one rare failure to a rarer one, and its result would hardly ever fail
+ * again. That weaker rule is only used if the original run itself fails rarely.
+ */
+import type { Plan } from '../../core/model/plan.ts';
+import type { Worker } from '../workers/worker.ts';
+import { failsAs, type Failure } from './same-failure.ts';
+import type { ScheduledPlan } from './scheduled-plan.ts';
+
+export interface Trials {
+  readonly worker: Pick<Worker, 'run'>;
+  readonly failure: Failure;
+  /** The number of trials for a candidate in runtimes other than the simulator. */
+  readonly trials: number;
+  readonly signal: AbortSignal;
+  readonly smallest?: ScheduledPlan;
+  /** How many other seeds a simulated candidate may get [4]. */
+  readonly seedsMore?: number;
+}
+
+/**
+ * How often a candidate must fail to be accepted; it depends on how often the original run fails.
+ */
+export type HowOften = 'mostly' | 'once';
+
+/** Undefined if the original run does not fail in any trial. */
+export async function howOften(
+  start: ScheduledPlan,
+  options: Trials,
+): Promise<HowOften | undefined> {
+  const failing = async (often: HowOften): Promise<boolean> =>
+    (await tryCandidate(start, often, options)) === start;
+  if (await failing('mostly')) return 'mostly';
+  return start.runtime !== 'sim' && (await failing('once')) ? 'once' : undefined;
+}
+
+/** The failing plan, or undefined. Stops as soon as the result is certain. */
+export async function tryCandidate(
+  candidate: ScheduledPlan,
+  often: HowOften,
+  { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: Trials,
+): Promise<ScheduledPlan | undefined> {
+  const simulated = candidate.runtime === 'sim';
+  const mode = simulated ? 'simulate' : 'run';
+  const others = isWorthMore(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
+  const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
+  const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
+  let failures = 0;
+  for (const [at, plan] of plans.entries()) {
+    if (signal.aborted || failures + plans.length - at < needed) return undefined;
+    const outcome = await worker.run({ mode, plan, secondsMax: secondsMax(plan) }, signal);
+    if (outcome.how === 'judged' && failsAs(failure, outcome.verdict)) failures += 1;
+    if (failures === needed) return plan;
+  }
+  return undefined;
+}
+
+/** A run of such a small schedule takes some milliseconds. */
+const operationsFew = 60;
+/** A candidate that removes at least this share is worth additional runs. */
+const boldShare = 1 / 8;
+
+const isWorthMore = (candidate: ScheduledPlan, smallest: ScheduledPlan): boolean => {
+  const { length } = candidate.schedule.operations;
+  return length <= operationsFew || length <= smallest.schedule.operations.length * (1 - boldShare);
+};
+
+function otherSeeds(plan: ScheduledPlan, seedsMore: number): ScheduledPlan[] {
+  const base = plan.seed.replace(seedSuffix, '');
+  const seeds = Array.from({ length: seedsMore }, (_, n) => `${base}~${n + 1}`);
+  return seeds.filter((seed) => seed !== plan.seed).map((seed) => withSeed(plan, seed));
+}
+
+const withSeed = (plan: ScheduledPlan, seed: string): ScheduledPlan => ({ ...plan, seed });
+
+const seedSuffix = /~\d+$/;
+
+const finalReadsSeconds = 60;
+const graceSeconds = 60;
+
+/** A run that takes longer hangs, which is a different failure. */
+function secondsMax(plan: Plan): number {
+  if (plan.runtime === 'sim') return plan.checkBudgetSeconds + graceSeconds;
+  return (
+    plan.readyTimeoutMs / 1000 +
+    plan.timeLimitSeconds +
+    plan.recoveryBoundSeconds +
+    plan.quietSeconds +
+    finalReadsSeconds +
+    plan.checkBudgetSeconds +
+    graceSeconds
+  );
+}

@@ -1,0 +1,56 @@
+/**
+ * Limits a search by its work, so that a busy host finds the same run as an idle one.
+ *
+ * Work is counted from a candidate's plan before it runs. A unit is about a millisecond of CPU for
+ * the built-in systems. A user's service may cost much more, so CPU time has a limit too.
+ */
+import { nodeCount } from '../../core/model/cluster-size.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { secondsOf } from '../../core/generator/scheduled.ts';
+import type { Worker } from '../workers/worker.ts';
+
+export interface WorkLimit {
+  readonly unitsMax: number;
+  readonly cpuSecondsMax: number;
+}
+
+export interface LimitedWorker extends Pick<Worker, 'run'> {
+  /** Aborts at the limit, and after a candidate that crashed or hung, whose cost is unknown. */
+  readonly spent: AbortSignal;
+}
+
+/** Only a candidate that hangs takes so long. */
+export const hungSeconds = 60;
+
+export function limited(worker: Pick<Worker, 'run'>, limit: WorkLimit): LimitedWorker {
+  const spent = new AbortController();
+  let units = 0;
+  let cpuSeconds = 0;
+  return {
+    spent: spent.signal,
+    async run(task, signal) {
+      units += unitsOf(task.plan);
+      if (units > limit.unitsMax || cpuSeconds > limit.cpuSecondsMax) spent.abort();
+      if (spent.signal.aborted)
+        return { how: 'stopped', message: 'the limit of work is reached', wallSeconds: 0 };
+      const outcome = await worker.run({ ...task, secondsMax: hungSeconds }, signal);
+      if (outcome.how === 'judged') cpuSeconds += outcome.cpuSeconds;
+      else spent.abort();
+      return outcome;
+    },
+  };
+}
+
+const unitsPerNode = 2;
+const unitsPerNodeSecond = 0.8;
+const unitsPerOperation = 0.2;
+
+function unitsOf(plan: Plan): number {
+  const { schedule, quietSeconds } = plan;
+  const nodes = nodeCount(plan);
+  const { operations = [], calm = true } = schedule ?? {};
+  const seconds = secondsOf(operations) + (calm ? quietSeconds : 0);
+  return (
+    nodes * (unitsPerNode + seconds * unitsPerNodeSecond) + operations.length * unitsPerOperation
+  );
+}

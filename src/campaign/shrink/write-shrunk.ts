@@ -1,0 +1,64 @@
+/** Repeats the smallest run in a folder of its own, and writes the test that replays it. */
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readHistory } from '../../store/read-history.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
+import { runPlan, type RunResult } from '../../run/run.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import { failsAs, type Failure } from './same-failure.ts';
+import type { ScheduledPlan } from './scheduled-plan.ts';
+import { testFile } from './test-file.ts';
+
+export interface WriteOptions {
+  readonly definitions: Definitions;
+  readonly outFolder: string;
+  readonly trials: number;
+  /** Aborts to end at once, without a verdict. */
+  readonly stopNow: AbortSignal;
+}
+
+export interface WrittenRun extends RunResult {
+  /** The path of the test. */
+  readonly test: string;
+  /** False if the run is not deterministic and passed in every attempt. */
+  readonly fails: boolean;
+}
+
+/**
+ * If the run is not deterministic, it is repeated until it fails, up to a limit. Only the last
+ * folder is kept.
+ */
+export async function writeShrunk(
+  plan: ScheduledPlan,
+  failure: Failure,
+  options: WriteOptions,
+): Promise<WrittenRun> {
+  const { trials } = options;
+  let runsLeft = plan.runtime === 'sim' ? 1 : trials * attemptsPerTrial;
+  let result = await runOnce(plan, options);
+  while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
+    rmSync(result.folder, { recursive: true, force: true });
+    result = await runOnce(plan, options);
+  }
+  const test = join(result.folder, runFiles.test);
+  const entries = [...readHistory(result.folder).entries];
+  const { summary, replay } = result.verdict;
+  const finding = failure.finding;
+  writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials }));
+  return { ...result, test, fails: failsAs(failure, result.verdict) };
+}
+
+/** The maximum number of attempts, as a multiple of a candidate's trials. */
+const attemptsPerTrial = 3;
+
+const runOnce = (
+  plan: ScheduledPlan,
+  { definitions, outFolder, stopNow }: WriteOptions,
+): Promise<RunResult> =>
+  runPlan(plan, {
+    definitions,
+    outFolder,
+    keep: false,
+    signal: new AbortController().signal,
+    stopNow,
+  });

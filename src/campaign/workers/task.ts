@@ -1,0 +1,94 @@
+/** A worker's task and its answer as plain data, because they are sent between processes. */
+import type { Plan } from '../../core/model/plan.ts';
+import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+import type { FileCoverage } from '../../runtimes/coverage/run-coverage.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+
+export interface Task {
+  readonly plan: Plan;
+  /**
+   * `simulate`: in memory, under the simulator, whatever runtime the plan names, without leaving
+   * any files. `run`: under the plan's own runtime, in a folder.
+   */
+  readonly mode: 'simulate' | 'run';
+  /**
+   * Only with `run`: where the run's folder is created and kept. If absent, a temporary folder is
+   * used and removed after the run is judged.
+   */
+  readonly outFolder?: string;
+  /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
+  readonly coverage?: boolean;
+  /** Only with `run`: end the load at the first violation. */
+  readonly stopOnViolation?: boolean;
+  /**
+   * Measured in the host's time. A worker that takes longer is killed, and the outcome is `hung`.
+   */
+  readonly secondsMax: number;
+}
+
+export type TaskOutcome = Judged | Unjudged;
+
+export interface Judged {
+  readonly how: 'judged';
+  readonly verdict: BriefVerdict;
+  /** Only for a `run` with an `outFolder`. */
+  readonly folder?: string;
+  readonly coverage?: readonly FileCoverage[];
+  readonly cpuSeconds: number;
+  /** The memory of the process after the task. Growth from task to task indicates a leak. */
+  readonly memoryMegabytes: number;
+  readonly wallSeconds: number;
+}
+
+/**
+ * `crashed`: the process ended by itself, for example out of memory. `hung`: it exceeded its time
+ * limit. `stopped`: the signal aborted before the run was judged. `failed`: the task could not
+ * begin. After all of these except `failed`, the next task gets a new process.
+ */
+export interface Unjudged {
+  readonly how: 'crashed' | 'hung' | 'stopped' | 'failed';
+  readonly message: string;
+  readonly wallSeconds: number;
+}
+
+/**
+ * The content of a verdict file without the data for diagrams. To get that data too, repeat the
+ * run.
+ */
+export interface BriefVerdict extends Pick<
+  VerdictFile,
+  | 'verdict'
+  | 'kind'
+  | 'reason'
+  | 'error'
+  | 'errorCode'
+  | 'summary'
+  | 'interrupted'
+  | 'seed'
+  | 'counts'
+  | 'goals'
+> {
+  readonly findings: readonly Omit<Finding, 'details'>[];
+  readonly checks: readonly (Pick<
+    CheckResult,
+    'checker' | 'verdict' | 'summary' | 'notApplicable'
+  > & {
+    readonly findings?: readonly Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>[];
+  })[];
+  readonly durationSeconds: VerdictFile['durationSeconds'];
+}
+
+/** The part of a result that the worker's process itself can determine. */
+export type Performance = Omit<Judged, 'how' | 'wallSeconds'>;
+
+export type ToWorker =
+  | { readonly kind: 'task'; readonly task: Task }
+  /** Heal, end the run, and judge the recorded history. */
+  | { readonly kind: 'stop' }
+  | { readonly kind: 'stop-now' };
+
+export type FromWorker =
+  /** Any number of these precede the result. */
+  | { readonly kind: 'warning'; readonly line: string }
+  | ({ readonly kind: 'judged' } & Performance)
+  | { readonly kind: 'failed'; readonly message: string };

@@ -1,0 +1,149 @@
+/**
+ * A worker: a separate process that makes and judges one run after the other, for callers with
+ * thousands of runs.
+ *
+ * The process is reused, so that a task does not have to start one. A run that crashes, hangs or
+ * runs out of memory affects no other: its outcome reports the failure, and the next task gets a
+ * new process. The process ends with its parent.
+ */
+import { harnessError } from '../../core/errors.ts';
+import { type Child, startChild, timerMsMax } from '../../judge/child.ts';
+import type { FromWorker, Judged, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
+import { toStderr, type Warn, warnOnce } from './warnings.ts';
+
+export interface Worker extends AsyncDisposable {
+  /**
+   * Only one task at a time. Never rejects because of the run's result. When the signal aborts, a
+   * simulated run is abandoned at once; any other run heals and ends, and its recorded history is
+   * judged. `warn` gets each warning once, however many runs repeat it.
+   */
+  run(task: Task, signal?: AbortSignal, warn?: Warn): Promise<TaskOutcome>;
+}
+
+export interface WorkerOptions {
+  /** The limit of its heap. A checker that needs more crashes the worker. */
+  readonly memoryMegabytes: number;
+  /** Whether it can report the coverage of simulated nodes. That makes it slower. */
+  readonly countsCoverage?: boolean;
+}
+
+/**
+ * The process is started by the first task. Disposal ends a run in progress without judging it, and
+ * leaves no process behind.
+ */
+export function openWorker(options: WorkerOptions): Worker {
+  let started: WorkerProcess | undefined;
+  let disposed = false;
+  let busy: { readonly task: Task; readonly outcome: Promise<TaskOutcome> } | undefined;
+  const end = async () => {
+    const ending = started;
+    started = undefined;
+    await ending?.end();
+  };
+  const work = async (
+    task: Task,
+    signal: AbortSignal | undefined,
+    warn: Warn,
+  ): Promise<TaskOutcome> => {
+    const beganMs = performance.now();
+    // A process that ended between two tasks has not affected any run.
+    if (started?.process.connected === false) await end();
+    started ??= startProcess(options);
+    const answer = await converse(started, task, signal, warn);
+    if (answer.how !== 'judged' && answer.how !== 'failed') await end();
+    return { ...answer, wallSeconds: (performance.now() - beganMs) / 1000 };
+  };
+  return {
+    async run(task, signal, warn = toStderr) {
+      if (busy !== undefined) throw harnessError('a worker has one task at a time');
+      if (disposed || signal?.aborted === true) return { ...stopped, wallSeconds: 0 };
+      try {
+        busy = { task, outcome: work(task, signal, warn) };
+        return await busy.outcome;
+      } finally {
+        busy = undefined;
+      }
+    },
+    async [Symbol.asyncDispose]() {
+      disposed = true;
+      if (busy?.task.mode === 'run') await started?.stopNow(busy.outcome);
+      await end();
+    },
+  };
+}
+
+type Answer = Omit<Judged, 'wallSeconds'> | Omit<Unjudged, 'wallSeconds'>;
+
+const stopped = { how: 'stopped', message: 'it was stopped before it was judged' } as const;
+
+interface WorkerProcess extends Child {
+  readonly tell: (message: ToWorker) => void;
+  /** Gives a run a moment to stop its cluster. */
+  stopNow(busy: Promise<unknown>): Promise<void>;
+}
+
+const stopMsMax = 15_000;
+
+function startProcess({ memoryMegabytes, countsCoverage }: WorkerOptions): WorkerProcess {
+  const flags = [`--max-old-space-size=${memoryMegabytes}`];
+  // Code from the compile cache has no counters for its blocks.
+  const child = countsCoverage
+    ? startChild(import.meta.url, 'covering-main', flags, 'ignore', {
+        NODE_DISABLE_COMPILE_CACHE: '1',
+      })
+    : startChild(import.meta.url, 'worker-main', flags);
+  const tell = (message: ToWorker): void => {
+    // If the process has already ended, its `close` event reports that.
+    if (child.process.connected) child.process.send(message, () => undefined);
+  };
+  return {
+    ...child,
+    tell,
+    async stopNow(busy) {
+      tell({ kind: 'stop-now' });
+      let timer: NodeJS.Timeout | undefined;
+      const late = new Promise((resolve) => (timer = setTimeout(resolve, stopMsMax)));
+      await Promise.race([busy, late]);
+      clearTimeout(timer);
+    },
+  };
+}
+
+/** Sends the task and waits for the answer, the end of the process, or the timeout. */
+function converse(
+  { process: child, tell, lastLine }: WorkerProcess,
+  task: Task,
+  signal: AbortSignal | undefined,
+  warn: Warn,
+): Promise<Answer> {
+  return new Promise((resolve) => {
+    const onMessage = (message: FromWorker) =>
+      message.kind === 'warning' ? warnOnce(warn, message.line) : settle(answerOf(message));
+    const onClose = (status: number | null, by: string | null) =>
+      settle({
+        how: 'crashed',
+        message: `its process ended with ${by ?? `status ${status}`}: ${lastLine()}`,
+      });
+    const onError = (error: Error) => settle({ how: 'crashed', message: error.message });
+    const onAbort = () => (task.mode === 'run' ? tell({ kind: 'stop' }) : settle(stopped));
+    const timer = setTimeout(
+      () => settle({ how: 'hung', message: `it took longer than ${task.secondsMax} s` }),
+      Math.min(timerMsMax, task.secondsMax * 1000),
+    );
+    const settle = (answer: Answer) => {
+      clearTimeout(timer);
+      child.off('message', onMessage).off('close', onClose).off('error', onError);
+      signal?.removeEventListener('abort', onAbort);
+      resolve(answer);
+    };
+    child.on('message', onMessage).on('close', onClose).on('error', onError);
+    signal?.addEventListener('abort', onAbort, { once: true });
+    tell({ kind: 'task', task });
+  });
+}
+
+function answerOf(said: Exclude<FromWorker, { kind: 'warning' }>): Answer {
+  if (said.kind === 'failed') return { how: 'failed', message: said.message };
+  const { kind: _, ...judged } = said;
+  return { how: 'judged', ...judged };
+}

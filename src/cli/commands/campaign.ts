@@ -1,0 +1,66 @@
+/** `dsp campaign`: many runs, of every cell of a matrix under every seed. */
+import { Flags } from '@oclif/core';
+import { campaignFlags, matrixFlags, poolFlags, settingFlagsWithout } from '../campaign/flags.ts';
+import { coordinatorFlags } from '../campaign/queue-flags.ts';
+import { DspCommand } from '../command.ts';
+import { gateFlags } from '../gate-flags.ts';
+import { printJson } from '../output.ts';
+import { patternFlag } from '../pattern-flag.ts';
+import { exitStatus } from '../../core/errors.ts';
+import { summaries } from './summaries.ts';
+
+export class Campaign extends DspCommand {
+  static override summary = summaries.campaign;
+  static override description =
+    'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each is an entry of the matrix. ' +
+    '--resume continues an interrupted campaign. With --queue, dsp worker executes the runs on other machines. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
+    '64 usage, 130 or 143 interrupted.';
+  static override usage = 'campaign [FLAGS]';
+  static override examples = [
+    'dsp campaign --runtime sim --nemesis partition --seeds 1000',
+    'dsp campaign --runtime sim --nemesis all --seeds 2000 --stop-at-first',
+    'dsp campaign --runtime sim --nemesis partition --nemesis kill,pause --seed 1 --shard 1/4',
+    'dsp campaign --runtime sim --nemesis all --seeds 10 --coverage',
+    'dsp campaign --resume latest',
+    'dsp campaign --merge shards/',
+    'dsp campaign --runtime sim --nemesis all --seeds 100000 --queue redis://queue.internal:6379',
+  ];
+  static override flags = {
+    pattern: patternFlag(
+      'test this pattern: selects system, workload and nemeses where no flag does (dsp list patterns)',
+    ),
+    ...matrixFlags,
+    ...settingFlagsWithout(...Object.keys(matrixFlags)),
+    ...campaignFlags,
+    ...poolFlags,
+    ...gateFlags,
+    ...coordinatorFlags,
+    'dry-run': Flags.boolean({ summary: 'print the campaign and start nothing' }),
+    json: Flags.boolean({ summary: 'print the summary file' }),
+    quiet: Flags.boolean({ char: 'q', summary: 'no progress' }),
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Campaign);
+    const { policyOf } = await import('../policy.ts');
+    const policy = policyOf(flags, true);
+    const { openCampaign } = await import('../campaign/open.ts');
+    const opened = await openCampaign(flags);
+    if (flags['dry-run']) {
+      printJson(opened.campaign);
+      return exitStatus.valid;
+    }
+    const { conduct } = await import('../campaign/conduct.ts');
+    const { json, quiet } = flags;
+    const stopAtFirst = flags['stop-at-first'];
+    using origin = await opened.origin();
+    return await conduct(opened.campaign, {
+      folder: opened.folder(),
+      origin,
+      stopAtFirst,
+      policy,
+      json,
+      quiet,
+    });
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * `dsp clean`: removes what runs left behind whose controller is gone. A run that still goes is not
+ * touched. External faults are only listed: their commands come from a file, and are never run.
+ */
+import { resolve } from 'node:path';
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { print, say } from '../output.ts';
+import { resultsFolder } from '../results-folder.ts';
+import { outFlag } from '../run-argument.ts';
+import { exitStatus, messageOf } from '../../core/errors.ts';
+import type { Leftover } from '../../runtimes/leftovers/leftovers.ts';
+import { summaries } from './summaries.ts';
+
+export class Clean extends DspCommand {
+  static override summary = summaries.clean;
+  static override examples = ['dsp clean', 'dsp clean --dry-run'];
+  static override flags = {
+    'dry-run': Flags.boolean({ summary: 'print what would be removed, and remove nothing' }),
+    undone: Flags.boolean({
+      summary: 'forget the faults that runs left on running clusters: you have undone them',
+      exclusive: ['dry-run'],
+    }),
+    out: outFlag,
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Clean);
+    const { leftOnHost } = await import('../../runtimes/leftovers/leftovers.ts');
+    const { refuseFile } = await import('../../store/run-folder.ts');
+    const results = await resultsFolder(flags);
+    refuseFile(results);
+    const left = [...leftOnHost(resolve(results)), ...(await leftInDocker())];
+    const records = await import('../../runtimes/leftovers/undo-record.ts');
+    if (!flags['dry-run']) records.removeEmptyRecords();
+    const unfinished = records.unfinishedRecords();
+    if (left.length + unfinished.length === 0) print('nothing was left behind');
+    let status: number = exitStatus.valid;
+    if (flags.undone) {
+      for (const record of unfinished) {
+        records.forget(record);
+        print(`${record.folder}: forgot ${record.faults.map(({ name }) => name).join(', ')}`);
+      }
+    } else if (unfinished.length > 0) {
+      print(records.undoLines(unfinished));
+      status = exitStatus.environment;
+    }
+    for (const { folder, what, remove } of left) {
+      try {
+        if (!flags['dry-run']) await remove();
+        print(`${folder}: ${flags['dry-run'] ? 'would remove' : 'removed'} ${what}`);
+      } catch (thrown) {
+        say(`${folder}: ${what} cannot be removed: ${messageOf(thrown)}`);
+        status = exitStatus.environment;
+      }
+    }
+    return status;
+  }
+}
+
+/** Without a daemon there is nothing to remove; one that refuses access is reported. */
+async function leftInDocker(): Promise<readonly Leftover[]> {
+  const { connectDocker } = await import('../../runtimes/docker/daemon.ts');
+  const { abandonedResources, removeResources } =
+    await import('../../runtimes/docker/leftovers.ts');
+  const { label } = await import('../../runtimes/docker/labels.ts');
+  try {
+    const things = await abandonedResources(await connectDocker());
+    const folders = Map.groupBy(things, ({ labels }) => labels[label.folder] ?? 'a run');
+    return [...folders].map(([folder, ofRun]) => ({
+      folder,
+      what: ofRun.map(({ kind, name }) => `${kind} ${name}`).join(', '),
+      remove: () => removeResources(ofRun),
+    }));
+  } catch (thrown) {
+    say(`Docker was skipped: ${messageOf(thrown)}`);
+    return [];
+  }
+}

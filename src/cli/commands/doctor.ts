@@ -1,0 +1,46 @@
+/** `dsp doctor`: what this machine can do, and the remedy for what it cannot. */
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { print, printJson } from '../output.ts';
+import { paint } from '../paint.ts';
+import { table } from '../table.ts';
+import { withSays } from '../../core/model/described.ts';
+import { exitStatus } from '../../core/errors.ts';
+import type { Diagnosis } from '../doctor/doctor.ts';
+import { summaries } from './summaries.ts';
+
+const colours = { ok: 'green', warn: 'yellow', fail: 'red' } as const;
+
+export class Doctor extends DspCommand {
+  static override summary = summaries.doctor;
+  static override examples = ['dsp doctor', 'dsp doctor --json'];
+  static override flags = {
+    json: Flags.boolean({ summary: 'print JSON' }),
+    out: Flags.string({
+      helpValue: 'results',
+      summary: 'where run folders are written [results]',
+    }),
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Doctor);
+    const { examine } = await import('../doctor/doctor.ts');
+    const { resolveConfig } = await import('../../config/resolve.ts');
+    const config = await resolveConfig({
+      flags: flags.out === undefined ? {} : { out: [flags.out] },
+      environment: process.env,
+      path: undefined,
+      folder: process.cwd(),
+    });
+    const diagnoses = await examine({ outFolder: config.out, images: config.image });
+    if (flags.json) printJson(diagnoses.map(withSays));
+    else print(table(diagnoses.flatMap(rows)));
+    const failed = diagnoses.some(({ status }) => status === 'fail');
+    return failed ? exitStatus.environment : exitStatus.valid;
+  }
+}
+
+const rows = ({ name, status, description, remedy }: Diagnosis): string[][] => [
+  [paint(colours[status], status), name, description],
+  ...(remedy === undefined ? [] : [['', '', `→ ${remedy}`]]),
+];

@@ -1,0 +1,75 @@
+/** `dsp list`: what there is to test with, and the runs that were made. */
+import { Args, Flags } from '@oclif/core';
+import type { Listed } from '../catalogue.ts';
+import { DspCommand } from '../command.ts';
+import { print, printJson } from '../output.ts';
+import { outFlag } from '../run-argument.ts';
+import { sections } from '../sections.ts';
+import { table } from '../table.ts';
+import { withSays } from '../../core/model/described.ts';
+import { loadConfig } from '../../config/load.ts';
+import { exitStatus } from '../../core/errors.ts';
+import { summaries } from './summaries.ts';
+
+export class List extends DspCommand {
+  static override summary = summaries.list;
+  static override examples = [
+    'dsp list',
+    'dsp list bugs',
+    'dsp list nemeses --json',
+    'dsp list runs',
+  ];
+  static override args = {
+    section: Args.string({
+      options: [...sections, 'runs'],
+      description: 'what to list [everything but runs]',
+      ignoreStdin: true,
+    }),
+  };
+  static override flags = {
+    config: Flags.string({
+      helpValue: 'dsp.config.ts',
+      summary:
+        'the configuration file; its systems are listed too [the one in the working folder, if any]',
+    }),
+    out: outFlag,
+    json: Flags.boolean({ summary: 'print JSON' }),
+  };
+
+  override async run(): Promise<number> {
+    const { args, flags } = await this.parse(List);
+    if (args.section === 'runs') {
+      const { listRuns } = await import('../overview.ts');
+      const { resultsFolder } = await import('../results-folder.ts');
+      listRuns(await resultsFolder(flags), flags.json);
+      return exitStatus.valid;
+    }
+    const { catalogue } = await import('../catalogue.ts');
+    const { definitionsWith } = await import('../../run/plan/definitions.ts');
+    const all = catalogue(definitionsWith(await loadConfig(flags.config, process.cwd())));
+    const wanted = sections.filter((name) => args.section === undefined || name === args.section);
+    if (flags.json) {
+      const listed = wanted.map((name) => [name, all[name].map(withSays)] as const);
+      printJson(args.section === undefined ? Object.fromEntries(listed) : listed[0]![1]);
+      return exitStatus.valid;
+    }
+    const lines = wanted.flatMap((name, at) => {
+      const rows = all[name].map((each) => [each.name, sentence(each)]);
+      const options = args.section === undefined ? [] : optionsOf(all[name]);
+      return (at === 0 ? [] : ['']).concat(name, table(rows, '  '), options);
+    });
+    print(lines);
+    return exitStatus.valid;
+  }
+}
+
+/** Options of the listed parts, each listed once. */
+function optionsOf(listed: readonly Listed[]): string[] {
+  const rows = Object.entries(Object.assign({}, ...listed.map(({ options }) => options)) as object);
+  return rows.length === 0 ? [] : ['', 'options (--option NAME=VALUE)', ...table(rows, '  ')];
+}
+
+const sentence = (each: { description: string; shownUnder?: readonly string[] }): string =>
+  each.shownUnder === undefined
+    ? each.description
+    : `${each.description} (shown by ${each.shownUnder.join(', ')})`;

@@ -1,0 +1,152 @@
+/** `dsp maelstrom`: runs a program that was written for Maelstrom, with Maelstrom's flags. */
+import { Args, Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { usageError } from '../../core/errors.ts';
+import { dspFlagsOf } from '../../config/maelstrom/flags.ts';
+import { latencyNames } from '../../config/maelstrom/system.ts';
+import { topologyNames } from '../../config/maelstrom/topologies.ts';
+import { maelstromWorkloads } from '../../config/maelstrom/workloads/registry.ts';
+import { summaries } from './summaries.ts';
+
+const workloads = Object.keys(maelstromWorkloads).map((name) => name.replace('maelstrom-', ''));
+
+const value = (helpValue: string, summary: string) => Flags.string({ helpValue, summary });
+const ofDsp = { helpGroup: "DSP'S OWN" };
+
+/** Passed on as they are. */
+const ownFlags = {
+  runtime: Flags.string({
+    ...ofDsp,
+    helpValue: 'sim',
+    summary:
+      'process, or sim for a Node.js program: virtual time, exact replay and shrinking [process]',
+  }),
+  seed: Flags.string({
+    ...ofDsp,
+    helpValue: '42',
+    summary: 'seed of all random choices [a new one]',
+  }),
+  seeds: Flags.string({ ...ofDsp, helpValue: '100', summary: 'with campaign: how many seeds' }),
+  workers: Flags.string({
+    ...ofDsp,
+    helpValue: '4',
+    summary: 'with campaign: how many runs at a time',
+  }),
+  option: Flags.string({
+    ...ofDsp,
+    helpValue: 'kill.target=one',
+    multiple: true,
+    multipleNonGreedy: true,
+    summary: 'an option of a nemesis, KEY=VALUE',
+  }),
+  out: Flags.string({
+    ...ofDsp,
+    helpValue: 'results',
+    summary: 'where run folders are written [results]',
+  }),
+  'until-fail': Flags.boolean({ ...ofDsp, summary: 'repeat until a run is not valid' }),
+  'check-determinism': Flags.boolean({
+    ...ofDsp,
+    summary: 'run a simulation twice, and compare',
+  }),
+  'no-shrink': Flags.boolean({ ...ofDsp, summary: 'do not shrink a simulated run that failed' }),
+  'dry-run': Flags.boolean({ ...ofDsp, summary: 'print the plan and start nothing' }),
+  json: Flags.boolean({ ...ofDsp, summary: 'print the verdict file' }),
+  quiet: Flags.boolean({ ...ofDsp, char: 'q', summary: 'no progress' }),
+};
+
+export class Maelstrom extends DspCommand {
+  static override summary = summaries.maelstrom;
+  static override description =
+    'Words after -- are passed to the program. Exits with 0 valid, 1 invalid, 2 unknown, 64 usage, and 69 if the program cannot be started or breaks the protocol.';
+  static override usage = 'maelstrom test|campaign -w WORKLOAD --bin PROGRAM [FLAGS] [-- WORDS]';
+  static override examples = [
+    'dsp maelstrom test -w echo --bin ./node --node-count 1 --time-limit 10',
+    'dsp maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition',
+    'dsp maelstrom test -w g-set --bin node.js --runtime sim --nemesis lost-message,duplicate-message',
+    'dsp maelstrom campaign -w lin-kv --bin raft.js --runtime sim --nemesis partition,pause --seeds 100',
+  ];
+  static override args = {
+    action: Args.string({
+      required: true,
+      ignoreStdin: true,
+      options: ['test', 'campaign', 'serve'],
+      description: 'one run, or many; serve only says where the reports are',
+    }),
+  };
+  static override flags = {
+    workload: Flags.string({
+      char: 'w',
+      helpValue: 'broadcast',
+      options: workloads,
+      summary: `what clients do: ${workloads.join(', ')}`,
+    }),
+    bin: value('./node', "the node's program, or a command such as 'python3 node.py'"),
+    'node-count': value('5', 'how many nodes: n0, n1, …; without it there are n1 to n5'),
+    nodes: value('n1,n2,n3', 'the names of the nodes, instead of a count'),
+    'time-limit': value('20', 'seconds of load [60]'),
+    rate: value('10', 'operations per second of all clients together [5]'),
+    concurrency: value('2n', 'clients: a number, or a multiple of the nodes [1n]'),
+    latency: value('100', 'the mean delay of a message between servers, in ms [0]'),
+    'latency-dist': value('exponential', `its distribution: ${latencyNames.join(', ')} [constant]`),
+    nemesis: value(
+      'partition',
+      'faults, comma-separated: partition, kill, pause, slow-link, lost-message, duplicate-message',
+    ),
+    'nemesis-interval': value(
+      '10',
+      'the mean seconds between the start and the end of faults [10]',
+    ),
+    topology: value('tree4', `the neighbours for broadcast: ${topologyNames.join(', ')} [grid]`),
+    availability: value('total', 'the share of operations that must succeed: total, or 0 to 1'),
+    'consistency-models': value(
+      'read-committed',
+      'isolation levels to check, comma-separated [strict-serializable]',
+    ),
+    'key-count': value('10', 'keys in use at a time, for transactions and kafka [10]'),
+    'max-txn-length': value('4', 'the most reads and writes in a transaction [4]'),
+    'max-writes-per-key': value('16', 'the writes after which a key is replaced [16]'),
+    'test-count': value('10', 'how many runs; the first that fails is the last [1]'),
+    'log-stderr': Flags.boolean({ summary: "also print the nodes' logs" }),
+    'log-net-send': Flags.boolean({ summary: 'print each message when it is sent' }),
+    'log-net-recv': Flags.boolean({ summary: 'print each message when it arrives' }),
+    ...ownFlags,
+  };
+
+  override async run(): Promise<number> {
+    const end = this.argv.includes('--') ? this.argv.indexOf('--') : this.argv.length;
+    const words = this.argv.slice(end + 1);
+    const { args, flags } = await this.parse(Maelstrom, this.argv.slice(0, end));
+    if (args.action === 'serve')
+      throw usageError(
+        'reports are files, and need no server',
+        'dsp open shows the latest; results/index.html lists all',
+      );
+    if (flags.workload === undefined)
+      throw usageError('--workload is missing', `-w ${workloads.join('|')}`);
+    if (flags.bin === undefined)
+      throw usageError('--bin is missing', "it names the node's program: --bin ./node");
+    const given = Object.entries(
+      flags as Record<string, string | string[] | boolean | undefined>,
+    ).filter(([, each]) => each !== undefined && each !== false);
+    const texts = Object.fromEntries(given.map(([name, each]) => [name, String(each)]));
+    const count = flags['test-count'] ?? '1';
+    const isLogging = given.some(([name]) => name.startsWith('log-'));
+    const argv = [
+      ...dspFlagsOf(texts, words),
+      ...given
+        .filter(([name]) => name in ownFlags)
+        .flatMap(([name, each]) =>
+          each === true ? [`--${name}`] : [each].flat().map((text) => `--${name}=${text}`),
+        ),
+      ...(count === '1' ? [] : [`--repeat=${count}`, '--until-fail']),
+      // The progress display would overwrite the lines.
+      ...(isLogging ? ['--quiet'] : []),
+    ];
+    const Command =
+      args.action === 'test'
+        ? (await import('./test.ts')).Test
+        : (await import('./campaign.ts')).Campaign;
+    return new Command([...new Set(argv)], this.config).run();
+  }
+}

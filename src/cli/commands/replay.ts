@@ -1,0 +1,41 @@
+/** `dsp replay`: makes a recorded run again, from its folder. */
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { positiveNumber } from '../numbers.ts';
+import { resultsFolder } from '../results-folder.ts';
+import { outFlag, runArgument, runDefault } from '../run-argument.ts';
+import { trustFlags } from '../trust-flags.ts';
+import { summaries } from './summaries.ts';
+
+export class Replay extends DspCommand {
+  static override summary = summaries.replay;
+  static override description =
+    'Under --runtime sim the run repeats byte for byte; if it does not, the first line that differs is printed. ' +
+    'Other runtimes repeat the operations and faults at their recorded times, but a failure that depends on timing may not recur: try it several times with --times. ' +
+    'Exits with the worst status of its runs, as dsp test does.';
+  static override examples = [
+    'dsp replay',
+    'dsp replay 42',
+    'dsp replay results/latest --times 10',
+  ];
+  static override args = { run: runArgument };
+  static override flags = {
+    times: Flags.string({ helpValue: '10', summary: 'how many runs to make [1]' }),
+    ...trustFlags,
+    out: outFlag,
+    json: Flags.boolean({ summary: 'print the verdict file (of several runs an array of them)' }),
+    quiet: Flags.boolean({ char: 'q', summary: 'no progress', exclusive: ['verbose'] }),
+    verbose: Flags.boolean({ char: 'v', summary: 'print the run folder and the plan' }),
+  };
+
+  override async run(): Promise<number> {
+    const { args, flags } = await this.parse(Replay);
+    const times = positiveNumber('--times', flags.times ?? '1', { whole: true });
+    const out = await resultsFolder(flags);
+    const { recordedRun } = await import('../recorded-run.ts');
+    const { replay } = await import('../replaying.ts');
+    const { json, quiet, verbose } = flags;
+    const recorded = await recordedRun(args.run ?? runDefault, out, flags);
+    return replay(recorded, { times, out, json, quiet, verbose });
+  }
+}

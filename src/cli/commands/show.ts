@@ -1,0 +1,30 @@
+/** `dsp show`: a run's verdict and findings, as they were judged. */
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { print, printJson } from '../output.ts';
+import { paint } from '../paint.ts';
+import { namedRun } from '../results-folder.ts';
+import { outFlag, runArgument } from '../run-argument.ts';
+import { exitStatus } from '../../core/errors.ts';
+import { showText } from '../../report/gate/terminal.ts';
+import { readJudgedRun } from '../../report/gate/write-gate-files.ts';
+import { summaries } from './summaries.ts';
+
+export class Show extends DspCommand {
+  static override summary = summaries.show;
+  static override examples = ['dsp show', 'dsp show 42', 'dsp show results/latest --json'];
+  static override args = { run: runArgument };
+  static override flags = {
+    json: Flags.boolean({ summary: 'print the verdict file' }),
+    out: outFlag,
+  };
+
+  override async run(): Promise<number> {
+    const { args, flags } = await this.parse(Show);
+    const folder = await namedRun(args.run, flags);
+    const run = readJudgedRun(folder);
+    if (flags.json) printJson(run.verdict);
+    else print(showText(run, paint));
+    return exitStatus.valid;
+  }
+}

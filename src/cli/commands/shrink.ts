@@ -1,0 +1,53 @@
+/** `dsp shrink`: finds a smaller run that fails like a recorded one. */
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { positiveNumber } from '../numbers.ts';
+import { resultsFolder } from '../results-folder.ts';
+import { outFlag, runArgument, runDefault } from '../run-argument.ts';
+import { trustFlags } from '../trust-flags.ts';
+import { summaries } from './summaries.ts';
+
+export class Shrink extends DspCommand {
+  static override summary = summaries.shrink;
+  static override description =
+    'Removes faults, operations, nodes and seconds as long as the run still has a finding of the same type. ' +
+    'Under --runtime sim each candidate runs once; under other runtimes it counts as failing if most of its --trials fail. ' +
+    'The smallest run gets a folder like any other, with a regression.test.ts for your own test suite. ' +
+    'Ctrl-C ends the search and keeps the smallest run so far. Exits as dsp test does: with 1 if the smaller run is invalid.';
+  static override examples = [
+    'dsp shrink',
+    'dsp shrink 42',
+    'dsp shrink results/latest --trials 5',
+  ];
+  static override args = { run: runArgument };
+  static override flags = {
+    'budget-seconds': Flags.string({
+      helpValue: '60',
+      summary: 'how long to search [120 under sim, else 900]',
+    }),
+    trials: Flags.string({
+      helpValue: '5',
+      summary: 'maximum number of runs of a candidate; under sim always 1 [3]',
+    }),
+    ...trustFlags,
+    out: outFlag,
+    json: Flags.boolean({ summary: "print the smaller run's verdict file" }),
+    quiet: Flags.boolean({ char: 'q', summary: 'no progress' }),
+  };
+
+  override async run(): Promise<number> {
+    const { args, flags } = await this.parse(Shrink);
+    const seconds = flags['budget-seconds'];
+    const budgetSeconds =
+      seconds === undefined
+        ? undefined
+        : positiveNumber('--budget-seconds', seconds, { whole: false });
+    const trials = positiveNumber('--trials', flags.trials ?? '3', { whole: true });
+    const out = await resultsFolder(flags);
+    const { recordedRun } = await import('../recorded-run.ts');
+    const { shrinkRecorded } = await import('../shrinking.ts');
+    const { json, quiet } = flags;
+    const recorded = await recordedRun(args.run ?? runDefault, out, flags);
+    return shrinkRecorded(recorded, { budgetSeconds, trials, out, json, quiet });
+  }
+}

@@ -1,0 +1,90 @@
+/** `dsp test`: runs a system under a workload and nemeses, once or often, to a verdict. */
+import { Flags } from '@oclif/core';
+import { DspCommand } from '../command.ts';
+import { gateFlags } from '../gate-flags.ts';
+import { printJson, say } from '../output.ts';
+import { patternFlag } from '../pattern-flag.ts';
+import { settingFlags, typedSettings } from '../setting-flags.ts';
+import { systemNotes } from '../system-notes.ts';
+import { resolveWithFile } from '../../config/resolve.ts';
+import { exitStatus, usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { summaries } from './summaries.ts';
+
+export class Test extends DspCommand {
+  static override summary = summaries.test;
+  static override description =
+    'Every setting is a flag, a DSP_* variable (DSP_TIME_LIMIT) and a key of dsp.config.ts (timeLimit); ' +
+    'flags override variables, variables override the file, and the file overrides the default in brackets. ' +
+    'Exits with 0 valid, 1 invalid, 2 unknown, 64 usage, 69 environment, 70 harness, 130 or 143 interrupted.';
+  static override usage = 'test [FLAGS]';
+  static override examples = [
+    'dsp test --nemesis partition',
+    'dsp test --pattern quorum',
+    'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
+    'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
+    'dsp test --nemesis kill --repeat 50 --json',
+    'dsp test --runtime sim --nemesis partition,kill --check-determinism',
+    'dsp test --nemesis partition --dry-run',
+  ];
+  static override flags = {
+    pattern: patternFlag(
+      'test this pattern: selects system, workload and nemeses where no flag does (dsp list patterns)',
+    ),
+    ...settingFlags,
+    config: Flags.string({
+      helpValue: 'dsp.config.ts',
+      summary: 'the configuration file [the one in the working folder, if any]',
+    }),
+    'check-determinism': Flags.boolean({
+      summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
+    }),
+    ...gateFlags,
+    'dry-run': Flags.boolean({ summary: 'print the plan and start nothing' }),
+    json: Flags.boolean({ summary: 'print the verdict file (of several runs an array of them)' }),
+    quiet: Flags.boolean({ char: 'q', summary: 'no progress', exclusive: ['verbose'] }),
+    verbose: Flags.boolean({ char: 'v', summary: 'print the run folder and the plan' }),
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Test);
+    const { policyOf } = await import('../policy.ts');
+    const policy = policyOf(flags);
+    const resolved = await resolveWithFile({
+      flags: typedSettings(flags),
+      environment: process.env,
+      path: flags.config,
+      folder: process.cwd(),
+    });
+    const { plansOf } = await import('../plans.ts');
+    const { definitionsWith } = await import('../../run/plan/definitions.ts');
+    const { withSelection } = await import('../select-pattern.ts');
+    const definitions = definitionsWith(resolved.file);
+    const config = withSelection(resolved, flags, definitions);
+    const plans = plansOf(config, definitions, resolved.given);
+    if (!flags.quiet) say(systemNotes([config], definitions));
+    if (flags['dry-run']) {
+      const plan = plans.next().value as Plan;
+      (await import('../announce.ts')).announce([plan], definitions);
+      printJson(plan);
+      return exitStatus.valid;
+    }
+    const checkDeterminism = flags['check-determinism'];
+    if (checkDeterminism && config.runtime !== 'sim')
+      throw usageError(
+        `--check-determinism: runs of --runtime ${config.runtime} do not repeat exactly`,
+        '--runtime sim',
+      );
+    const { runAll } = await import('../run-all.ts');
+    const { json, quiet, verbose } = flags;
+    return runAll(plans, {
+      ...config,
+      definitions,
+      json,
+      quiet,
+      verbose,
+      checkDeterminism,
+      policy,
+    });
+  }
+}

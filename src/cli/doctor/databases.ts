@@ -1,0 +1,49 @@
+/** Whether the simulator can run the installed databases. */
+import { realpathSync } from 'node:fs';
+import { DspError } from '../../core/errors.ts';
+import { installedPaths } from '../../core/host/installed.ts';
+import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { steppingTools } from '../../simulator/stepping/build.ts';
+import { Conductor } from '../../simulator/stepping/conductor.ts';
+import { whyUnsteppable } from '../../simulator/stepping/steppable.ts';
+import type { Finding, Probe } from './probe.ts';
+
+const servers = ['postgres', 'redis-server', 'valkey-server', 'mariadbd'];
+
+export const probeDatabases: Probe = async () => {
+  const installed = servers.flatMap((name) =>
+    installedPaths(name)
+      .slice(0, 1)
+      .map((path) => ({ name, why: whyUnsteppable(realpathSync(path)) })),
+  );
+  if (installed.length === 0)
+    return warning('no database is installed', 'apt-get install postgresql redis-server');
+  const refused = installed.find(({ why }) => why !== undefined);
+  if (refused !== undefined && process.platform === 'linux')
+    return warning(`${refused.name}: ${refused.why}`, "install Debian's or conda-forge's build");
+  try {
+    if (!(await sleepsInVirtualTime()))
+      return warning('a trial program did not take turns', 'use --runtime process or docker');
+  } catch (error) {
+    if (!(error instanceof DspError)) throw error;
+    return { status: 'warn', description: error.message, remedy: error.hint ?? '' };
+  }
+  const names = installed.map(({ name }) => name).join(', ');
+  return { status: 'ok', description: `--runtime sim can run ${names}` };
+};
+
+const warning = (why: string, remedy: string): Finding => ({
+  status: 'warn',
+  description: `--runtime sim cannot run databases: ${why}`,
+  remedy,
+});
+
+async function sleepsInVirtualTime(): Promise<boolean> {
+  const tools = await steppingTools();
+  using folder = temporaryFolder();
+  const command = [installedPaths('sleep')[0] ?? '/bin/sleep', '1'];
+  const spec = { tools, folder: folder.path, command, environment: {}, busySeconds: 5 };
+  await using conductor = await Conductor.open(spec);
+  const moment = { wallUs: 1e15, monotonicUs: 0, chance: 0 };
+  return conductor.step({ kind: 'start' }, moment).deadlineUs === 1e6;
+}

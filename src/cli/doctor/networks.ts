@@ -1,0 +1,14 @@
+/** Whether servers can have networks of their own. */
+import { noNetworks, requirements } from '../../runtimes/network/namespaces/available.ts';
+import type { Probe } from './probe.ts';
+
+export const probeNetworks: Probe = async () => {
+  const why = noNetworks();
+  return why === undefined
+    ? { status: 'ok', description: 'a separate network for each server' }
+    : {
+        status: 'ok',
+        description: `servers share the host's network: ${why}`,
+        remedy: `servers that listen at every address need separate networks, which need ${requirements}`,
+      };
+};

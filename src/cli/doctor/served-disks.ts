@@ -1,0 +1,30 @@
+/** Whether servers, as processes and in containers, can have disks with faults. */
+import { noDisksInContainers, noServedDisks } from '../../runtimes/disks/served/no-disks.ts';
+import { noPageHolder } from '../../runtimes/disks/served/page-holder.ts';
+import type { Probe } from './probe.ts';
+
+export const probeServedDisks: Probe = async () => {
+  const why = await noServedDisks();
+  if (why !== undefined)
+    return {
+      status: 'warn',
+      description: `${why}; needed for faults of servers' disks`,
+      remedy: 'run dsp as root, in a container with --device /dev/fuse --cap-add SYS_ADMIN',
+    };
+  const whyBlind = noPageHolder();
+  if (whyBlind !== undefined)
+    return {
+      status: 'warn',
+      description: `servers' disks do not notice sync and syncfs, because ${whyBlind}; power-loss loses what only they have synced`,
+      remedy: 'install perl, on x64 or arm64',
+    };
+  const whyProcessesOnly = await noDisksInContainers();
+  const description = 'power failures and bad disks of any server, by /dev/fuse';
+  return {
+    status: 'ok',
+    description:
+      whyProcessesOnly === undefined
+        ? description
+        : `${description}; not in containers, because ${whyProcessesOnly}`,
+  };
+};

@@ -1,0 +1,20 @@
+/**
+ * Whether servers that find their peers by name can run as processes of this host: each needs its
+ * own hosts file.
+ */
+import { noHostsFile } from '../../runtimes/process/hosts-file.ts';
+import type { Probe } from './probe.ts';
+
+export const probeServers: Probe = async () => {
+  const why = noHostsFile();
+  return why === undefined
+    ? {
+        status: 'ok',
+        description: 'servers such as etcd can run as processes, with separate hosts files',
+      }
+    : {
+        status: 'warn',
+        description: why,
+        remedy: 'servers such as etcd run under --runtime docker',
+      };
+};

@@ -1,0 +1,181 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { type Files, projectFolder } from '../../../config/compose/folder.fixture.ts';
+import { actionRows } from '../service-rows.ts';
+import { survey } from '../survey.ts';
+import { awkwardApi, awkwardText } from './awkward.fixture.ts';
+import { evaluated } from './written.fixture.ts';
+
+const surveyOf = (files: Files) => survey(projectFolder(files), []);
+const described = (document: object, files: Files = {}) =>
+  surveyOf({ 'openapi.json': JSON.stringify({ openapi: '3.1.0', ...document }), ...files });
+const posting = (schema: object, more = {}) => ({
+  paths: {
+    '/a': { post: { requestBody: { content: { 'application/json': { schema, ...more } } } } },
+  },
+});
+const bodyOf = (document: object, files?: Files): unknown =>
+  evaluated(described(document, files)).requests['postA']![2];
+const object = (properties: object) => ({ required: Object.keys(properties), properties });
+const uuid = (n: string) => `00000000-0000-4000-8000-${n.padStart(12, '0')}`;
+
+describe('a body', () => {
+  test.each<[object, unknown]>([
+    [{ type: 'integer', minimum: 10 }, 10],
+    [{ type: 'number', minimum: 1, exclusiveMinimum: true }, 2],
+    [{ type: ['null', 'integer'], exclusiveMinimum: 4 }, 5],
+    [{ type: 'string', enum: [null, 'x', 'y'], example: 'z' }, 'x'],
+    [{ const: 7 }, 7],
+    [{ type: 'string', pattern: '^[A-Z]+$', examples: ['EUR'] }, 'EUR'],
+    [{ type: 'string', format: 'date' }, '2030-01-01'],
+    [{ anyOf: [{ type: 'null' }, { type: 'boolean', default: true }] }, true],
+    [{ items: { type: 'integer' }, minItems: 2 }, [1, 1]],
+  ])('has for %j the value %j', (schema, value) => {
+    expect(bodyOf(posting(object({ field: schema })))).toEqual({ field: value });
+  });
+
+  test.each<[string, object, unknown]>([
+    ['amount', { type: 'integer' }, 17],
+    ['amount', { type: 'integer', maximum: 100 }, 1],
+    ['reference', { type: 'string', minLength: 4 }, '0017'],
+    ['name', { type: 'string', maxLength: 3 }, 'tes'],
+    ['email', { type: 'string' }, 'user17@example.com'],
+    ['id', { type: 'string', format: 'uuid' }, uuid('17')],
+    ['walletId', { type: 'integer' }, 3],
+    ['to_wallet_id', { type: 'integer' }, 4],
+  ])('has id or key in %s if %j allows that', (name, schema, value) => {
+    expect(bodyOf(posting(object({ [name]: schema })))).toEqual({ [name]: value });
+  });
+
+  test('takes required fields from its example, and has none that is read-only', () => {
+    const schema = object({ size: { type: 'integer' }, id: { readOnly: true } });
+    const examples = { one: { value: { size: 9, id: 1, other: 2 } } };
+    expect(bodyOf(posting(schema, { examples }))).toEqual({ size: 9 });
+  });
+
+  test('follows references to other files, and names the alternative that it takes', () => {
+    const schema = {
+      oneOf: [{ $ref: 'parts/pets.yaml#/Cat' }],
+      discriminator: { propertyName: 'kind' },
+    };
+    const pets =
+      "Cat: { allOf: [$ref: '#/a~1b'] }\na/b: { required: [age], properties: { age: { const: 2 } } }";
+    expect(bodyOf(posting(schema), { 'parts/pets.yaml': pets })).toEqual({ kind: 'Cat', age: 2 });
+  });
+
+  test('of a schema that contains itself has an end', () => {
+    const self = { $ref: '#/self' };
+    const document = {
+      ...posting(self),
+      self: { allOf: [self, self], ...object({ a: self, b: self, c: self }) },
+    };
+    expect(JSON.stringify(bodyOf(document)).length).toBeLessThan(5000);
+  });
+
+  test('follows no reference out of the project, and says so', () => {
+    const outside = join(projectFolder({ 'a.json': '{"example": {"a": 1}}' }), 'a.json');
+    const surveyed = described(posting({ $ref: outside }));
+    expect(evaluated(surveyed).requests['postA']).toEqual(['post', '/a', {}]);
+    expect(surveyed.api!.unresolved).toEqual([outside]);
+  });
+});
+
+test('Swagger 2 has a base path, bodies and forms as parameters, and its own security', () => {
+  const { requests, headers } = evaluated(
+    surveyOf({
+      'docs/swagger.yml': `swagger: 2.0
+basePath: /v2/
+security: [login: []]
+securityDefinitions: { login: { type: basic } }
+paths:
+  /pets/{id}:
+    put: { parameters: [{ in: body, schema: { required: [age], properties: { age: { type: integer } } } }] }
+    post: { parameters: [{ in: formData, name: name, type: string, required: true }] }
+    get: { parameters: [{ in: query, name: view, enum: [a b], required: true }, { in: query, name: page }] }
+`,
+    }),
+  );
+  expect(requests).toEqual({
+    putPetsById: ['put', '/v2/pets/3', { age: 1 }],
+    postPetsById: ['post', '/v2/pets/3', new URLSearchParams({ name: '17' })],
+    getPetsById: ['get', '/v2/pets/3?view=a%20b'],
+  });
+  expect(headers).toEqual({ authorization: 'Basic FILL-IN' });
+});
+
+test('only an operation with an idempotency key is sent twice', () => {
+  const parameters = [{ name: 'Idempotency-Key', in: 'header' }];
+  const keyed = evaluated(described({ paths: { '/a': { post: { parameters }, put: {} } } }));
+  expect(keyed.requests['postA']).toEqual([
+    'post',
+    '/a',
+    undefined,
+    { headers: { 'Idempotency-Key': '17' } },
+  ]);
+  expect(keyed.idempotent).toEqual(['postA']);
+  expect(keyed.nemesis).toContain('duplicate-request');
+  expect(evaluated(described(posting(object({ idempotency_key: {} })))).idempotent).toEqual([
+    'postA',
+  ]);
+  const plain = evaluated(described(posting(object({ requestId: {}, idempotent: {} }))));
+  expect(plain.idempotent).toBeUndefined();
+  expect(plain.nemesis).not.toContain('duplicate-request');
+});
+
+test('what is left out is named with the reason, and writes come first', () => {
+  const reads = Array.from({ length: 20 }, (_, n) => [`/r${n}`, { get: {} }] as const);
+  const paths = {
+    ...Object.fromEntries(reads),
+    '/api/v1/healthz': { get: {} },
+    '/users/logIn': { post: {} },
+    '/authors/{id}/status': { put: { operationId: 'toString' }, delete: {} },
+  };
+  const surveyed = described({ paths });
+  expect(surveyed.api!.actions.at(-1)!.name).toBe('toString2');
+  expect(actionRows(surveyed).map((row) => row.join(' | '))).toEqual([
+    'actions | 12 of 24 operations | openapi.json',
+    'left out | GET /r11 and 8 more | more than 12 actions; writes come first',
+    'left out | GET /api/v1/healthz | health checks and the like',
+    'left out | POST /users/logIn | logins and the like',
+    'left out | DELETE /authors/{id}/status | they would delete what the other actions use',
+  ]);
+});
+
+test('text from the file stays text', () => {
+  const [first] = Object.values(evaluated(described(awkwardApi)).requests);
+  expect(first![1]).toMatch(/^\/a'b%22c%60d\$\S+$/);
+  expect(Object.entries(first![2] as object)).toEqual([
+    [awkwardText, expect.any(String)],
+    ['__proto__', 'test'],
+    ['choice', awkwardText],
+  ]);
+});
+
+describe('the file', () => {
+  const text = 'openapi: 3.0.0\npaths:\n  /a:\n    post: {}\n';
+
+  test.each([
+    'openapi.yml',
+    'src/main/resources/api.yaml',
+    'doc/bank.swagger.json',
+    'spec/v1.yaml',
+  ])('is found as %s', (file) =>
+    expect(surveyOf({ [file]: text, 'openapitools.json': '{}' })).toMatchObject({
+      api: { file },
+      broken: [],
+    }),
+  );
+
+  test.each(['node_modules/a/openapi.yml', 'test/openapi.yml', 'a.yaml'])('is not %s', (file) => {
+    expect(surveyOf({ [file]: text }).api).toBeUndefined();
+  });
+
+  test('is left out if it is broken, and refused if it was named', () => {
+    const folder = projectFolder({ 'openapi.yaml': `${text}  [` });
+    expect(survey(folder, []).broken).toEqual([
+      { from: 'openapi.yaml', value: expect.stringMatching(/line 5/) },
+    ]);
+    expect(() => survey(folder, [], join(folder, 'openapi.yaml'))).toThrow(/^--openapi .*line 5/);
+    expect(() => survey(folder, [], join(folder, 'none.yaml'))).toThrow(/no such file$/);
+  });
+});

@@ -1,0 +1,73 @@
+/** The actions that a project's OpenAPI file suggests. */
+import { relative, resolve } from 'node:path';
+import { at } from '../../../config/compose/values.ts';
+import { DspError, usageError } from '../../../core/errors.ts';
+import type { Sourced } from '../findings.ts';
+import { type Action, actionOf } from './action.ts';
+import { readDocument } from './document.ts';
+import { apiFilesIn, hasApiName } from './find.ts';
+import { operationsOf } from './operations.ts';
+import { type Credential, credentialOf } from './security.ts';
+import { select, type Selection } from './selection.ts';
+
+export interface Api extends Pick<Selection, 'leftOut'> {
+  /** Relative to the project's folder. */
+  readonly file: string;
+  /** May be empty. */
+  readonly actions: readonly Action[];
+  /** Those that its actions need. */
+  readonly credentials: readonly Credential[];
+  /** The `$ref`s that could not be followed. */
+  readonly unresolved: readonly string[];
+}
+
+/** A folder such as `openapi/` may have hundreds of fragments. */
+const triedMax = 30;
+
+/**
+ * The file that is `named`, which must be readable, or else the first in the folder that has
+ * operations. Of several, one with `preferred` in its path comes first.
+ */
+export function surveyApi(
+  folder: string,
+  named: string | undefined,
+  preferred = '',
+): { readonly api?: Api; readonly problem?: Sourced<string> } {
+  if (named !== undefined) return { api: at(`--openapi ${named}`, () => readApi(named, folder)) };
+  const isPreferred = (file: string): number => Number(file.split('/').includes(preferred));
+  const files = apiFilesIn(folder).toSorted((a, b) => isPreferred(b) - isPreferred(a));
+  let problem: Sourced<string> | undefined;
+  for (const file of files.slice(0, triedMax)) {
+    try {
+      return { api: readApi(resolve(folder, file), folder), ...(problem && { problem }) };
+    } catch (thrown) {
+      if (!(thrown instanceof DspError)) throw thrown;
+      // `openapitools.json` and the like are not descriptions, and are not broken.
+      const isMeant =
+        hasApiName(file) &&
+        (thrown.cause !== undefined || /(^|\/)(openapi|swagger)\.\w+$/i.test(file));
+      if (isMeant) problem ??= { from: file, value: thrown.message };
+    }
+  }
+  return problem ? { problem } : {};
+}
+
+/** Throws a usage error for a file that cannot be read or has no operations. */
+export function readApi(path: string, folder: string): Api {
+  const document = readDocument(path, folder);
+  const operations = operationsOf(document);
+  if (operations.length === 0) throw usageError('it has no operations under "paths"');
+  const { chosen, leftOut } = select(operations);
+  const schemes = new Set(chosen.flatMap(({ security }) => security));
+  const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
+  const actions: Action[] = [];
+  for (const operation of chosen) {
+    const inQuery = credentials
+      .filter(({ scheme, place }) => place === 'query' && operation.security.includes(scheme))
+      .map(({ name, value }) => [name, value] as const);
+    const taken = actions.map(({ name }) => name);
+    actions.push(actionOf(document, operation, taken, new Map(inQuery)));
+  }
+  const file = relative(folder, path);
+  return { file, actions, leftOut, credentials, unresolved: [...document.unresolved] };
+}

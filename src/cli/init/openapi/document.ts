@@ -1,0 +1,117 @@
+/** Reads an OpenAPI or Swagger file, and follows its `$ref`s within the project. */
+import { existsSync, statSync } from 'node:fs';
+import { dirname, relative, resolve, sep } from 'node:path';
+import { readText } from '../../../config/compose/document.ts';
+import { parseYaml } from '../../../config/compose/yaml.ts';
+import { DspError, messageOf, usageError } from '../../../core/errors.ts';
+import { strictJson } from '../../../core/text/json-comments.ts';
+import { fieldsOf, lowerCaseFields } from '../project-files.ts';
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export interface ApiDocument {
+  readonly root: Fields;
+  /** The fields of a mapping, or of what it refers to. Empty for anything else. */
+  readonly resolved: (value: unknown) => Fields;
+  /** The references that led nowhere so far. */
+  readonly unresolved: ReadonlySet<string>;
+}
+
+/** Throws a usage error. References may lead to files below `folder` or beside the file. */
+export function readDocument(path: string, folder: string): ApiDocument {
+  const files = new Map<string, unknown>();
+  const fileOf = new WeakMap<object, string>();
+  const unresolved = new Set<string>();
+  const load = (file: string): unknown => {
+    files.set(file, undefined);
+    files.set(file, parseFile(file));
+    for (const each of objectsIn(files.get(file))) fileOf.set(each, file);
+    return files.get(file);
+  };
+  const target = (reference: string, from: string): unknown => {
+    const [name = '', pointer = ''] = reference.split('#').map(decoded);
+    const file = name === '' ? from : resolve(dirname(from), name);
+    const isInside = (outer: string) => relative(outer, file).split(sep)[0] !== '..';
+    if (!files.has(file) && !(isDataFile.test(file) && [folder, dirname(path)].some(isInside)))
+      return undefined;
+    try {
+      return pointedAt(files.has(file) ? files.get(file) : load(file), pointer);
+    } catch (thrown) {
+      if (thrown instanceof DspError) return undefined;
+      throw thrown;
+    }
+  };
+  const resolved = (value: unknown, hops = 0): Fields => {
+    const { $ref: reference, ...beside } = fieldsOf(value);
+    if (typeof reference !== 'string') return fieldsOf(value);
+    const from = fileOf.get(value as object) ?? resolve(path);
+    const found = hops < hopsMax ? target(reference, from) : undefined;
+    if (found === undefined) unresolved.add(reference);
+    return { ...resolved(found, hops + 1), ...beside };
+  };
+  const root = lowerCaseFields(load(resolve(path)));
+  if (!/^[23]\b/.test(textOf(root['openapi'] ?? root['swagger']) ?? ''))
+    throw usageError('it has no field "openapi: 3" or "swagger: 2"');
+  return { root, resolved: (value) => resolved(value), unresolved };
+}
+
+const hopsMax = 20;
+const isDataFile = /\.(json|ya?ml)$/i;
+const bytesMax = 50_000_000;
+
+function parseFile(path: string): unknown {
+  const stats = existsSync(path) ? statSync(path) : undefined;
+  if (stats !== undefined && (!stats.isFile() || stats.size > bytesMax))
+    throw usageError('it is not a file of at most 50 MB');
+  const text = readText(path, { isLimited: false });
+  const parsers = [
+    ...(/^\s*[{/]/.test(text) ? [(): unknown => JSON.parse(strictJson(text))] : []),
+    (): unknown => parseYaml(text),
+  ];
+  const errors: unknown[] = [];
+  for (const parser of parsers) {
+    try {
+      return parser();
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  throw usageError(messageOf(errors[0]).replace(/:?\n[^]*/, ''), undefined, errors[0]);
+}
+
+/** Each once: with aliases, a YAML value may contain itself. */
+function objectsIn(value: unknown): ReadonlySet<object> {
+  const found = new Set<object>([[value]]);
+  for (const each of found)
+    for (const inner of Object.values(each) as unknown[])
+      if (typeof inner === 'object' && inner !== null) found.add(inner);
+  return found;
+}
+
+/** RFC 6901. */
+const pointedAt = (root: unknown, pointer: string): unknown =>
+  pointer
+    .split('/')
+    .filter((step) => step !== '')
+    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
+    .reduce(
+      (value, step) =>
+        typeof value === 'object' && value !== null && Object.hasOwn(value, step)
+          ? (value as Fields)[step]
+          : undefined,
+      root,
+    );
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** YAML reads `3.1` and `8080` as numbers. */
+export const textOf = (value: unknown): string | undefined =>
+  typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
+
+export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -1,0 +1,41 @@
+/** Writes the scaffold of a configuration into a folder; never overwrites a file. */
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { configFileNames } from '../../config/load.ts';
+import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import { composeScaffold, composeSystemOf } from './compose-scaffold.ts';
+import { scaffold } from './scaffold.ts';
+import { isService, serviceScaffold } from './service-scaffold.ts';
+import type { Survey } from './survey.ts';
+
+/** Returns its path. Throws a usage error where a configuration exists already. */
+export function writeConfig(folder: string, surveyed: Survey): string {
+  const path = newConfigPath(folder, surveyed.isModule);
+  const system = composeSystemOf(surveyed);
+  const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;
+  const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
+  try {
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code === 'EEXIST') throw alreadyExists(path);
+    throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
+  }
+  return path;
+}
+
+/**
+ * Where a new configuration belongs. In a package that is not an ES module it is a `.mts`, which
+ * may import and export all the same.
+ */
+export function newConfigPath(folder: string, isModule: boolean): string {
+  if (!existsSync(folder) || !statSync(folder).isDirectory())
+    throw usageError(`there is no folder ${folder}`, 'run dsp init in the folder of the server');
+  const existing = configFileNames.find((name) => existsSync(join(folder, name)));
+  if (existing !== undefined) throw alreadyExists(join(folder, existing));
+  return join(folder, isModule ? 'dsp.config.ts' : 'dsp.config.mts');
+}
+
+export const alreadyExists = (
+  path: string,
+  hint = 'dsp list systems says what it defines',
+): Error => usageError(`${path} already exists and is left unchanged`, hint);

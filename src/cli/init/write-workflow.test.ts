@@ -1,0 +1,112 @@
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { folderWith } from './folder.fixture.ts';
+import { initWithCi } from './init.ts';
+import type { CiService } from './workflow-text.ts';
+
+function project(files: Readonly<Record<string, string>>) {
+  const { folder, holder } = folderWith(files);
+  onTestFinished(() => rmSync(holder, { recursive: true }));
+  const dsp = new URL('../../../', import.meta.url);
+  return {
+    folder,
+    read: (file: string): unknown => parse(readFileSync(join(folder, file), 'utf8')),
+    init: (service: CiService, below = ''): string[] =>
+      initWithCi(service, join(folder, below), undefined, [], dsp).written.map((path) =>
+        relative(folder, path),
+      ),
+  };
+}
+
+test('a new project gets a configuration, and a workflow that uploads failed runs too', () => {
+  const { init, read } = project({});
+  expect(init('github')).toEqual(['dsp.config.mts', '.github/workflows/dsp.yml']);
+  const upload = expect.objectContaining({ if: 'always()', uses: 'actions/upload-artifact@v7' });
+  expect(read('.github/workflows/dsp.yml')).toMatchObject({
+    jobs: { dsp: { steps: expect.arrayContaining([{ run: 'npm install' }, upload]) } },
+  });
+});
+
+test('an existing configuration and pipeline are kept', () => {
+  const files = { 'dsp.config.ts': '', '.gitlab-ci.yml': 'ours: 1', 'package-lock.json': '{}' };
+  const { init, read } = project(files);
+  expect(init('gitlab')).toEqual(['.gitlab/dsp.yml']);
+  expect(read('.gitlab-ci.yml')).toEqual({ ours: 1 });
+  expect(read('.gitlab/dsp.yml')).toMatchObject({
+    dsp: { script: ['npm ci', expect.stringContaining('dsp test')], artifacts: { when: 'always' } },
+  });
+});
+
+test('the job of a service leaves the nemeses to its configuration', () => {
+  for (const files of [{}, { 'server.js': '' }]) {
+    const { init, read } = project(files);
+    init('gitlab');
+    expect(JSON.stringify(read('.gitlab-ci.yml')).includes('--nemesis')).toBe(
+      !('server.js' in files),
+    );
+  }
+});
+
+test('nothing is written where the workflow exists', () => {
+  const { init, folder } = project({});
+  rmSync(join(folder, init('github')[0]!));
+  expect(() => init('github')).toThrow(/dsp.yml already exists/);
+  expect(readdirSync(folder)).toEqual(['.github']);
+});
+
+const workspace = {
+  '.git': '',
+  'js/package.json': '{}',
+  'js/pnpm-workspace.yaml': 'packages: [apps/*]',
+  'js/pnpm-lock.yaml': '',
+  'js/apps/api/package.json': '{}',
+  'js/apps/api/dsp.config.ts': '',
+};
+
+test('the workflow of a member of a workspace is in the root, and names its folders', () => {
+  const { init, read } = project(workspace);
+  const file = '.github/workflows/dsp-js-apps-api.yml';
+  expect(init('github', 'js/apps/api')).toEqual([file]);
+  const inMember = { 'working-directory': 'js/apps/api' };
+  const steps = [
+    { uses: 'actions/checkout@v7' },
+    { run: expect.stringContaining('sysctl') },
+    { uses: 'actions/setup-node@v7' },
+    { run: 'npm install --global pnpm@10' },
+    { with: { cache: 'pnpm', 'cache-dependency-path': 'js/pnpm-lock.yaml' } },
+    { run: 'pnpm install --frozen-lockfile', 'working-directory': 'js' },
+    { run: expect.stringMatching(/^pnpm exec dsp test /), ...inMember },
+    { run: expect.stringContaining('summary.md'), if: 'always()', ...inMember },
+    { with: { path: 'js/apps/api/results/*-*/*' } },
+  ];
+  expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
+});
+
+test('so is its job for GitLab', () => {
+  const { init, read } = project(workspace);
+  expect(init('gitlab', 'js/apps/api')).toEqual(['.gitlab-ci.yml']);
+  expect(read('.gitlab-ci.yml')).toMatchObject({
+    'dsp js/apps/api': {
+      script: [
+        'npm install --global pnpm@10',
+        'cd js',
+        'pnpm install --frozen-lockfile',
+        'cd apps/api',
+        expect.stringMatching(/^pnpm exec dsp test /),
+      ],
+      artifacts: { reports: { junit: 'js/apps/api/results/*-*/*/junit.xml' } },
+    },
+  });
+});
+
+test.each(['github', 'gitlab'] as const)('each folder gets one file for %s', (service) => {
+  const folders = ['a/b', 'a-b', 'a: #b', 'é', ''];
+  const configs = Object.fromEntries(folders.map((each) => [join(each, 'dsp.config.ts'), '']));
+  const { init, read } = project({ '.git': '', ...configs });
+  const files = folders.flatMap((folder) => init(service, folder));
+  expect(new Set(files).size).toBe(folders.length);
+  expect(JSON.stringify(read(files[2]!))).toContain('"a: #b/results/');
+  for (const folder of folders) expect(() => init(service, folder)).toThrow('already exists');
+});

@@ -1,0 +1,87 @@
+/** Writes a CI job into the root of the repository; never overwrites a file. */
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { configFileNames } from '../../config/load.ts';
+import { environmentError, messageOf } from '../../core/errors.ts';
+import { installation } from './package-manager.ts';
+import { foldersUp, readProjectFile } from './project-files.ts';
+import type { Row } from './row.ts';
+import { type CiService, jobName, workflowText } from './workflow-text.ts';
+import { alreadyExists } from './write-config.ts';
+
+export interface Workflow {
+  readonly service: CiService;
+  /** The repository's, or the tested folder if that is in none. */
+  readonly root: string;
+  /** The tested folder and the new file, relative to `root`. */
+  readonly folder: string;
+  readonly file: string;
+  /** The new file as it is shown to the user. */
+  readonly path: string;
+}
+
+const gitlabFile = '.gitlab-ci.yml';
+
+/** Throws a usage error if the folder has a job. A GitLab pipeline gets a file to include. */
+export function newWorkflow(given: string, service: CiService): Workflow {
+  const real = existsSync(given) ? realpathSync(given) : resolve(given);
+  const root = foldersUp(real).find((each) => existsSync(join(each, '.git'))) ?? real;
+  const folder = relative(root, real);
+  const file = fileFor(service, root, folder);
+  const path = folder === '' ? join(given, file) : relative('.', join(root, file));
+  if (existsSync(path)) throw alreadyExists(path, 'it has a job for dsp');
+  return { service, root, folder, file, path };
+}
+
+/** The file that has the folder's job, or else a new one. */
+function fileFor(service: CiService, root: string, folder: string): string {
+  const name = jobName(folder);
+  const isFreeOrOwn = (file: string): boolean =>
+    readProjectFile(join(root, file))
+      ?.split(/\r?\n/)
+      .some((line) => line.trimEnd() === `name: ${name}` || line.startsWith(`${name}:`)) ?? true;
+  if (service === 'gitlab' && isFreeOrOwn(gitlabFile)) return gitlabFile;
+  const stem = ['dsp', ...(folder.match(/\w+/g) ?? [])].join('-');
+  const base = `${service === 'github' ? '.github/workflows' : '.gitlab'}/${stem}`;
+  let file = `${base}.yml`;
+  if (folder === '') return file;
+  // The folders `a/b` and `a-b` have the same stem.
+  for (let copy = 2; file.endsWith('/dsp.yml') || !isFreeOrOwn(file); copy++)
+    file = `${base}-${copy}.yml`;
+  return file;
+}
+
+/** Returns the next steps. */
+export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly Row[] {
+  const packages = installation(root, folder);
+  const text = workflowText(service, { folder, packages, test: testArguments(join(root, folder)) });
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (cause) {
+    throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
+  }
+  const isIncluded = service === 'gitlab' && file !== gitlabFile;
+  return [
+    ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
+    ...(packages.isPlugAndPlay ? [linkerRow] : []),
+    ['next', `edit ${path}`, 'build or install your server there'],
+    ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository'],
+  ];
+}
+
+const linkerRow: Row = [
+  'next',
+  'add "nodeLinker: node-modules"',
+  'to .yarnrc.yml: the built-in systems fail under Plug’n’Play',
+];
+
+/** The configuration of a service names its own nemeses, and a flag would replace them. */
+function testArguments(folder: string): string {
+  const config = configFileNames
+    .map((name) => readProjectFile(join(folder, name)) ?? '')
+    .join('\n');
+  const hasOwn = /^\s*actions:/m.test(config) && /^\s*nemesis:/m.test(config);
+  const nemeses = hasOwn ? '' : ' --nemesis partition,kill,pause';
+  return `test${nemeses} --time-limit 60 --out results`;
+}

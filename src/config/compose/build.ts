@@ -1,0 +1,28 @@
+/** Finds and reads the Dockerfile of a service. */
+import { existsSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import { parseDockerfile, type Stage } from './dockerfile.ts';
+import { readText } from './document.ts';
+import { isRemote } from './fields.ts';
+import type { Project } from './project.ts';
+import type { Build, Service } from './service.ts';
+import { at } from './values.ts';
+
+/** A service may name the image that another one builds. */
+export const buildOf = ({ build, image }: Service, { services }: Project): Build | undefined =>
+  build ?? services.find((other) => other.build && other.image === image)?.build;
+
+/** Undefined for a service that is not built here. */
+export function stageOf(service: Service, project: Project): Stage | undefined {
+  const build = buildOf(service, project);
+  if (build === undefined) return undefined;
+  return at(`${project.file}: services.${service.name}`, () => {
+    if (isRemote(build.context))
+      throw usageError('a build context must be a local folder', 'build it, and use `image`');
+    const path = resolve(build.context, build.dockerfile ?? 'Dockerfile');
+    const name = relative(project.folder, path);
+    if (!existsSync(path)) throw usageError(`there is no ${name} to build from`);
+    return at(name, () => parseDockerfile(readText(path), build.args, build.target));
+  });
+}

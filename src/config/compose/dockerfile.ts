@@ -1,0 +1,138 @@
+/**
+ * What a Dockerfile says about running its image. A base image is not at hand, so only the stages
+ * of the file itself contribute.
+ */
+import { posix } from 'node:path';
+import { DspError, usageError } from '../../core/errors.ts';
+import { present } from '../../core/data/present.ts';
+import { stopSignalNamed } from '../../core/faults/stop-signal.ts';
+import { interpolate } from './interpolate.ts';
+import { shellWords } from '../../core/text/shell-words.ts';
+import { own, unique } from './values.ts';
+
+export interface Stage {
+  /** The image that it starts from. */
+  readonly base: string;
+  readonly entrypoint?: readonly string[];
+  readonly command?: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  /** TCP ports. */
+  readonly ports: readonly number[];
+  readonly volumes: readonly string[];
+  readonly workingFolder: string;
+  readonly stopSignal?: string;
+}
+
+/** The stage called `target`, or else the last. `args` are the values of build arguments. */
+export function parseDockerfile(
+  text: string,
+  args: Readonly<Record<string, string>> = {},
+  target?: string,
+): Stage {
+  const stages = new Map<string, Stage>();
+  const declared = new Map<string, string>();
+  let stage = emptyStage('');
+  let name = '';
+  let hasCommand = false;
+  const get = (key: string) => own(stage.environment, key) ?? declared.get(key);
+  const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
+  for (const [instruction, rest] of instructionsIn(text)) {
+    const words = orElse(rest.split(/\s+/), () => shellWords(protectDollars(rest))).map(expand);
+    if (instruction === 'FROM') {
+      const [base = '', , alias = ''] = words.filter((word) => !word.startsWith('--'));
+      stage = stages.get(base.toLowerCase()) ?? emptyStage(base);
+      name = alias.toLowerCase();
+      hasCommand = false;
+    } else if (instruction === 'ARG') {
+      for (const [key = '', fallback] of words.map((word) => word.split(/=(.*)/s))) {
+        const value = own(args, key) ?? fallback;
+        if (value !== undefined) declared.set(key, value);
+      }
+    } else if (instruction === 'CMD') {
+      stage = { ...stage, command: commandOf(rest) };
+      hasCommand = true;
+    } else if (instruction === 'ENTRYPOINT') {
+      // It discards a CMD that was inherited, but not one of the same stage.
+      stage = { ...stage, entrypoint: commandOf(rest), ...(hasCommand ? {} : { command: [] }) };
+    } else stage = apply(stage, instruction, jsonList(rest)?.map(expand) ?? words);
+    stages.set(name, stage);
+  }
+  const chosen = target === undefined ? stage : stages.get(target.toLowerCase());
+  if (chosen === undefined) throw usageError(`there is no stage ${target}`);
+  return chosen;
+}
+
+const emptyStage = (base: string): Stage => ({
+  base,
+  environment: {},
+  ports: [],
+  volumes: [],
+  workingFolder: '/',
+});
+
+const instructionsIn = (text: string): (readonly [string, string])[] =>
+  text
+    .replaceAll(/<<-?["']?([A-Za-z_]\w*)["']?.*\n[^]*?^\s*\1$/gm, '')
+    .replaceAll(/^[ \t]*(#.*)?\n/gm, '')
+    .replaceAll(/\\[ \t]*\n/g, '')
+    .split('\n')
+    .map((line) => /^\s*(\w+)\s+(.*)/.exec(line))
+    .filter((match) => match !== null)
+    .map(([, instruction = '', rest = '']) => [instruction.toUpperCase(), rest.trim()]);
+
+function apply(stage: Stage, instruction: string, words: readonly string[]): Stage {
+  const [first = '', ...others] = words;
+  switch (instruction) {
+    case 'ENV': {
+      const pairs = first.includes('=')
+        ? words.map((word) => word.split(/=(.*)/s))
+        : [[first, others.join(' ')]];
+      const added = Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value]));
+      return { ...stage, environment: { ...stage.environment, ...added } };
+    }
+    case 'EXPOSE': {
+      const ports = words
+        .map((word) => Number(/^(\d+)(\/tcp)?$/i.exec(word)?.[1]))
+        .filter((port) => port > 0 && port < 65_536);
+      return { ...stage, ports: unique([...stage.ports, ...ports]) };
+    }
+    case 'VOLUME':
+      return {
+        ...stage,
+        volumes: [...stage.volumes, ...words.filter((word) => word.startsWith('/'))],
+      };
+    case 'STOPSIGNAL':
+      return { ...stage, ...present({ stopSignal: stopSignalNamed(first) }) };
+    case 'WORKDIR':
+      return { ...stage, workingFolder: posix.resolve(stage.workingFolder, words.join(' ')) };
+    default:
+      return stage;
+  }
+}
+
+const commandOf = (rest: string): readonly string[] => jsonList(rest) ?? ['/bin/sh', '-c', rest];
+
+function jsonList(rest: string): readonly string[] | undefined {
+  try {
+    const list: unknown = JSON.parse(rest);
+    return Array.isArray(list) && list.every((word) => typeof word === 'string') ? list : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A dollar sign after a backslash or between single quotes is literal. */
+const protectDollars = (rest: string): string =>
+  rest.replaceAll(/\\.|"(?:\\.|[^\\"])*"|'[^']*'/g, (part) =>
+    part.replaceAll(part.startsWith("'") ? '$' : String.raw`\$`, () => '$$'),
+  );
+
+/** Docker accepts more than is understood here, such as `${A%.*}`; such a word is kept. */
+function orElse<T>(fallback: T, read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    if (thrown instanceof DspError) return fallback;
+    throw thrown;
+  }
+}

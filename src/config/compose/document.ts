@@ -1,0 +1,74 @@
+/** Reads the YAML of one Compose file: anchors, merge keys, `!reset` and `!override`. */
+import { readFileSync, statSync } from 'node:fs';
+import { isNode, isScalar, Pair, Scalar, visit, type Document } from 'yaml';
+import { decodeText } from '../../core/text/decode-text.ts';
+import { messageOf, usageError } from '../../core/errors.ts';
+import { interpolate, type Variables } from './interpolate.ts';
+import { checkLimit } from './limits.ts';
+import { asMapping, at, isMapping, type Mapping } from './values.ts';
+import { parseYaml } from './yaml.ts';
+
+export type KeyPath = readonly string[];
+
+export interface ComposeDocument {
+  /** Interpolated. Every scalar is a string or null, and no `x-` section is left at the top. */
+  readonly content: Mapping;
+  /** The keys tagged `!reset` or `!override`, whose values from earlier files are discarded. */
+  readonly replaced: readonly KeyPath[];
+}
+
+export function readText(path: string, { isLimited = true } = {}): string {
+  try {
+    const stats = statSync(path);
+    const isEndless = stats.isCharacterDevice() && path !== '/dev/null';
+    if (isLimited) checkLimit('fileBytes', isEndless ? Infinity : stats.size);
+    return decodeText(readFileSync(path));
+  } catch (cause) {
+    const isMissing = (cause as NodeJS.ErrnoException).code === 'ENOENT';
+    throw usageError(isMissing ? 'no such file' : messageOf(cause), undefined, cause);
+  }
+}
+
+export function parseComposeDocument(text: string, variables: Variables): ComposeDocument {
+  const replaced: KeyPath[] = [];
+  const convert = (value: unknown, path: KeyPath, ancestors: readonly unknown[]): unknown => {
+    // An alias inside its own anchor has no end.
+    if (ancestors.includes(value)) throw usageError(`${path[0]} contains itself`);
+    const inner = [...ancestors, value];
+    if (typeof value === 'string') return at(path.join('.'), () => interpolate(value, variables));
+    if (['number', 'bigint', 'boolean'].includes(typeof value)) return String(value);
+    if (Array.isArray(value))
+      return value.map((item, i) => convert(item, [...path, String(i)], inner));
+    if (!isMapping(value)) return null;
+    const entries = Object.entries(value).flatMap(([written, field]) => {
+      const key = isFormatKey(path) ? written.toLowerCase() : written;
+      if (path.length === 0 && key.startsWith('x-')) return [];
+      if (!key.startsWith(marker)) return [[key, convert(field, [...path, key], inner)]];
+      replaced.push([...path, key.slice(marker.length)]);
+      return [];
+    });
+    return Object.fromEntries(entries);
+  };
+  const parsed = parseYaml(text, { intAsBigInt: true, uniqueKeys: true, edit: markReplaced });
+  return { content: asMapping(convert(parsed, [], [])), replaced };
+}
+
+/** Keys that the format defines may have any case; the names that users choose keep theirs. */
+const isFormatKey = (parent: KeyPath): boolean =>
+  parent.length === 0 || (parent.length === 2 && parent[0] === 'services');
+
+/** A tag becomes an extra key beside the tagged one, so that it follows aliases and merge keys. */
+function markReplaced(document: Document): void {
+  visit(document, {
+    Map(_, map) {
+      map.items = map.items.flatMap((pair) => {
+        const tag = isNode(pair.value) ? pair.value.tag : undefined;
+        if (!isScalar(pair.key) || (tag !== '!reset' && tag !== '!override')) return [pair];
+        const mark = new Pair(new Scalar(marker + String(pair.key.value)), null);
+        return tag === '!reset' ? [mark] : [mark, pair];
+      });
+    },
+  });
+}
+
+const marker = '\0';

@@ -1,0 +1,157 @@
+/** Combines Compose files into one model: `extends`, `include`, and later files over earlier. */
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import { parseComposeDocument, readText, type ComposeDocument } from './document.ts';
+import { parseEnvFile } from './env-file.ts';
+import { readFields, type ServiceFields } from './fields.ts';
+import type { Variables } from './interpolate.ts';
+import { checkLimit } from './limits.ts';
+import { merge, pathsBelow, without } from './merge.ts';
+import { hostPath } from './mounts.ts';
+import {
+  asList,
+  asMapping,
+  asString,
+  at,
+  isMapping,
+  mapValues,
+  optional,
+  own,
+  type Mapping,
+} from './values.ts';
+
+export interface Model {
+  readonly services: Readonly<Record<string, ServiceFields>>;
+  /** The other top-level sections. The `file` of a secret or config is absolute. */
+  readonly sections: Mapping;
+}
+
+export interface Scope {
+  /** What relative paths start from. */
+  readonly folder: string;
+  readonly variables: Variables;
+  /** What file names in messages are relative to. */
+  readonly root: string;
+  /** The includes and extended services that led here, to detect a cycle. */
+  readonly trail: readonly string[];
+  readonly countIncludes?: (count: number) => void;
+}
+
+export const loadModel = (paths: readonly string[], scope: Scope): Model =>
+  paths.reduce<Model>((model, path) => applyFile(model, path, scope), {
+    services: {},
+    sections: {},
+  });
+
+/** Adds the variables of the folder's `.env`, or of `files`. Those that are set already win. */
+export function withEnvFiles(scope: Scope, files?: readonly string[]): Scope {
+  const paths = files ?? [join(scope.folder, '.env')].filter((path) => existsSync(path));
+  const loaded = new Map<string, string>();
+  const { variables: outer, root } = scope;
+  const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? loaded.get(name) };
+  for (const path of paths) {
+    const parsed = at(relative(root, path), () => parseEnvFile(readText(path), variables));
+    for (const [name, value] of parsed) loaded.set(name, value);
+  }
+  return { ...scope, variables };
+}
+
+interface ComposeFile extends ComposeDocument {
+  readonly path: string;
+  readonly name: string;
+  readonly services: Mapping;
+}
+
+function applyFile(earlier: Model, path: string, scope: Scope): Model {
+  const file = readFile(path, scope);
+  const { services: _, include, ...sections } = file.content;
+  const base = at(`${file.name}: include`, () =>
+    (optional(include, asList) ?? []).map((entry) => loadIncluded(entry, path, scope)),
+  ).reduce(mergeModels, earlier);
+  const kept = {
+    services: without(base.services, pathsBelow(file.replaced, 'services')),
+    sections: without(base.sections, file.replaced),
+  };
+  return mergeModels(kept, {
+    services: mapValues(file.services, (_service, name) => loadService(file, name, scope)),
+    sections: mapValues(sections, (section, key) =>
+      key === 'secrets' || key === 'configs'
+        ? at(`${file.name}: ${key}`, () => withAbsoluteFiles(section, scope.folder))
+        : section,
+    ),
+  });
+}
+
+/** Many services may extend those of one file. */
+const parsedFiles = new WeakMap<Variables, Map<string, ComposeFile>>();
+
+function readFile(path: string, scope: Scope): ComposeFile {
+  const files = parsedFiles.get(scope.variables) ?? new Map<string, ComposeFile>();
+  if (!files.has(path)) parsedFiles.set(scope.variables, files.set(path, parseFile(path, scope)));
+  return files.get(path)!;
+}
+
+function parseFile(path: string, { root, variables }: Scope): ComposeFile {
+  const name = relative(root, path);
+  const document = at(name, () => parseComposeDocument(readText(path), variables));
+  const services = at(`${name}: services`, () => asMapping(document.content['services']));
+  return { ...document, path, name, services };
+}
+
+const mergeModels = (base: Model, override: Model): Model => ({
+  services: {
+    ...base.services,
+    ...mapValues(override.services, (service, name) => merge(own(base.services, name), service)),
+  },
+  sections: merge(base.sections, override.sections),
+});
+
+function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
+  const include = isMapping(entry) ? entry : { path: entry };
+  const pathsOf = (value: unknown): string[] =>
+    [value].flat().map((path) => hostPath(asString(path), scope.folder));
+  const paths = pathsOf(include['path']);
+  const folder = optional(include['project_directory'], pathsOf)?.[0] ?? dirname(paths[0] ?? from);
+  const trail = [...scope.trail, from];
+  if (paths.some((path) => trail.includes(path))) throw usageError('the file includes itself');
+  scope.countIncludes?.(1);
+  checkLimit('depth', trail.length);
+  const envFiles = optional(include['env_file'], pathsOf);
+  return loadModel(paths, withEnvFiles({ ...scope, folder, trail }, envFiles));
+}
+
+function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFields {
+  const location = `${file.name}: services.${name}`;
+  const { extends: parent, ...written } = at(location, () => asMapping(file.services[name]));
+  const fields = readFields(written, scope.folder, location);
+  if (parent === undefined || parent === null) return fields;
+  const base = at(`${location}.extends`, () => {
+    const id = `${file.path}#${name}`;
+    if (scope.trail.includes(id)) throw usageError('the service extends itself');
+    checkLimit('depth', scope.trail.length);
+    return loadParent(parent, file, { ...scope, trail: [...scope.trail, id] });
+  });
+  return merge(without(base, pathsBelow(file.replaced, 'services', name)), fields);
+}
+
+function loadParent(parent: unknown, from: ComposeFile, scope: Scope): ServiceFields {
+  const reference = isMapping(parent) ? parent : { service: parent };
+  const name = asString(reference['service']);
+  const path = optional(reference['file'], (value) => hostPath(asString(value), scope.folder));
+  const file = path === undefined ? from : readFile(path, scope);
+  if (!Object.hasOwn(file.services, name))
+    throw usageError(
+      `${file.name} has no service ${name}`,
+      nearestHint(name, Object.keys(file.services)),
+    );
+  return loadService(file, name, path === undefined ? scope : { ...scope, folder: dirname(path) });
+}
+
+const withAbsoluteFiles = (section: unknown, folder: string): Mapping =>
+  mapValues(asMapping(section), (value) => {
+    const entry = asMapping(value);
+    const file = optional(entry['file'], asString);
+    return file === undefined ? entry : { ...entry, file: hostPath(file, folder) };
+  });

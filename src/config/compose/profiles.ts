@@ -1,0 +1,64 @@
+/** Selects the services that run, and checks that their dependencies can be satisfied. */
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import type { Model } from './model.ts';
+import { dependenciesOf } from './service.ts';
+import { own, unique } from './values.ts';
+
+interface Selection {
+  readonly profiles?: readonly string[];
+  readonly exclude?: readonly string[];
+}
+
+export function enabledServices(
+  model: Model,
+  selection: Selection,
+  defaultProfiles: readonly string[],
+): Model {
+  const { profiles: active = defaultProfiles, exclude = [] } = selection;
+  const all = Object.entries(model.services);
+  const known = unique(all.flatMap(([, { profiles = [] }]) => profiles));
+  for (const profile of selection.profiles ?? [])
+    if (profile !== '*' && !known.includes(profile))
+      throw usageError(`no service has the profile ${profile}`, nearestHint(profile, known));
+  const enabled = all.filter(
+    ([name, { profiles = [] }]) =>
+      !exclude.includes(name) &&
+      (profiles.length === 0 || active.some((each) => each === '*' || profiles.includes(each))),
+  );
+  if (enabled.length === 0)
+    throw all.length === 0
+      ? usageError('there are no services')
+      : usageError('no service is enabled', 'check `profiles` and `exclude`');
+  const services = Object.fromEntries(enabled);
+  for (const [name, service] of enabled)
+    for (const other of dependenciesOf(service)) {
+      const isOptional = own(service.depends_on ?? {}, other)?.required === false;
+      if (!Object.hasOwn(services, other) && !exclude.includes(other) && !isOptional)
+        throw missingDependency(name, other, model);
+    }
+  checkNoCycle(services);
+  return { ...model, services };
+}
+
+function missingDependency(name: string, other: string, { services }: Model): Error {
+  const profile = own(services, other)?.profiles?.[0];
+  const start = `services.${name} depends on ${other}`;
+  return profile === undefined
+    ? usageError(`${start}, which is not defined`, nearestHint(other, Object.keys(services)))
+    : usageError(`${start}, whose profile ${profile} is not enabled`, 'add it to `profiles`');
+}
+
+function checkNoCycle(services: Model['services']): void {
+  const done = new Set<string>();
+  const visit = (name: string, trail: readonly string[]): void => {
+    if (trail.includes(name)) {
+      const cycle = [...trail.slice(trail.indexOf(name)), name];
+      throw usageError(`depends_on has a cycle: ${cycle.join(' → ')}`);
+    }
+    if (done.has(name)) return;
+    for (const other of dependenciesOf(own(services, name) ?? {})) visit(other, [...trail, name]);
+    done.add(name);
+  };
+  for (const name of Object.keys(services)) visit(name, []);
+}

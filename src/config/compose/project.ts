@@ -1,0 +1,128 @@
+/**
+ * Reads a Compose project by the Compose specification (https://compose-spec.io), without Docker.
+ * It only reads: what becomes of a service is decided in `src/config/definitions/compose`.
+ */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import { fields } from '../../core/data/fields.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import { checkLimit, counterFor } from './limits.ts';
+import { loadModel, withEnvFiles, type Model, type Scope } from './model.ts';
+import { enabledServices } from './profiles.ts';
+import { resolveService, type Service } from './service.ts';
+import { at } from './values.ts';
+
+/** One file, which brings its override file along as in Compose; exactly these files; or more. */
+export type ComposeSource = string | readonly string[] | ComposeOptions;
+
+export interface ComposeOptions {
+  readonly files: string | readonly string[];
+  /** The profiles to enable [those of `COMPOSE_PROFILES`]. */
+  readonly profiles?: readonly string[];
+  /** Services to leave out, such as an admin console [none]. */
+  readonly exclude?: readonly string[];
+}
+
+export interface Project {
+  /** The first file, for messages. */
+  readonly file: string;
+  /** The absolute path of its folder. */
+  readonly folder: string;
+  readonly services: readonly Service[];
+  /** Keys outside `services` that dsp does not read. */
+  readonly ignored: readonly string[];
+  /** Variables that are used without a value or a default. */
+  readonly unset: readonly string[];
+}
+
+/** In the order in which Compose looks for them. */
+export const composeFileNames = [
+  'compose.yaml',
+  'compose.yml',
+  'docker-compose.yml',
+  'docker-compose.yaml',
+];
+
+/** `root` is what the file names are relative to. Throws a usage error for invalid input. */
+export function readProject(
+  source: ComposeSource,
+  root: string,
+  environment: NodeJS.ProcessEnv = process.env,
+): Project {
+  const options = typeof source === 'object' && 'files' in source ? source : { files: source };
+  const paths = pathsOf(options.files, root);
+  const file = relative(root, paths[0]!);
+  const unset = new Set<string>();
+  const { model, scope } = load(paths, root, environment, unset);
+  const names = Object.keys(model.services);
+  for (const name of options.exclude ?? [])
+    if (!names.includes(name))
+      throw usageError(`${file} has no service ${name} to exclude`, nearestHint(name, names));
+  const fromVariable = scope.variables.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
+  const enabled = at(file, () => enabledServices(model, options, fromVariable));
+  at(file, () => checkLimit('services', Object.keys(enabled.services).length));
+  const services = Object.keys(enabled.services).map((name) =>
+    at(`${file}: services.${name}`, () => resolveService(name, enabled, scope)),
+  );
+  return { file, folder: scope.folder, services, ignored: ignoredIn(model), unset: [...unset] };
+}
+
+function pathsOf(files: ComposeOptions['files'], root: string): string[] {
+  if (typeof files !== 'string') {
+    if (files.length === 0) throw usageError('the list of Compose files is empty');
+    return files.map((file) => resolve(root, file));
+  }
+  const path = resolve(root, files);
+  if (!composeFileNames.includes(basename(path))) return [path];
+  const override = ['compose', 'docker-compose']
+    .flatMap((stem) => [`${stem}.override.yml`, `${stem}.override.yaml`])
+    .map((name) => join(dirname(path), name))
+    .find((candidate) => existsSync(candidate));
+  return override === undefined ? [path] : [path, override];
+}
+
+function load(
+  paths: readonly string[],
+  root: string,
+  environment: NodeJS.ProcessEnv,
+  unset: Set<string>,
+): { readonly model: Model; readonly scope: Scope } {
+  const folder = dirname(paths[0]!);
+  const shell = new Map(Object.entries(environment));
+  const onUnset = (name: string): void => void unset.add(name);
+  const variables = {
+    get: (name: string) => shell.get(name),
+    onUnset,
+    countCharacters: counterFor('characters'),
+  };
+  const outer = withEnvFiles({ folder, root, trail: [], variables });
+  const named = (project: string): Scope => ({
+    ...outer,
+    countIncludes: counterFor('includes'),
+    variables: {
+      ...variables,
+      get: (name) =>
+        outer.variables.get(name) ?? (name === 'COMPOSE_PROJECT_NAME' ? project : undefined),
+    },
+  });
+  const scope = named(
+    basename(folder)
+      .toLowerCase()
+      .replaceAll(/[^\w-]/g, ''),
+  );
+  const model = loadModel(paths, scope);
+  // The project's name is a variable in the files that define it, which takes a second pass.
+  const { name } = model.sections;
+  if (typeof name !== 'string') return { model, scope };
+  return { model: loadModel(paths, named(name)), scope: named(name) };
+}
+
+const ignoredIn = ({ sections }: Model): string[] =>
+  Object.entries(sections).flatMap(([key, section]) => {
+    if (['name', 'version', 'secrets', 'configs'].includes(key)) return [];
+    if (key !== 'volumes') return [key];
+    return Object.entries(fields(section)).flatMap(([name, volume]) =>
+      Object.keys(fields(volume)).map((setting) => `volumes.${name}.${setting}`),
+    );
+  });

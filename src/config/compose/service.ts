@@ -1,0 +1,178 @@
+/** A service as dsp uses it: all files merged, variables resolved, and the other keys listed. */
+import { existsSync } from 'node:fs';
+import { relative } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import { fields } from '../../core/data/fields.ts';
+import { readText } from './document.ts';
+import { parseEnvFile } from './env-file.ts';
+import { isKnownKey, type Assignments, type ServiceFields } from './fields.ts';
+import type { Variables } from './interpolate.ts';
+import type { Model, Scope } from './model.ts';
+import type { Mount } from './mounts.ts';
+import { shutdownOf } from './shutdown.ts';
+import { at, own, unique } from './values.ts';
+
+export interface Service {
+  readonly name: string;
+  readonly image: string | undefined;
+  readonly build: Build | undefined;
+  readonly command: readonly string[] | undefined;
+  readonly entrypoint: readonly string[] | undefined;
+  readonly environment: Readonly<Record<string, string>>;
+  /** The absolute paths of its `env_file`s. */
+  readonly envFiles: readonly string[];
+  readonly dependsOn: readonly string[];
+  /** Another service waits until it has completed. */
+  readonly isJob: boolean;
+  readonly healthCheck: readonly string[] | undefined;
+  readonly replicas: number;
+  /** TCP ports in the container: those of `ports` first, then those of `expose`. */
+  readonly ports: readonly number[];
+  /** Its volumes, and its secrets and configs that are files. */
+  readonly mounts: readonly Mount[];
+  /** Host names besides its name. */
+  readonly aliases: readonly string[];
+  readonly user: string | undefined;
+  readonly workingFolder: string | undefined;
+  readonly stopSignal: string | undefined;
+  readonly stopGraceSeconds: number | undefined;
+  /** The keys that dsp does not read, such as `restart` or `deploy.resources`. */
+  readonly ignored: readonly string[];
+}
+
+export interface Build {
+  /** An absolute path, or a URL. */
+  readonly context: string;
+  readonly dockerfile: string | undefined;
+  readonly args: Readonly<Record<string, string>>;
+  readonly target: string | undefined;
+}
+
+/** `model` has the enabled services only. */
+export function resolveService(name: string, model: Model, scope: Scope): Service {
+  const service = model.services[name]!;
+  const { build, image } = service;
+  if (build === undefined && (image ?? '') === '') throw usageError('needs an image or a build');
+  const ports = [...(service.ports ?? []), ...(service.expose ?? [])];
+  const grants = grantsOf(service, model);
+  const { ignored: unusable, ...shutdown } = shutdownOf(service);
+  return {
+    name,
+    image,
+    build: build && {
+      context: build.context ?? scope.folder,
+      dockerfile: build.dockerfile,
+      args: assigned(build.args ?? {}, scope.variables),
+      target: build.target,
+    },
+    command: service.command,
+    entrypoint: service.entrypoint,
+    environment: environmentOf(service, scope),
+    envFiles: (service.env_file ?? []).map(({ path }) => path),
+    dependsOn: dependenciesOf(service).filter((other) => Object.hasOwn(model.services, other)),
+    isJob: Object.values(model.services).some(
+      (other) => own(other.depends_on ?? {}, name)?.condition === 'service_completed_successfully',
+    ),
+    healthCheck: healthCheckOf(service),
+    replicas: service.scale ?? service.deploy?.replicas ?? 1,
+    ports: unique(ports.filter(({ protocol }) => protocol === 'tcp').map(({ target }) => target)),
+    mounts: [...Object.values(service.volumes ?? {}), ...grants.mounts],
+    aliases: aliasesOf(name, model),
+    user: service.user,
+    workingFolder: service.working_dir,
+    ...shutdown,
+    ignored: unique([
+      ...ignoredKeys(service),
+      ...unusable,
+      ...ports.filter(({ protocol }) => protocol !== 'tcp').map((p) => `${p.protocol} ports`),
+      ...grants.ignored,
+    ]),
+  };
+}
+
+/** A link implies a dependency. */
+export const dependenciesOf = ({ depends_on = {}, links = [] }: ServiceFields): string[] =>
+  unique([...Object.keys(depends_on), ...links.map((link) => link.split(':')[0]!)]);
+
+/** The commands and variables of these services in one string, to search for addresses. */
+export const settingsOf = (services: readonly Service[]): string =>
+  services
+    .flatMap(({ environment, command = [], entrypoint = [] }) => [
+      ...Object.values(environment),
+      ...command,
+      ...entrypoint,
+    ])
+    .join(' ');
+
+function environmentOf(service: ServiceFields, { variables, root }: Scope): Service['environment'] {
+  const inline = assigned(service.environment ?? {}, variables);
+  const loaded = new Map<string, string>();
+  const visible: Variables = {
+    ...variables,
+    get: (name) => variables.get(name) ?? own(inline, name) ?? loaded.get(name),
+  };
+  for (const { path, required, raw } of service.env_file ?? []) {
+    if (!required && !existsSync(path)) continue;
+    const location = `env_file ${relative(root, path)}`;
+    for (const [name, value] of at(location, () => parseEnvFile(readText(path), visible, raw)))
+      loaded.set(name, value);
+  }
+  for (const name of Object.keys(service.environment ?? {})) loaded.delete(name);
+  return { ...Object.fromEntries(loaded), ...inline };
+}
+
+const assigned = (assignments: Assignments, variables: Variables): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(assignments).flatMap(([name, written]) => {
+      const value = written ?? variables.get(name);
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );
+
+function healthCheckOf({ healthcheck }: ServiceFields): readonly string[] | undefined {
+  const [kind, ...words] = healthcheck?.test ?? [];
+  if (healthcheck?.disable === true || kind === 'NONE' || words.length === 0) return undefined;
+  return kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')];
+}
+
+function grantsOf(service: ServiceFields, { sections }: Model) {
+  const mounts: Mount[] = [];
+  const ignored: string[] = [];
+  for (const kind of ['secrets', 'configs'] as const)
+    for (const [target, name] of Object.entries(service[kind] ?? {})) {
+      const source = fields(fields(sections[kind])[name])['file'];
+      if (typeof source === 'string') mounts.push({ type: 'bind', source, target, readOnly: true });
+      else ignored.push(`${kind}.${name}`);
+    }
+  return { mounts, ignored };
+}
+
+function aliasesOf(name: string, { services }: Model): string[] {
+  const { networks = {}, hostname, container_name } = services[name]!;
+  const linked = Object.values(services)
+    .flatMap(({ links = [] }) => links.map((link) => link.split(':')))
+    .flatMap(([target, alias]) => (target === name ? [alias] : []));
+  const declared = Object.values(networks).flatMap(({ aliases = [] }) => aliases);
+  return unique([...declared, hostname, container_name, ...linked])
+    .filter((alias) => alias !== undefined)
+    .filter((alias) => alias !== '' && !Object.hasOwn(services, alias));
+}
+
+function ignoredKeys(service: ServiceFields): string[] {
+  const unread = (prefix: string, value: object | undefined, read: readonly string[]): string[] =>
+    Object.keys(value ?? {})
+      .filter((key) => !read.includes(key) && !key.startsWith('x-'))
+      .map((key) => prefix + key);
+  return [
+    ...unread('', service, Object.keys(service).filter(isKnownKey)),
+    ...unread('build.', service.build, ['context', 'dockerfile', 'args', 'target']),
+    ...unread('deploy.', service.deploy, ['replicas']),
+    ...unread('healthcheck.', service.healthcheck, ['test', 'disable']),
+    ...Object.entries(service.depends_on ?? {}).flatMap(([name, dependency]) =>
+      unread(`depends_on.${name}.`, dependency, ['condition', 'required']),
+    ),
+    ...Object.entries(service.networks ?? {}).flatMap(([name, network]) =>
+      unread(`networks.${name}.`, network, ['aliases']),
+    ),
+  ];
+}

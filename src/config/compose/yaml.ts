@@ -1,0 +1,96 @@
+/**
+ * Parses YAML within limits. The library's `maxAliasCount` is not enough: it gives an empty list no
+ * weight, so aliases of aliases of `[]` expand without bound.
+ */
+import {
+  isAlias,
+  isCollection,
+  isNode,
+  isPair,
+  isScalar,
+  parseDocument,
+  visit,
+  type Document,
+} from 'yaml';
+import { messageOf, usageError } from '../../core/errors.ts';
+import { checkLimit, counterFor, exceeded } from './limits.ts';
+
+interface YamlOptions {
+  readonly intAsBigInt?: boolean;
+  readonly uniqueKeys?: boolean;
+  /** May change the document before it becomes a value. */
+  readonly edit?: (document: Document) => void;
+}
+
+/** Throws a usage error. With an alias inside its own anchor, the value contains itself. */
+export function parseYaml(
+  text: string,
+  { intAsBigInt = false, uniqueKeys = false, edit }: YamlOptions = {},
+): unknown {
+  const options = { merge: true, intAsBigInt, uniqueKeys: false, logLevel: 'error' } as const;
+  try {
+    let source = text;
+    let document = parseDocument(source, options);
+    // YAML forbids tabs as indentation, but their meaning is clear.
+    if (document.errors.length > 0 && /^\t/m.test(text)) {
+      source = text.replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
+      document = parseDocument(source, options);
+    }
+    if (document.errors.length > 0) throw document.errors[0]!;
+    if (uniqueKeys) refuseDuplicateKeys(document, source);
+    edit?.(document);
+    checkExpansion(document);
+    return document.toJS({ maxAliasCount: -1 });
+  } catch (cause) {
+    if (messageOf(cause).startsWith('Maximum call stack')) throw exceeded('depth');
+    throw usageError(messageOf(cause).replace(/:?\n[^]*/, ''), undefined, cause);
+  }
+}
+
+/** The library's check compares every key with every other. */
+function refuseDuplicateKeys(document: Document, source: string): void {
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>();
+      for (const key of items.map((pair) => pair.key).filter(isScalar)) {
+        if (seen.has(key.value)) {
+          const line = source.slice(0, key.range?.[0]).split('\n').length;
+          throw usageError(`Map keys must be unique at line ${line}`);
+        }
+        seen.add(key.value);
+      }
+    },
+  });
+}
+
+/** Walks the document as if its aliases were written out, and stops at the first limit. */
+function checkExpansion(document: Document): void {
+  const anchors = new Map<string, unknown>();
+  const targets = new Map<unknown, unknown>();
+  const open = new Set<unknown>();
+  const countAliases = counterFor('aliases');
+  const countValues = counterFor('aliasedValues');
+  const countCharacters = counterFor('characters');
+  const walk = (node: unknown, isAliased: boolean): void => {
+    if (isPair(node)) for (const part of [node.key, node.value]) walk(part, isAliased);
+    if (!isNode(node) || open.has(node)) return;
+    if (isAlias(node)) {
+      countAliases(1);
+      if (!targets.has(node)) targets.set(node, anchors.get(node.source));
+      walk(targets.get(node), true);
+      return;
+    }
+    if (isAliased) {
+      countValues(1);
+      if (isScalar(node)) countCharacters(node.source?.length ?? 0);
+    } else if (node.anchor !== undefined) {
+      countAliases(1);
+      anchors.set(node.anchor, node);
+    }
+    if (!isCollection(node)) return;
+    checkLimit('depth', open.add(node).size);
+    for (const item of node.items) walk(item, isAliased);
+    open.delete(node);
+  };
+  walk(document.contents, false);
+}

@@ -1,0 +1,66 @@
+/** Tells apart what a user's function may throw: a failed assertion, a bug, or an outage. */
+import { stripVTControlCharacters } from 'node:util';
+import type { FailedAssertion } from '../../../core/model/action-marks.ts';
+import { fields } from '../../../core/data/fields.ts';
+import { isOfDsp, originOf } from '../../../core/host/origin.ts';
+import { present } from '../../../core/data/present.ts';
+import { redactor } from '../../../core/redaction/current.ts';
+import { shown } from '../../../core/text/shown.ts';
+import { shortened } from '../../../core/text/visible-text.ts';
+
+/** Knows `node:assert`, Chai and Vitest by the error's name, and Jest by its `matcherResult`. */
+export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined {
+  const error = fields(thrown);
+  if (error['name'] !== 'AssertionError' && error['matcherResult'] === undefined) return undefined;
+  const { actual, expected } = { ...error, ...fields(error['matcherResult']) };
+  const isComparison =
+    error['generatedMessage'] === true &&
+    /^(deep)?(strict)?equal$/i.test(String(error['operator']));
+  const message = isComparison
+    ? `expected ${shown(expected)}, got ${shown(actual)}`
+    : oneLine(String(error['message']));
+  const own = error['generatedMessage'] === true ? [] : numbersIn(message);
+  const rejected: readonly unknown[] = Array.isArray(actual) ? actual : [actual];
+  const rows = [own, ...rejected.slice(0, rowsMax).map((row) => atomsIn(row, 3))]
+    .filter((row) => row.length > 0)
+    .map((row) => row.slice(0, atomsMax));
+  return { message, ...present({ origin: originOf(thrown) }), rows };
+}
+
+/**
+ * `TypeError: … (dsp.config.ts:12)` for an error that the language raised in the user's own code.
+ * `fetch` and some drivers use the same types for network errors, but give a cause or throw from
+ * their own package.
+ */
+export function bugOf(thrown: unknown): string | undefined {
+  if (!(thrown instanceof Error) || thrown.cause !== undefined) return undefined;
+  if (!/^(Type|Reference|Range|Syntax)Error$/.test(thrown.name)) return undefined;
+  const origin = originOf(thrown);
+  const isOfPackage = origin !== undefined && !/:\d+$/.test(origin) && !isOfDsp(thrown);
+  if (isOfPackage) return undefined;
+  return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
+}
+
+const rowsMax = 10;
+const atomsMax = 20;
+
+const oneLine = (text: string): string =>
+  shortened(stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim(), 300);
+
+const numbersIn = (text: string): number[] => (text.match(/\b\d+\b/g) ?? []).map(Number);
+
+/** Drivers return some integers as strings. Counts and sums are neither keys nor ids. */
+function atomsIn(value: unknown, depth: number): (number | string)[] {
+  if (typeof value === 'number' || typeof value === 'bigint') return [Number(value)];
+  if (typeof value === 'string')
+    return value.length > 100 ? [] : [value, ...numbersIn(value).slice(0, 3)];
+  if (typeof value !== 'object' || value === null || depth === 0) return [];
+  return Object.entries(value)
+    .slice(0, atomsMax)
+    .filter(([name]) => !/^(n|count|total|sum|balance)$/i.test(name))
+    .flatMap(([name, inner]) =>
+      atomsIn(inner, depth - 1).map(
+        (atom) => redactor().data(atom, redactor().names.secrecyOf(name)) as typeof atom,
+      ),
+    );
+}

@@ -1,0 +1,58 @@
+/** Converts a checked workload of actions into a workload of the harness. */
+import { isRead } from '../../../../checkers/availability/kinds.ts';
+import { realSurroundings, type Surroundings } from '../../../core/seams/surroundings.ts';
+import type { Workload } from '../../../core/seams/workload.ts';
+import { nothing } from '../../../core/generator/step.ts';
+import { checksOf, namedAs } from '../workload.ts';
+import { actionsClient } from './client.ts';
+import type { ActionsDefinition } from './define-actions.ts';
+import { inspectionsOf } from './inspections.ts';
+import { actionLoad, actionTrial } from './load.ts';
+
+/** The parameters are those of `workloadFrom`. */
+export function actionsWorkloadFrom(
+  place: string,
+  name: string,
+  system: string | undefined,
+  definition: ActionsDefinition,
+  surroundings: Surroundings = realSurroundings,
+): Workload {
+  const { once = {}, invariants = {}, idempotent = [], checks = [] } = definition;
+  const added = checksOf(name, checks);
+  const inspected = [
+    ...(Object.keys(once).length > 0 ? [{ checker: 'once' }] : []),
+    ...(Object.keys(invariants).length > 0 ? [{ checker: 'service-invariants' }] : []),
+  ];
+  const checksNothing = inspected.length === 0 && !checksInActions(definition);
+  return {
+    ...namedAs(place, name, system, definition),
+    generator: ({ random }) => actionLoad(definition, random),
+    // Only plans of rules 1 use it, which are older than actions.
+    recovery: () => nothing,
+    trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
+    refusalsMayLast: true,
+    namesItsKeys: true,
+    ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
+    finalReads: () => nothing,
+    client: (_, session, context) => actionsClient(definition, session, context!, surroundings),
+    inspections: () => inspectionsOf(definition, surroundings),
+    idempotent,
+    checks: () => [
+      ...inspected,
+      { checker: 'actions', ...(checksNothing && { options: { checksNothing } }) },
+      ...added.checks(),
+    ],
+    ignoresResults: checks.length === 0,
+    ownCheckers: added.ownCheckers,
+  };
+}
+
+/**
+ * An assertion that passes leaves no trace, so the source is all there is to go by. Where a helper
+ * hides the assertions, `checks: []` says that nothing else is wanted.
+ */
+const checksInActions = ({ actions, checks }: ActionsDefinition): boolean =>
+  checks !== undefined ||
+  Object.values(actions).some((action) =>
+    /(assert|expect)[\w.$]*\)?\(/i.test(String(action).replaceAll(/\/\*[^]*?\*\/|\s\/\/.*/g, '')),
+  );

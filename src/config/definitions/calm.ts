@@ -1,0 +1,51 @@
+/** `calm` in the definition of a system: what it promises while nothing disturbs it. */
+import { z } from 'zod';
+import type { CalmBounds } from '../../core/model/calm.ts';
+import type { NodeAddresses, System } from '../../core/seams/system.ts';
+import { func, is } from './check-definition.ts';
+
+export interface CalmDefinition extends CalmBounds {
+  /** What must not only grow, such as the rows of an outbox, by name. */
+  readonly held?: Readonly<Record<string, HeldDefinition>>;
+}
+
+export interface HeldDefinition {
+  /** The limit once the system gets no more requests. */
+  readonly max: number;
+  /** A number, or digits as PostgreSQL's drivers return for `count(*)`. */
+  count(context: {
+    readonly nodes: NodeAddresses;
+    readonly signal: AbortSignal;
+  }): number | bigint | string | Promise<number | bigint | string>;
+}
+
+const isAmount = (value: unknown): value is number => Number.isFinite(value) && Number(value) >= 0;
+const amount = is('a number from 0 on', isAmount);
+
+export const calmSchema = z
+  .strictObject(
+    {
+      responseMsMax: amount.optional(),
+      failureShareMax: is('a number from 0 to 1', (v) => isAmount(v) && v <= 1).optional(),
+      idleMessagesPerSecondMax: amount.optional(),
+      agreeWithinSeconds: is('a number from 0 to 600', (v) => isAmount(v) && v <= 600).optional(),
+      held: z
+        .record(
+          z.string(),
+          z.strictObject(
+            { max: amount, count: func('a function that returns a number') },
+            { error: 'an object: { max, count }' },
+          ),
+          { error: "an object: { 'outbox rows': { max, count } }" },
+        )
+        .optional(),
+    },
+    { error: 'an object of bounds: { responseMsMax: 500 }' },
+  )
+  .optional();
+
+export function calmFrom(definition: CalmDefinition | undefined): Pick<System, 'calm' | 'held'> {
+  if (definition === undefined) return {};
+  const { held, ...bounds } = definition;
+  return { calm: () => bounds, ...(held && { held }) };
+}

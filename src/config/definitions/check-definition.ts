@@ -1,0 +1,74 @@
+/**
+ * Checks a definition in a `dsp.config.ts` against its schema. The error names the wrong field in
+ * one sentence. A schema's message completes "… must be"; the schema library's own messages are
+ * never shown to the user.
+ */
+import { z } from 'zod';
+import { usageError, type DspError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import { shown } from '../../core/text/shown.ts';
+
+/** A value that passes the test; `expected` completes "… must be". */
+export const is = <T>(expected: string, test: (value: unknown) => boolean): z.ZodType<T> =>
+  z.custom<T>(test, expected);
+
+/** A non-empty string. */
+export const isText = (value: unknown): value is string =>
+  typeof value === 'string' && value !== '';
+export const isFunction = (value: unknown): boolean => typeof value === 'function';
+
+export const isTexts = (value: unknown): value is Readonly<Record<string, string>> =>
+  typeof value === 'object' &&
+  value !== null &&
+  !Array.isArray(value) &&
+  Object.values(value).every((text) => typeof text === 'string');
+
+/** Program and arguments. */
+export const isCommand = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && isText(value[0]) && value.every((word) => typeof word === 'string');
+
+export const timeoutSeconds = is(
+  'a number of seconds above 0, up to 3600',
+  (value) => typeof value === 'number' && value > 0 && value <= 3600,
+).optional();
+
+export const text = (expected: string) => is<string>(expected, isText).optional();
+export const func = (expected: string) => is(expected, isFunction);
+
+/** Throws a usage error that names the field. `place` is `dsp.config.ts: systems.my-kv`. */
+export function checkDefinition(
+  schema: z.ZodObject,
+  place: string,
+  kind: 'system' | 'role' | 'workload' | 'workload with actions' | 'nemesis',
+  value: unknown,
+): void {
+  const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0];
+  if (issue !== undefined) throw explained(schema, place, kind, issue);
+}
+
+function explained(
+  schema: z.ZodObject,
+  place: string,
+  kind: string,
+  issue: z.core.$ZodIssue,
+): DspError {
+  const field = [place, ...issue.path].join('.');
+  if (issue.code !== 'unrecognized_keys')
+    return usageError(`${field} must be ${issue.message}`, `it is ${shown(issue.input)}`);
+  const typed = issue.keys[0] ?? '';
+  return usageError(
+    `${field}.${typed} is not a field of a ${kind}`,
+    nearestHint(typed, fieldsAt(schema, issue.path)),
+  );
+}
+
+/** The valid fields, for an error about an unknown one. */
+function fieldsAt(schema: z.ZodType, path: readonly PropertyKey[]): readonly string[] {
+  const whole = schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
+  const inner = whole instanceof z.ZodPipe ? (whole.out as z.ZodType) : whole;
+  if (!(inner instanceof z.ZodObject)) return [];
+  const [first, ...rest] = path;
+  return first === undefined
+    ? Object.keys(inner.shape)
+    : fieldsAt(inner.shape[String(first)] as z.ZodType, rest);
+}

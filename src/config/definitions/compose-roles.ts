@@ -1,0 +1,113 @@
+/**
+ * Turns the services of a Compose project into roles. Only the keys that `src/config/compose` reads
+ * can have an effect, so `privileged`, `network_mode` and the like never reach a container.
+ */
+import { join } from 'node:path';
+import { stageOf } from '../compose/build.ts';
+import { groupServices, type Group } from '../compose/groups.ts';
+import { listeningOf } from '../compose/listening.ts';
+import { readProject, type ComposeSource, type Project } from '../compose/project.ts';
+import { at, own, unique } from '../compose/values.ts';
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
+import { clusterRole, overridden } from './compose/combine.ts';
+import { serviceRole } from './compose/service-role.ts';
+import type { RoleDefinition } from './define-role.ts';
+
+export interface ComposeRoles {
+  readonly roles: Readonly<Record<string, RoleDefinition>>;
+  /** By role; the configuration may add other roles. */
+  readonly services: ReadonlyMap<string, ComposeService>;
+  /** Lines for the user that name every key without effect in a runtime. */
+  readonly notes: (runtime: RuntimeName) => readonly string[];
+}
+
+/** `overrides` changes fields of roles, or adds roles. File names are relative to `folder`. */
+export function rolesFromCompose(
+  compose: ComposeSource,
+  overrides: Readonly<Record<string, RoleDefinition>>,
+  folder: string,
+): ComposeRoles {
+  const project = readProject(compose, folder);
+  const { file } = project;
+  const groups = groupServices(project.services);
+  const converted = groups.map((group) => groupRole(group, groups, project));
+  const roles = new Map(
+    converted.map(({ name, role }) => [name, overridden(role, own(overrides, name) ?? {})]),
+  );
+  for (const [name, role] of Object.entries(overrides)) {
+    if (roles.has(name)) continue;
+    if (!(role.command ?? role.image ?? role.build)) throw unknownRole(name, file, groups);
+    roles.set(name, role);
+  }
+  const needed = new Set([...roles.values()].flatMap(({ dependsOn = [] }) => dependsOn));
+  const silent = [...roles].filter(([name, { ports, job }]) => needed.has(name) && !ports && !job);
+  const note = (start: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : [`${file}: ${start}: ${items.join(', ')}`];
+  return {
+    roles: Object.fromEntries(roles),
+    services: new Map(groups.map((group) => [group.name, serviceOf(group, project)])),
+    notes: (runtime) => [
+      ...note('not set, so empty', project.unset),
+      ...note('ignored', project.ignored),
+      ...converted.flatMap(({ name, ignoredIn }) => note(`ignored in ${name}`, ignoredIn(runtime))),
+      ...silent.map(
+        ([name]) => `${file}: no port found for ${name}; if it listens, set roles.${name}.ports`,
+      ),
+    ],
+  };
+}
+
+const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeService => ({
+  file,
+  envFiles: unique([...members.flatMap(({ envFiles }) => envFiles), join(folder, '.env')]),
+  environment: members[0].environment,
+});
+
+function groupRole(group: Group, groups: readonly Group[], project: Project) {
+  const { name, members } = group;
+  const [first] = members;
+  const stage = stageOf(first, project);
+  const converted = members.map((member) =>
+    at(`${project.file}: services.${member.name}`, () => serviceRole(member, stage, project)),
+  );
+  const needed = new Set(members.flatMap(({ dependsOn }) => dependsOn));
+  const dependsOn = groups
+    .filter((other) => other !== group && other.members.some((each) => needed.has(each.name)))
+    .map((other) => other.name);
+  // An alias resolves to all nodes of its role, which is wrong for that of one member.
+  const allAliases = unique(members.flatMap(({ aliases }) => aliases)).filter((a) => a !== name);
+  const aliases = allAliases.filter((alias) => members.every((m) => m.aliases.includes(alias)));
+  const role: RoleDefinition = {
+    ...(members.length === 1
+      ? { ...converted[0]!.role, count: first.replicas }
+      : clusterRole(new Map(members.map((each, index) => [each.name, converted[index]!.role])))),
+    ...listeningOf(group, project.services, stage),
+    ...(first.isJob && { job: true }),
+    dependsOn,
+    aliases,
+  };
+  const ignoredIn = (runtime: RuntimeName): string[] => [
+    ...unique(
+      converted.flatMap(({ ignored }) =>
+        runtime === 'docker' ? ignored.inContainers : ignored.onHost,
+      ),
+    ),
+    ...allAliases.filter((alias) => !aliases.includes(alias)).map((alias) => `host name ${alias}`),
+  ];
+  return { name, role, ignoredIn };
+}
+
+function unknownRole(name: string, file: string, groups: readonly Group[]): Error {
+  const cluster = groups.find(({ members }) => members.some((member) => member.name === name));
+  return usageError(
+    `roles.${name} is not a role of ${file}, and has no command or image`,
+    cluster
+      ? `${name} is a node of the role ${cluster.name}`
+      : nearestHint(
+          name,
+          groups.map((group) => group.name),
+        ),
+  );
+}

@@ -1,0 +1,97 @@
+/**
+ * How one service of a Compose file is started: as written in a container, and otherwise as a
+ * ready-made role or by its Dockerfile's command.
+ */
+import { existsSync } from 'node:fs';
+import { buildOf } from '../../compose/build.ts';
+import type { Stage } from '../../compose/dockerfile.ts';
+import { knownImage, readyMadeFor } from '../../compose/images.ts';
+import type { Project } from '../../compose/project.ts';
+import type { Service } from '../../compose/service.ts';
+import { isWithin } from '../../../core/host/paths.ts';
+import { present } from '../../../core/data/present.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import { valueFor } from './combine.ts';
+import { hostMountsOf } from './host-mounts.ts';
+import { builtOnHost } from './on-host.ts';
+import { readyMadeRole } from './ready-made.ts';
+import { storageOf, type Storage } from './storage.ts';
+
+export interface ServiceRole {
+  readonly role: RoleDefinition;
+  /** The keys that have no effect. */
+  readonly ignored: {
+    readonly inContainers: readonly string[];
+    readonly onHost: readonly string[];
+  };
+}
+
+/** `stage` is that of its Dockerfile, if it is built here. */
+export function serviceRole(
+  written: Service,
+  stage: Stage | undefined,
+  project: Project,
+): ServiceRole {
+  const service = { ...written, build: buildOf(written, project) };
+  const storage = storageOf(service, stage?.volumes ?? [], project.folder);
+  const kind = service.build ? undefined : readyMadeFor(service.image);
+  const readyMade = kind && !service.isJob ? readyMadeRole(kind, service, storage) : undefined;
+  // The command of any other image is not run on this host: `chown -R 1000 /data`.
+  const onHost = readyMade?.role ?? (stage && builtOnHost(service, stage, storage));
+  const inContainers = [...service.ignored, ...storage.ignored];
+  const { healthCheck, user, environment } = service;
+  // A ready-made server writes only to its disk.
+  const mounts = readyMade ? undefined : hostMountsOf(service, stage, storage, project.folder);
+  const isMounted = (key: string): boolean =>
+    mounts?.some(({ paths }) => paths.some((path) => key.startsWith(`volume ${path} (`))) === true;
+  return {
+    role: {
+      ...onHost,
+      ...asWritten(service, storage),
+      ...(mounts && { mounts: () => mounts }),
+      ...present({
+        stopSignal: service.stopSignal ?? stage?.stopSignal,
+        stopGraceSeconds: service.stopGraceSeconds,
+      }),
+      ...(!service.build && knownImage(service.image) && { readyMade: true }),
+      environment: (node) =>
+        node.runtime === 'docker'
+          ? environment
+          : valueFor(onHost?.environment ?? environment, node),
+    },
+    ignored: {
+      inContainers,
+      onHost: [
+        ...inContainers.filter(
+          (key) => !isMounted(key) && !(healthCheck && key.startsWith('healthcheck.')),
+        ),
+        ...Object.keys(present({ healthcheck: healthCheck, user })),
+        ...(readyMade?.ignored ?? []),
+      ],
+    },
+  };
+}
+
+function asWritten(service: Service, { dataFolder, files, readOnly }: Storage): RoleDefinition {
+  const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;
+  const { lent = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
+    readOnly.includes(target) ? 'lent' : 'copied',
+  );
+  // `COPY . .` puts the user's data into the image, from which Docker fills a new volume.
+  const mayHaveData = service.mounts.some(
+    ({ source, target }) =>
+      target === dataFolder && build && isWithin(source, build.context) && existsSync(source),
+  );
+  return {
+    ...(build ? { build: { ...present(build), context: build.context } } : { image: image! }),
+    // A node's disk is mounted in any case, by default at /data.
+    ...present({ dataFolder: dataFolder ?? ('/data' in files ? '/dsp-data' : undefined) }),
+    container: {
+      command,
+      files: Object.fromEntries(lent),
+      ...(mayHaveData && { emptyDataFolder: true }),
+      ...(copied && { copies: Object.fromEntries(copied) }),
+      ...present({ entrypoint, user, workingFolder, healthCheck }),
+    },
+  };
+}

@@ -1,0 +1,97 @@
+/**
+ * Decides what becomes of a service's mounts. One is its data and goes on the node's empty disk.
+ * Files of this host are mounted read-only or as copies, so a run cannot write into the user's
+ * volumes.
+ */
+import { existsSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { knownImage, readyMadeFor } from '../../compose/images.ts';
+import type { Mount } from '../../compose/mounts.ts';
+import type { Service } from '../../compose/service.ts';
+import { isWithin, realPath } from '../../../core/host/paths.ts';
+
+export interface Storage {
+  /** Its path in the container. */
+  readonly dataFolder: string | undefined;
+  /** Paths of this host, by their path in the container. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The keys of `files` that the Compose file itself declares read-only. */
+  readonly readOnly: readonly string[];
+  /** The mounts that are left out, each with the reason. */
+  readonly ignored: readonly string[];
+}
+
+/** `declared` are the image's own volumes. `project` is the folder of the Compose file. */
+export function storageOf(service: Service, declared: readonly string[], project: string): Storage {
+  const candidates = service.mounts.filter((mount) => mayBeData(mount, service, project));
+  const data = candidates.find(({ target }) => looksLikeData(target)) ?? candidates[0];
+  const dataFolder = data?.target ?? declared.find(mayHoldData) ?? defaultDataFolder(service);
+  const files: Record<string, string> = {};
+  const ignored: string[] = [];
+  for (const mount of service.mounts.filter((each) => each !== data)) {
+    const reason = candidates.includes(mount)
+      ? 'a node has one disk'
+      : whyNotMounted(mount, service, project);
+    if (reason === undefined) files[mount.target] = mount.source;
+    else ignored.push(`volume ${mount.target} (${reason})`);
+  }
+  const readOnly = service.mounts.filter((mount) => mount.readOnly).map(({ target }) => target);
+  return { dataFolder, files, readOnly, ignored };
+}
+
+export const looksLikeData = (target: string): boolean =>
+  /data$|\/data\/|^\/(var\/lib|bitnami)\//.test(target);
+
+const mayHoldData = (target: string): boolean => !/node_modules|initdb\.d|^\/tmp$/.test(target);
+
+function mayBeData(mount: Mount, { build }: Service, project: string): boolean {
+  const { type, source, target, readOnly } = mount;
+  if (readOnly || !mayHoldData(target)) return false;
+  // An anonymous volume usually shields a folder of the image from a bind mount.
+  if (type !== 'bind') return type === 'volume' && (source !== '' || looksLikeData(target));
+  if (!looksLikeData(target) || source === build?.context || reachesHost(source, project))
+    return false;
+  return !existsSync(source) || statSync(source).isDirectory();
+}
+
+function whyNotMounted(mount: Mount, service: Service, project: string): string | undefined {
+  const { type, source, target } = mount;
+  if (type !== 'bind') return 'not the data folder';
+  if (reachesHost(source, project)) return 'it gives access to the host';
+  if (!existsSync(source)) return `${source} does not exist`;
+  // `.:/app` with a volume at `/app/node_modules`: alone, it would hide the installed packages.
+  const isShielded = service.mounts.some(
+    (other) => other !== mount && other.type !== 'bind' && isWithin(other.target, target),
+  );
+  const isBuiltIn = service.build !== undefined && isWithin(source, service.build.context);
+  return isShielded && isBuiltIn ? 'the image is built from these files' : undefined;
+}
+
+/** A socket accepts connections on a read-only mount too, also in a folder further down. */
+export function reachesHost(source: string, project: string): boolean {
+  const path = realPath(source);
+  const stats = existsSync(path) ? statSync(path) : undefined;
+  if (path.endsWith('.sock') || (stats && !stats.isFile() && !stats.isDirectory())) return true;
+  const { DOCKER_HOST = '', XDG_RUNTIME_DIR } = process.env;
+  return [
+    ...systemFolders,
+    ...['.docker', '.colima', '.orbstack', '.rd'].map((name) => join(homedir(), name)),
+    /^unix:\/\/(.+)/.exec(DOCKER_HOST)?.[1],
+    XDG_RUNTIME_DIR,
+  ]
+    .flatMap((each) => (each ? [realPath(each)] : []))
+    .some(
+      (guarded) =>
+        isWithin(guarded, path) || (isWithin(path, guarded) && !isWithin(path, realPath(project))),
+    );
+}
+
+const systemFolders = ['/run', '/var/run', '/proc', '/sys', '/dev', '/var/lib/docker'];
+
+function defaultDataFolder({ image, environment }: Service): string | undefined {
+  if (readyMadeFor(image) !== 'postgres') return knownImage(image)?.dataFolder;
+  // From version 18 on, the image has a folder for each version below this one.
+  const version = Number(/:(\d+)[^/]*$/.exec(image!.replace(/@.*/, ''))?.[1] ?? Infinity);
+  return environment['PGDATA'] ?? `/var/lib/postgresql${version < 18 ? '/data' : ''}`;
+}

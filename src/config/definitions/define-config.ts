@@ -1,0 +1,30 @@
+/**
+ * The type of a `dsp.config.ts`'s export. The schema is only loaded when it is needed, because a
+ * test that only checks histories does without it.
+ */
+import type { SettingsInput } from '../schema.ts';
+import type { ActionsDefinition } from './actions/define-actions.ts';
+import type { NemesisDefinition } from './define-nemesis.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import type { WorkloadDefinition } from './define-workload.ts';
+
+/** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
+export interface Config extends SettingsInput {
+  /** Their names are valid values of `system`. */
+  readonly systems?: Readonly<Record<string, SystemDefinition | RolesDefinition>>;
+  /** Their names are valid values of `workload`. */
+  readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
+  /** Their names are valid values of `nemesis`. */
+  readonly nemeses?: Readonly<Record<string, NemesisDefinition>>;
+  /** More names of fields, columns, headers and variables whose values dsp must not write. */
+  readonly redact?: readonly string[];
+}
+
+/** Adds types to the configuration in a `dsp.config.ts`. It is checked when it is loaded. */
+export const defineConfig = (config: Config): Config => config;
+
+/** The JSON schema of a configuration, for editors. */
+export async function configJsonSchema(): Promise<object> {
+  const { jsonSchema } = await import('../schema.ts');
+  return jsonSchema();
+}

@@ -1,0 +1,92 @@
+/** The settings of one server program, which a system and a role have in common. */
+import type { RoleNode } from '../../core/seams/role.ts';
+import type { NodeStatus, OptionValues, NodeAddress } from '../../core/seams/system.ts';
+import type { ProbeName } from '../../network/links/probes-by-name.ts';
+
+/** The ports at which a member listens; the same on every member. */
+export interface Ports<Port extends string = string> {
+  readonly client: number;
+  /** The ports that members use to reach each other [the client port]. */
+  readonly peers?: readonly number[];
+  /** Other ports that clients use, by name: `{ sentinel: 26379 }`. */
+  readonly others?: Readonly<Record<Port, number>>;
+}
+
+/** Environment variables, by name. */
+export type Environment = Readonly<Record<string, string>>;
+
+/** The node whose status is requested, and a signal that aborts at the timeout. */
+export interface StatusContext<Option extends string = string> {
+  readonly node: string;
+  readonly options: OptionValues<Option>;
+  readonly signal: AbortSignal;
+}
+
+/** What `status` returns: one node's view of the cluster. */
+export interface ReportedStatus {
+  /** A host name of the cluster, such as `n1`. Absent while no leader is known. */
+  readonly leader?: string | undefined;
+  /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
+  readonly generation?: number;
+  /**
+   * What the node holds, such as `{ watches: { count: 3, max: 100 } }`; `max` is the limit once it
+   * gets no more requests.
+   */
+  readonly held?: NodeStatus['held'];
+}
+
+/** A request that makes a node respond, so that dsp can test whether a link carries traffic. */
+export interface Probe {
+  /** Bytes to which the node answers with at least one byte. */
+  readonly ask: string | Uint8Array;
+  /** The node sends something as soon as it accepts a connection [false]. */
+  readonly greets?: boolean;
+}
+
+export type Awaitable<T> = T | Promise<T>;
+
+/**
+ * An unmodified server. Requires an image, a command, or both: without a command it runs in
+ * containers only. `Option` is the union of its options' names, `Port` that of the names in
+ * `ports.others`.
+ */
+export interface ServerDefinition<Option extends string = string, Port extends string = string> {
+  /** The image of its containers. `--image NAME=IMAGE` overrides it. */
+  readonly image?: string;
+  /** Program and arguments; by default the image's own command. */
+  readonly command?: readonly string[] | ((node: RoleNode<Option>) => readonly string[]);
+  readonly environment?: Environment | ((node: RoleNode<Option>) => Environment);
+  /** Another version, for `--nemesis upgrade`: what differs from this one. */
+  readonly next?: NextVersion<Option>;
+  /** The folder in its container that is stored on its disk [/data]. */
+  readonly dataFolder?: string;
+  /** What `--nemesis restart` sends it [SIGTERM, or the STOPSIGNAL of its image]. */
+  readonly stopSignal?: string;
+  /** How long it then has until it is killed [5]. More than 30 counts as 30. */
+  readonly stopGraceSeconds?: number;
+  /**
+   * The node is ready unless this returns false or throws. By default a node is ready when it
+   * answers `clientProbe`.
+   */
+  ready?(address: NodeAddress<Port>, context: StatusContext<Option>): unknown;
+  /**
+   * The leader that the node knows, and its generation, for faults that target leaders and for the
+   * report. The cluster counts as settled when every node names the same leader.
+   */
+  status?(address: NodeAddress<Port>, context: StatusContext<Option>): Awaitable<ReportedStatus>;
+  /**
+   * Whether the cluster is ready for clients. By default every node must answer and name the same
+   * leader.
+   */
+  settled?(statuses: readonly NodeStatus[], nodes: number): boolean;
+  /** A request that a node answers at its first peers' port: a protocol's name, or bytes [http]. */
+  readonly probe?: ProbeName | Probe;
+  /** The same for its client port, if that uses another protocol [probe]. */
+  readonly clientProbe?: ProbeName | Probe;
+}
+
+/** What differs in another version of a server; its environment is added to the server's own. */
+export type NextVersion<Option extends string = string> = Pick<
+  ServerDefinition<Option>,
+  'image' | 'command' | 'environment'
+>;

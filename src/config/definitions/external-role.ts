@@ -1,0 +1,118 @@
+/** A role with `addresses`: checks its definition, and evaluates its commands for each node. */
+import { messageOf, usageError } from '../../core/errors.ts';
+import {
+  type Command,
+  type ExternalNode,
+  type NodeCommandName,
+  nodeCommandNames,
+} from '../../core/seams/external.ts';
+import type { Address } from '../../core/seams/system.ts';
+import { shown } from '../../core/text/shown.ts';
+import { formatAddress } from '../../network/links/addresses.ts';
+import { isCommand } from './check-definition.ts';
+import type { RoleDefinition, TargetNode } from './define-role.ts';
+
+/** Twice this is the interpreter's limit for one operation of a nemesis. */
+export const timeoutSecondsDefault = 30;
+
+/** The fields that say how dsp starts a node. */
+const ofStartedRoles = [
+  'image',
+  'command',
+  'build',
+  'environment',
+  'next',
+  'dataFolder',
+  'stopSignal',
+  'stopGraceSeconds',
+  'count',
+  'dependsOn',
+  'job',
+  'workingFolder',
+  'container',
+] as const;
+
+/** Throws a usage error that names the field. */
+export function checkExternalRole(place: string, role: RoleDefinition): void {
+  const { addresses, commands = {}, ports } = role;
+  if (addresses === undefined) {
+    const stray = (['commands', 'commandTimeoutSeconds'] as const).find((field) => role[field]);
+    if (stray === undefined) return;
+    throw usageError(
+      `${place}.${stray} needs addresses`,
+      'dsp needs no commands to kill and pause the nodes that it starts',
+    );
+  }
+  const misplaced = ofStartedRoles.find((field) => role[field] !== undefined);
+  if (misplaced !== undefined)
+    throw usageError(
+      `${place}.${misplaced} cannot be combined with addresses: dsp does not start these nodes`,
+      'remove one of the two',
+    );
+  if (ports === undefined)
+    throw usageError(`${place} has addresses, so it needs ports`, 'ports: { client: 2379 }');
+  for (const [fault, undo] of [nodeCommandNames.slice(0, 2), nodeCommandNames.slice(2)])
+    if ((commands[fault!] === undefined) !== (commands[undo!] === undefined))
+      throw usageError(`${place}.commands must have both ${fault} and ${undo}, or neither`);
+}
+
+/** The commands are evaluated once, so that what dsp prints is what it runs. */
+export function externalNodes(
+  place: string,
+  name: string,
+  { addresses, commands = {}, commandTimeoutSeconds, ports, faults = true }: RoleDefinition,
+): Readonly<Record<string, ExternalNode>> {
+  const timeoutMs = Math.ceil((commandTimeoutSeconds ?? timeoutSecondsDefault) * 1000);
+  const owners = new Map<string, string>();
+  const nodes = Object.entries(addresses!).map(([id, text]) => {
+    const address = addressIn(`${place}.addresses.${id}`, text, ports!.client);
+    const endpoint = formatAddress(address);
+    if (owners.has(endpoint))
+      throw usageError(
+        `${place}.addresses: ${owners.get(endpoint)} and ${id} have the same address`,
+      );
+    owners.set(endpoint, id);
+    const evaluate = (which: NodeCommandName) =>
+      commandFor(`${place}.commands.${which}`, commands[which]!, { id, role: name, ...address });
+    const given = nodeCommandNames.filter((which) => faults === true && commands[which]);
+    const own = Object.fromEntries(given.map((which) => [which, evaluate(which)]));
+    return [id, { ...address, endpoint, commands: own, timeoutMs }] as const;
+  });
+  return Object.fromEntries(nodes);
+}
+
+/** A host that began with a dash would be an option of `ssh`. */
+const addressForm = /^(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\])(?::(\d{1,5}))?$/;
+
+function addressIn(field: string, text: string, portDefault: number): Address {
+  const [, name, ipv6, digits] = addressForm.exec(text) ?? [];
+  const [host, port] = [name ?? ipv6, Number(digits ?? portDefault)];
+  if (host !== undefined && port > 0 && port < 65_536) return { host, port };
+  throw usageError(
+    `${field} must be a host or host:port, and is ${shown(text)}`,
+    'for example 10.0.0.1, db1.test:2379 or [fd00::1]:2379',
+  );
+}
+
+function commandFor(
+  field: string,
+  given: Command | ((node: TargetNode) => Command),
+  node: TargetNode,
+): Command {
+  return typeof given === 'function' ? checkedCommand(field, node.id, () => given(node)) : given;
+}
+
+/** The result of a user's function; throws a usage error if that is not a command. */
+export function checkedCommand(field: string, node: string, make: () => unknown): Command {
+  let made: unknown;
+  try {
+    made = make();
+  } catch (cause) {
+    throw usageError(`${field} threw for ${node}: ${messageOf(cause)}`, undefined, cause);
+  }
+  if (isCommand(made)) return made;
+  throw usageError(
+    `${field} must return a list of strings (program and arguments)`,
+    `for ${node} it returned ${shown(made)}`,
+  );
+}

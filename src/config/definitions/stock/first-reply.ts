@@ -1,0 +1,32 @@
+/** One request on a new connection: enough for a readiness check, without a driver. */
+import { addAbortSignal } from 'node:stream';
+import type { Address } from '../../../core/seams/system.ts';
+import { formatAddress } from '../../../network/links/addresses.ts';
+import type { StatusContext } from '../define-server.ts';
+import { surroundingsOf } from '../status.ts';
+
+/** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */
+export function firstReply(
+  { host, port }: Address,
+  request: Uint8Array | string,
+  isComplete: (reply: string) => boolean,
+  asked: StatusContext,
+): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const socket = surroundingsOf(asked).connect({ host, port }).setEncoding('latin1');
+    addAbortSignal(asked.signal, socket);
+    let reply = '';
+    socket.on('data', (chunk: string) => {
+      reply += chunk;
+      if (!isComplete(reply)) return;
+      resolve(reply);
+      // A reset would put an error in the server's log at every check.
+      socket.end();
+    });
+    socket.on('error', reject);
+    socket.on('close', () =>
+      reject(new Error(`${formatAddress({ host, port })} closed the connection`)),
+    );
+    socket.write(request);
+  });
+}

@@ -1,0 +1,73 @@
+/** The `init` option: which files it names, in which order, and where containers find them. */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, relative, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { messageOf, usageError } from '../../../core/errors.ts';
+import type { SqlOptions } from './options.ts';
+
+type Init = SqlOptions['init'];
+
+/** Absolute paths, in the order in which they run. Throws a usage error for a wrong path. */
+export const initFiles = (init: Init): readonly string[] =>
+  pathsOf(init).flatMap((path) => {
+    if (isFolder(path))
+      return readdirSync(path)
+        .filter((name) => isScript(name) && !name.startsWith('.'))
+        .toSorted()
+        .map((name) => join(path, name));
+    if (!isFile(path))
+      throw usageError(`the init file ${nameOf(path)} does not exist`, `looked for ${path}`);
+    if (isScript(path)) return [path];
+    throw usageError(`the init file ${nameOf(path)} must end in .sql, .sql.gz or .sh`);
+  });
+
+/** Covers every file in a folder, because scripts may include or load the others. */
+export function initDigest(init: Init): string {
+  const hash = createHash('sha256');
+  for (const path of pathsOf(init)) {
+    const names = isFolder(path) ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [''];
+    for (const name of names.toSorted()) {
+      if (!isFile(join(path, name))) continue;
+      const content = read(join(path, name));
+      hash.update(`${name || basename(path)}\0${content.length}\0`).update(content);
+    }
+  }
+  return hash.digest('hex');
+}
+
+/** For `container.files`. The images run files in the order of their names. */
+export function initMounts(init: Init): Readonly<Record<string, string>> {
+  const folder = '/docker-entrypoint-initdb.d';
+  const paths = pathsOf(init);
+  if (paths.length === 1 && isFolder(paths[0]!)) return { [folder]: paths[0]! };
+  return Object.fromEntries(
+    initFiles(init).map((path, index) => [
+      `${folder}/${String(index + 1).padStart(4, '0')}-${basename(path)}`,
+      path,
+    ]),
+  );
+}
+
+/** The statements of a `.sql` or `.sql.gz` file. */
+export const sqlOf = (path: string): Buffer => read(path, path.endsWith('.gz'));
+
+/** The path as messages show it. */
+export function nameOf(path: string): string {
+  const short = relative('.', path);
+  return short.startsWith('..') ? path : short;
+}
+
+function read(path: string, isCompressed = false): Buffer {
+  try {
+    return isCompressed ? gunzipSync(readFileSync(path)) : readFileSync(path);
+  } catch (cause) {
+    throw usageError(`cannot read the init file ${nameOf(path)}: ${messageOf(cause)}`);
+  }
+}
+
+const pathsOf = (init: Init = []): readonly string[] => [init].flat().map((path) => resolve(path));
+const isScript = (path: string): boolean => /\.(sql|sql\.gz|sh)$/.test(path);
+const isFile = (path: string): boolean => !!statSync(path, { throwIfNoEntry: false })?.isFile();
+const isFolder = (path: string): boolean =>
+  !!statSync(path, { throwIfNoEntry: false })?.isDirectory();

@@ -1,0 +1,94 @@
+/** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
+import { usageError } from '../../../core/errors.ts';
+import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import { initMounts } from './init-files.ts';
+import { findMysql } from './mysql-programs.ts';
+import {
+  flagsOf,
+  mysqlTemplate,
+  serverCommand,
+  variablesOf,
+  type Accounts,
+} from './mysql-template.ts';
+import { checkOptions, portOf, settingsOf, type SqlOptions } from './options.ts';
+import { shortVersion, versionOf } from './setup.ts';
+import { fromTemplate, startPeriodMs } from './template-role.ts';
+import { urlOf } from './url.ts';
+
+/** The options of the ready-made role `mysql`. */
+export interface MysqlOptions extends SqlOptions {
+  /** An account besides root, with all privileges on `database`. It needs a `password`. */
+  readonly user?: string | undefined;
+  readonly password?: string | undefined;
+  /** Without one, root connects with no password. */
+  readonly rootPassword?: string | undefined;
+  /** Created at the start; `init` runs in it [none]. */
+  readonly database?: string | undefined;
+}
+
+/** The installed MySQL or MariaDB, or the official image under Docker. It is empty in each run. */
+export function mysql(given: MysqlOptions = {}): RoleDefinition {
+  const names = ['user', 'password', 'rootPassword', 'database'] as const;
+  checkOptions('mysql', given, ['image', 'init', 'settings', ...names]);
+  const { init } = given;
+  const accounts = accountsOf(given);
+  const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
+  const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
+  const stepped = {
+    protocol: 'mysql',
+    secrets: [rootPassword, other.password ?? ''],
+    environment: { DSP_MEASURES_CLOCKS: '1' },
+  } as const;
+  return {
+    image: given.image ?? 'mysql:8.4',
+    ports: { client: port },
+    // The server sends its greeting only after crash recovery, so the probe also shows readiness.
+    probe: 'mysql',
+    readyMade: true,
+    dataFolder: '/var/lib/mysql',
+    ...fromTemplate(given, stepped, async ({ settings: asked, isSimulated, signal, confine }) => {
+      const server = findMysql(given.image);
+      if (isSimulated) refuseUnsteppable(server);
+      const settings = isSimulated ? { ...smallFiles, ...asked } : asked;
+      const content = { accounts, settings, init, ...(isSimulated && { isSimulated }) };
+      return {
+        version: shortVersion(await versionOf(server, signal), 'MySQL'),
+        template: await mysqlTemplate(server, content, signal, confine),
+        command: ({ listenHost, temporaryFolder }, dataFolder) => [
+          ...serverCommand(server, settings, dataFolder, temporaryFolder),
+          ...flagsOf({ 'bind-address': listenHost, port }),
+          ...(isSimulated ? whenStepped : []),
+        ],
+      };
+    }),
+    environment: ({ runtime }) => (runtime === 'docker' ? variablesOf(accounts) : {}),
+    // Given only flags, each image starts its own server: mysqld or mariadbd.
+    container: ({ options }) => ({
+      command: flagsOf(settingsOf(given, options)),
+      files: initMounts(init),
+      startPeriodMs,
+    }),
+    url: (address) => urlOf('mysql', address, { ...other, database }),
+  };
+}
+
+/** Each simulated run copies the template, and starts the server. */
+const smallFiles = { 'loose-innodb-log-file-size': '8M', 'innodb-buffer-pool-size': '32M' };
+
+const whenStepped = [
+  // The kernel would work between the server's turns.
+  '--innodb-use-native-aio=0',
+  // Its handler of SIGSEGV would replace the one that answers for the cycle counter.
+  '--skip-stack-trace',
+];
+
+function accountsOf({ user = 'root', password, rootPassword, database }: MysqlOptions): Accounts {
+  if (user === 'root') return { rootPassword: rootPassword ?? password ?? '', database };
+  if (!password)
+    throw usageError(
+      `mysql(): the user ${user} needs a password`,
+      'the official images create no user without one',
+    );
+  return { rootPassword: rootPassword ?? '', database, other: { user, password } };
+}

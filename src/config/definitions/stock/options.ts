@@ -1,0 +1,75 @@
+/** The options that the ready-made roles share, and their validation. */
+import { usageError } from '../../../core/errors.ts';
+import { nearestHint } from '../../../core/text/nearest.ts';
+import type { OptionValues } from '../../../core/seams/system.ts';
+import { shown } from '../../../core/text/shown.ts';
+import { isText } from '../check-definition.ts';
+
+export type Settings = Readonly<Record<string, string | number>>;
+
+export interface StockOptions {
+  /** The image under Docker. As a process, the installed server that is closest to it is used. */
+  readonly image?: string | undefined;
+  /** The server's own settings. A function gets the values of `--option`. */
+  readonly settings?:
+    | Settings
+    | ((run: { readonly options: OptionValues }) => Settings)
+    | undefined;
+}
+
+export interface SqlOptions extends StockOptions {
+  /**
+   * Files that set up the empty database, in order: `.sql`, `.sql.gz`, `.sh`, or a folder of them,
+   * like the images' `docker-entrypoint-initdb.d`. Relative to the working folder.
+   */
+  readonly init?: string | readonly string[] | undefined;
+}
+
+/** Throws a usage error that names the option. `maker` is the function's name: `postgres`. */
+export function checkOptions(maker: string, given: unknown, names: readonly OptionName[]): void {
+  if (!isRecord(given))
+    throw usageError(`${maker}() takes an object of options`, `it got ${shown(given)}`);
+  for (const [typed, value] of Object.entries(given)) {
+    const name = names.find((each) => each === typed);
+    if (name === undefined)
+      throw usageError(`${maker}() has no option ${typed}`, nearestHint(typed, names));
+    const [expected, test] = rules[name];
+    if (value !== undefined && !test(value))
+      throw usageError(`${maker}(): ${name} must be ${expected}`, `it is ${shown(value)}`);
+  }
+}
+
+/** The settings of a run with these values of `--option`. */
+export function settingsOf({ settings = {} }: StockOptions, options: OptionValues): Settings {
+  const result: unknown = typeof settings === 'function' ? settings({ options }) : settings;
+  if (isSettings(result)) return result;
+  throw usageError(`settings must return ${settingsShape}`, `it returned ${shown(result)}`);
+}
+
+/** A role's port is fixed before the values of `--option` are known. */
+export function portOf(maker: string, given: string | number): number {
+  const port = Number(given);
+  if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
+  throw usageError(`${maker}(): the port must be from 1 to 65535`, `it is ${shown(given)}`);
+}
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isString = (value: unknown): boolean => typeof value === 'string';
+const isSettings = (value: unknown): value is Settings =>
+  isRecord(value) && Object.values(value).every((each) => isString(each) || Number.isFinite(each));
+
+const settingsShape = 'an object of strings and numbers';
+
+const rules = {
+  image: ['the name of an image', isText],
+  init: ['a path or a list of paths', (value) => [value].flat().every(isText)],
+  settings: [settingsShape, (value) => isSettings(value) || typeof value === 'function'],
+  arguments: ['a list of strings', (value) => Array.isArray(value) && value.every(isString)],
+  user: ['a non-empty string', isText],
+  database: ['a non-empty string', isText],
+  password: ['a string', isString],
+  rootPassword: ['a string', isString],
+} satisfies Record<string, readonly [expected: string, test: (value: unknown) => boolean]>;
+
+type OptionName = keyof typeof rules;

@@ -1,0 +1,173 @@
+/** Finds PostgreSQL and initialises a data folder in the way that its official image does. */
+import { appendFileSync, existsSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { environmentError, usageError } from '../../../core/errors.ts';
+import { installedPaths } from '../../../core/host/installed.ts';
+import { asOtherUser } from '../../../core/host/other-user.ts';
+import { scratchFolder } from '../../../core/host/scratch-folder.ts';
+import type { Confine } from '../../../core/seams/role.ts';
+import { cachedTemplate } from '../../../core/host/template-cache.ts';
+import { steppingTools } from '../../../simulator/stepping/build.ts';
+import type { Environment } from '../define-server.ts';
+import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
+import type { Settings, SqlOptions } from './options.ts';
+import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+
+export interface Account {
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+}
+
+interface Content {
+  readonly account: Account;
+  readonly settings: Settings;
+  readonly init: SqlOptions['init'];
+  readonly isSimulated?: boolean;
+}
+
+/** The path of the server. Among several versions, the one in the image's tag is preferred. */
+export function findPostgres(image = ''): string {
+  const complete = installedPaths('postgres')
+    .map((path) => realpathSync(path))
+    .filter((path) => ['initdb', 'psql'].every((tool) => existsSync(join(dirname(path), tool))));
+  const major = /:(?:pg)?(\d+)[^/]*$/.exec(image.replace(/@.*/, ''))?.[1];
+  const server =
+    complete.find((path) => /(\d+)(\.\d+)?\/bin\/postgres$/.exec(path)?.[1] === (major ?? '')) ??
+    complete[0];
+  if (server !== undefined) return server;
+  throw environmentError(
+    'PostgreSQL is not installed',
+    'apt-get install postgresql, or conda install -c conda-forge postgresql, or --runtime docker',
+  );
+}
+
+let hostLocale: string | undefined;
+
+/** The image's locale where it is installed: it decides the order of strings. */
+async function localeOfHost(signal: AbortSignal): Promise<string> {
+  const { output } = await runTool(['locale', '-a'], { signal });
+  return /^en_US\.utf-?8$/im.exec(output)?.[0] ?? 'C.UTF-8';
+}
+
+export async function postgresTemplate(
+  server: string,
+  content: Content,
+  signal: AbortSignal,
+  confine?: Confine,
+): Promise<string> {
+  const locale = (hostLocale ??= await localeOfHost(signal));
+  const version = await versionOf(server, signal);
+  const inputs = { ...content, init: initDigest(content.init), server, version, locale };
+  return cachedTemplate('postgres', inputs, async (dataFolder) => {
+    const prefix = confine?.(initFiles(content.init)) ?? [];
+    using scratch = scratchFolder();
+    const { user, database } = content.account;
+    const environment = {
+      ...variablesOf(content.account),
+      PGDATA: dataFolder,
+      PGHOST: scratch.path,
+      PGPORT: setupPort,
+      PGUSER: user,
+      PGDATABASE: database,
+      TZ: 'UTC',
+    };
+    const setup = { signal, environment, path: [dirname(server)] };
+    const clock = content.isSimulated ? await simulatedDate(scratch.path) : [];
+    await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
+    await populate(content, scratch.path, { ...setup, prefix }, clock);
+  });
+}
+
+/**
+ * Variables under which the server's date is just before the simulator's, or rows that `init`
+ * stamps with `now()` would lie decades in the future. The link has a path without spaces.
+ */
+async function simulatedDate(workingFolder: string): Promise<readonly string[]> {
+  symlinkSync((await steppingTools()).library, join(workingFolder, 'library.so'));
+  return ['LD_PRELOAD=./library.so'];
+}
+
+/** The variables that configure the official image, and that init scripts read. */
+export const variablesOf = ({ user, password, database }: Account): Environment => ({
+  POSTGRES_USER: user,
+  POSTGRES_DB: database,
+  ...(password === '' ? { POSTGRES_HOST_AUTH_METHOD: 'trust' } : { POSTGRES_PASSWORD: password }),
+});
+
+export const flagsOf = (settings: Settings): readonly string[] =>
+  Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+
+const unlessRoot = ({ prefix = [] }: Setup): readonly string[] =>
+  process.getuid?.() === 0 || prefix.length > 0 ? asOtherUser : [];
+
+/** Only names the socket. With 5432, `psql -h localhost` in a script could reach a real server. */
+const setupPort = '1';
+
+async function initdb(
+  { account: { user, password }, isSimulated }: Content,
+  locale: string,
+  dataFolder: string,
+  setup: Setup & { readonly workingFolder: string },
+): Promise<void> {
+  const method = password === '' ? 'trust' : 'scram-sha-256';
+  writeFileSync(join(setup.workingFolder, 'password'), `${password}\n`);
+  const flags = [
+    `--username=${user}`,
+    ...(password === '' ? [] : ['--pwfile=password']),
+    '--auth-local=trust',
+    `--auth-host=${method}`,
+    '--encoding=UTF8',
+    `--locale=${locale}`,
+    '--no-sync',
+    // Each simulated run copies the template.
+    ...(isSimulated ? ['--wal-segsize=1'] : []),
+  ];
+  const { ok, output } = await runTool([...unlessRoot(setup), 'initdb', ...flags], setup);
+  if (!ok) throw environmentError(`PostgreSQL's initdb failed: ${errorIn(output)}`);
+  appendFileSync(join(dataFolder, 'pg_hba.conf'), `host all all all ${method}\n`);
+}
+
+async function populate(
+  content: Content,
+  socketFolder: string,
+  setup: Setup,
+  variables: readonly string[],
+): Promise<void> {
+  const { account, settings, init } = content;
+  const own = { listen_addresses: '', port: setupPort, unix_socket_directories: socketFolder };
+  const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
+  const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
+  const server = {
+    command: [...unlessRoot(setup), 'env', '-C', socketFolder, ...variables, 'postgres', ...flags],
+    stopSignal: 'INT' as const,
+    isReady: async () => (await runTool(inPostgres, setup)).ok,
+    failure: (output: string) =>
+      (/parameter "/.test(errorIn(output)) ? usageError : environmentError)(
+        `PostgreSQL did not start: ${errorIn(output)}`,
+      ),
+  };
+  await withServer(server, setup, async () => {
+    if (account.database !== 'postgres') {
+      const { ok, output } = await runTool(inPostgres, setup, 'CREATE DATABASE :"name"');
+      if (!ok) throw usageError(`cannot create the database: ${errorIn(output)}`);
+    }
+    for (const path of initFiles(init))
+      await (path.endsWith('.sh') ? runInitScript(path, setup) : runSql(path, setup));
+  });
+}
+
+const psql = ['psql', '--no-psqlrc', '--no-password', '--quiet', '--set=ON_ERROR_STOP=1'];
+
+async function runSql(path: string, setup: Setup): Promise<void> {
+  // psql needs the path of a file to resolve `\ir` in it.
+  const [file, input] = path.endsWith('.gz') ? ['-', sqlOf(path)] : [path, ''];
+  const command = [...psql, '--output=/dev/null', `--file=${file}`];
+  const { ok, output } = await runTool(command, setup, input);
+  if (ok) return;
+  const found = /^psql:(.+?):(\d+): (?:ERROR|FATAL|error): +(.*)/m.exec(output);
+  if (found === null) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`);
+  const [, source, line, message] = found;
+  const name = nameOf(source === '<stdin>' ? path : source!);
+  throw usageError(`the init file ${name} failed at line ${line}: ${message}`);
+}

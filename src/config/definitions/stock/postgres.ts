@@ -1,0 +1,121 @@
+/** `postgres()`: a ready-made role with one PostgreSQL server. */
+import { asOtherUser } from '../../../core/host/other-user.ts';
+import type { ServerNode } from '../../../core/seams/role.ts';
+import type { Address } from '../../../core/seams/system.ts';
+import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import type { StatusContext } from '../define-server.ts';
+import { firstReply } from './first-reply.ts';
+import { initMounts } from './init-files.ts';
+import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
+import {
+  findPostgres,
+  flagsOf,
+  postgresTemplate,
+  variablesOf,
+  type Account,
+} from './postgres-template.ts';
+import { shortVersion, versionOf } from './setup.ts';
+import { fromTemplate, startPeriodMs } from './template-role.ts';
+import { urlOf } from './url.ts';
+
+/** The options of the ready-made role `postgres`. */
+export interface PostgresOptions extends SqlOptions {
+  /** The superuser [postgres]. */
+  readonly user?: string | undefined;
+  /** Without one, every connection is trusted. */
+  readonly password?: string | undefined;
+  /** Created at the start; `init` runs in it [the user's name]. */
+  readonly database?: string | undefined;
+}
+
+/** The installed PostgreSQL, or the official image under Docker. It is empty in each run. */
+export function postgres(given: PostgresOptions = {}): RoleDefinition {
+  checkOptions('postgres', given, ['image', 'init', 'settings', 'user', 'password', 'database']);
+  const { user = 'postgres', password = '', database = user, init } = given;
+  const account: Account = { user, password, database };
+  const port = portOf('postgres', settingsOf(given, {})['port'] ?? 5432);
+  const stepped = { protocol: 'postgresql', secrets: [password], refusesRoot: true } as const;
+  return {
+    image: given.image ?? 'postgres:17',
+    ports: { client: port },
+    probe: 'postgresql',
+    readyMade: true,
+    // As in the official image. After SIGTERM it would wait until all its clients have left.
+    stopSignal: 'SIGINT',
+    dataFolder: '/var/lib/postgresql/data',
+    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine }) => {
+      const server = findPostgres(given.image);
+      if (isSimulated) refuseUnsteppable(server);
+      const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
+      const content = { account, settings, init, ...(isSimulated && { isSimulated }) };
+      return {
+        version,
+        template: await postgresTemplate(server, content, signal, confine),
+        command(node, dataFolder) {
+          const own = { port, listen_addresses: node.listenHost, unix_socket_directories: '' };
+          const command = [server, ...flagsOf(settings), ...flagsOf(own)];
+          if (isSimulated) return [...command, ...flagsOf(whenStepped(version)), '-D', dataFolder];
+          // The default, POSIX shared memory, would stay in /dev/shm after a kill.
+          const memory = flagsOf({ dynamic_shared_memory_type: 'sysv' });
+          return isolated(node, dataFolder, [...command, ...memory]);
+        },
+      };
+    }),
+    // PGDATA is explicit because its default differs between versions of the image.
+    environment: ({ runtime, dataFolder }) =>
+      runtime === 'docker' ? { ...variablesOf(account), PGDATA: `${dataFolder}/db` } : {},
+    container: ({ options }) => ({
+      command: ['postgres', ...flagsOf(settingsOf(given, options))],
+      files: initMounts(init),
+      startPeriodMs,
+    }),
+    ready: (address, asked) => acceptsSessions(address, account, asked),
+    url: (address) => urlOf('postgres', address, account),
+  };
+}
+
+/** Shared memory that ends with the server, and no reads that complete between its turns. */
+const whenStepped = (version: string): Settings => ({
+  shared_memory_type: 'mmap',
+  dynamic_shared_memory_type: 'mmap',
+  huge_pages: 'off',
+  ...(Number.parseInt(version.split(' ')[1]!, 10) >= 18 && { io_method: 'sync' }),
+});
+
+/**
+ * Runs the server as a user other than root, in namespaces whose processes and System V shared
+ * memory end with it. That user cannot enter other users' folders as root can, so the data folder
+ * is mounted at a path that it can reach. No server is running on it, so a pid file is stale.
+ */
+function isolated(node: ServerNode, dataFolder: string, server: readonly string[]): string[] {
+  const script = `set -e
+rm -f "$1/postmaster.pid"
+cd "$2"
+mkdir -p db
+mount --bind "$1" db
+shift 2
+exec "$@" -D db`;
+  const outer = ['unshare', '--mount', 'sh', '-c', script, 'sh', dataFolder, node.temporaryFolder];
+  return [...outer, ...asOtherUser, '--ipc', '--pid', '--kill-child', ...server];
+}
+
+/**
+ * Sends a StartupMessage, as pg_isready does. The probe is not enough: the server answers an
+ * SSLRequest during crash recovery too.
+ */
+async function acceptsSessions(
+  address: Address,
+  { user, database }: Account,
+  asked: StatusContext,
+): Promise<void> {
+  const message = Buffer.from(`\0\0\0\0\0\x03\0\0user\0${user}\0database\0${database}\0\0`);
+  message.writeInt32BE(message.length);
+  const isComplete = (reply: string): boolean => !reply.startsWith('E') || reply.endsWith('\0\0');
+  const reply = await firstReply(address, message, isComplete, asked);
+  const fields = reply.slice(5).split('\0');
+  if (fields.includes(`C${cannotConnectNow}`))
+    throw new Error(fields.find((field) => field.startsWith('M'))?.slice(1));
+}
+
+const cannotConnectNow = '57P03';

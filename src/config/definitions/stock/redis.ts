@@ -1,0 +1,127 @@
+/** `redis()`: a ready-made role with one Redis or Valkey server. It needs no template. */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { environmentError, messageOf, usageError } from '../../../core/errors.ts';
+import { installedPaths } from '../../../core/host/installed.ts';
+import type { Address, OptionValues } from '../../../core/seams/system.ts';
+import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import type { StatusContext } from '../define-server.ts';
+import { firstReply } from './first-reply.ts';
+import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
+import { shortVersion, versionOf } from './setup.ts';
+import { urlOf } from './url.ts';
+
+/** The options of the ready-made role `redis`. */
+export interface RedisOptions extends StockOptions {
+  /** Arguments of `redis-server`, such as a configuration file. `settings` override them. */
+  readonly arguments?: readonly string[] | undefined;
+}
+
+/** The installed Redis or Valkey, or the official image under Docker. It is empty in each run. */
+export function redis(given: RedisOptions = {}): RoleDefinition {
+  checkOptions('redis', given, ['image', 'settings', 'arguments']);
+  const [first = '--', ...rest] = given.arguments ?? [];
+  const file = first.startsWith('--') ? undefined : resolve(first);
+  const argumentsFor = (options: OptionValues, fileAt = file): readonly string[] => [
+    ...(fileAt === undefined ? (given.arguments ?? []) : [fileAt, ...rest]),
+    ...flagsOf(settingsOf(given, options)),
+  ];
+  const configured = [...directivesIn(file), ...argumentsFor({})];
+  const port = portOf('redis', valueOf('--port', configured) ?? 6379);
+  const password = valueOf('--requirepass', configured);
+  let version = 'Redis';
+  return {
+    image: given.image ?? 'redis:8',
+    ports: { client: port },
+    probe: 'redis',
+    readyMade: true,
+    dataFolder: '/data',
+    stepped: {
+      protocol: 'redis',
+      secrets: [password ?? ''],
+      environment: oneArena,
+      prepared: () => ({ version }),
+    },
+    async prepare({ runtime, signal }) {
+      if (runtime === 'docker') return;
+      const server = findRedis(given.image);
+      if (runtime !== 'sim') return;
+      refuseUnsteppable(server);
+      version = shortVersion(await versionOf(server, signal), 'Redis');
+    },
+    command({ runtime, options, listenHost, dataFolder }) {
+      if (runtime === 'docker') return [];
+      const own = { ...ownSettings, port, bind: listenHost, dir: dataFolder };
+      const flags = flagsOf(runtime === 'sim' ? { ...own, ...whenStepped } : own);
+      return [findRedis(given.image), ...argumentsFor(options), ...flags];
+    },
+    // Given only arguments, each image starts its own server: redis-server or valkey-server.
+    container: ({ options }) =>
+      file === undefined
+        ? { command: argumentsFor(options) }
+        : { command: argumentsFor(options, fileInContainer), files: { [fileInContainer]: file } },
+    ready: (address, asked) => hasLoaded(address, password, asked),
+    url: (address) => urlOf('redis', address, { password }),
+  };
+}
+
+const ownSettings = {
+  // As in the images. It would refuse clients on other addresses.
+  'protected-mode': 'no',
+  // A configuration file may name the files of a server that runs on this host.
+  daemonize: 'no',
+  pidfile: '',
+  logfile: '',
+  unixsocket: '',
+};
+
+/** jemalloc's background thread cannot be stepped, and I/O threads spin while they wait. */
+const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
+/** With more arenas, the figures in INFO would depend on the number of processors. */
+const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
+
+const fileInContainer = '/etc/dsp-redis.conf';
+
+/** The directives with one value in a configuration file, as arguments. */
+function directivesIn(file: string | undefined): readonly string[] {
+  if (file === undefined) return [];
+  try {
+    const found = readFileSync(file, 'utf8').matchAll(/^[ \t]*(\w+)[ \t]+(["']?)(.*?)\2\s*$/gm);
+    return [...found].flatMap(([, name, , value]) => [`--${name}`, value!]);
+  } catch (cause) {
+    throw usageError(`redis(): cannot read the configuration file: ${messageOf(cause)}`);
+  }
+}
+
+const flagsOf = (settings: Settings): readonly string[] =>
+  Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
+
+const valueOf = (flag: string, all: readonly string[]): string | undefined =>
+  all.includes(flag) ? all[all.lastIndexOf(flag) + 1] : undefined;
+
+/** If both are installed, the image's name decides. */
+function findRedis(image = ''): string {
+  const names = ['redis-server', 'valkey-server'];
+  const [server] = (/valkey/.test(image) ? names.toReversed() : names).flatMap(installedPaths);
+  if (server !== undefined) return server;
+  throw environmentError(
+    'neither Redis nor Valkey is installed',
+    'apt-get install redis-server, or conda install -c conda-forge valkey-server, or --runtime docker',
+  );
+}
+
+/** While the server reads its data from disk, it replies to commands with `-LOADING`. */
+async function hasLoaded(
+  address: Address,
+  password: string | undefined,
+  asked: StatusContext,
+): Promise<void> {
+  const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
+  const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;
+  const request = commands.map((words) => `*${words.length}\r\n${words.map(bulk).join('')}`);
+  const isComplete = (reply: string): boolean => reply.split('\r\n').length > commands.length;
+  const reply = await firstReply(address, request.join(''), isComplete, asked);
+  const refusal = /^-((?:LOADING|DENIED) .*)/m.exec(reply);
+  if (refusal !== null) throw new Error(refusal[1]);
+}

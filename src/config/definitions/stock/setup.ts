@@ -1,0 +1,147 @@
+/** Runs the programs that build a template: a server's tools, and the server itself for a while. */
+import { spawn } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { delimiter } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { environmentError, usageError } from '../../../core/errors.ts';
+import { withoutConnections } from '../../../core/host/shell-variables.ts';
+import { shortened } from '../../../core/text/visible-text.ts';
+import type { Environment } from '../define-server.ts';
+import { nameOf } from './init-files.ts';
+
+export interface Setup {
+  readonly signal: AbortSignal;
+  readonly environment?: Environment;
+  /** Folders that go before those of PATH. */
+  readonly path?: readonly string[];
+  readonly workingFolder?: string;
+  /** Goes before the command; see `Confine`. */
+  readonly prefix?: readonly string[];
+}
+
+export interface ProgramResult {
+  readonly ok: boolean;
+  /** The end of its stdout and stderr. */
+  readonly output: string;
+}
+
+/** Runs a program to its end. An interruption kills it and everything that it started. */
+export async function runTool(
+  command: readonly string[],
+  setup: Setup,
+  input: Uint8Array | string = '',
+): Promise<ProgramResult> {
+  setup.signal.throwIfAborted();
+  const { child, ended } = start(command, setup);
+  const kill = (): void => {
+    if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid, 'SIGKILL');
+  };
+  setup.signal.addEventListener('abort', kill);
+  child.once('exit', () => setup.signal.removeEventListener('abort', kill));
+  child.stdin.end(input);
+  const outcome = await ended;
+  setup.signal.throwIfAborted();
+  return outcome;
+}
+
+const versions = new Map<string, string>();
+
+/** The output of `--version`. It is kept, because a campaign asks before each of its runs. */
+export async function versionOf(program: string, signal: AbortSignal): Promise<string> {
+  const key = `${statSync(program).mtimeMs} ${program}`;
+  if (versions.has(key)) return versions.get(key)!;
+  const { ok, output } = await runTool([program, '--version'], { signal });
+  if (!ok) throw environmentError(`${program} --version failed: ${errorIn(output)}`);
+  versions.set(key, output.trim());
+  return output.trim();
+}
+
+/** `PostgreSQL 15.14`, from the output of `--version`. */
+export function shortVersion(output: string, otherwise: string): string {
+  const name = /PostgreSQL|MariaDB|Valkey/.exec(output)?.[0] ?? otherwise;
+  const number = /(?:\) |v=|Ver )(\d[\w.]*)/.exec(output)?.[1];
+  return number === undefined ? name : `${name} ${number}`;
+}
+
+/** Runs an init script with bash, as the images do. */
+export async function runInitScript(path: string, setup: Setup): Promise<void> {
+  const { ok, output } = await runTool(['bash', '-e', path], setup);
+  if (!ok) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`, scriptHint);
+}
+
+const scriptHint =
+  'init scripts get no connection settings or credentials from the shell, and no network unless the system has outside addresses';
+
+export interface SetupServer {
+  readonly command: readonly string[];
+  /** The signal on which it shuts down cleanly. */
+  readonly stopSignal: 'INT' | 'TERM';
+  isReady(): Promise<boolean>;
+  /** The error for a server that exited with this output. */
+  failure(output: string): Error;
+}
+
+/** Starts the server, calls `use`, and shuts the server down. */
+export async function withServer(
+  server: SetupServer,
+  setup: Setup,
+  use: () => Promise<void>,
+): Promise<void> {
+  const command = ['sh', '-c', untilStdinCloses, server.stopSignal, ...server.command];
+  const { child, ended } = start(command, setup);
+  try {
+    for (let polls = 0; !(await server.isReady()); polls++) {
+      const early = await Promise.race([ended, sleep(pollMs)]);
+      if (early !== undefined) throw server.failure(early.output);
+      if (polls === pollsMax)
+        throw environmentError('the database accepted no connection while it was being set up');
+    }
+    await use();
+  } finally {
+    child.stdin.end();
+    // A server that is still starting may ignore the signal.
+    const timer = setTimeout(() => child.kill('SIGKILL'), shutdownMsMax);
+    await ended;
+    clearTimeout(timer);
+  }
+  const { ok, output } = await ended;
+  if (!ok) throw server.failure(output);
+}
+
+/** The first line that reports an error, or else the last line. */
+export function errorIn(output: string): string {
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  const line = lines.find((each) => /\b(ERROR|FATAL|PANIC|error:)/.test(each)) ?? lines.at(-1);
+  const message = line?.replace(/^.*?(\[ERROR\]( \[[\w-]+\])*|FATAL:) +/, '');
+  return shortened(message ?? 'no output', 500);
+}
+
+const pollMs = 50;
+const pollsMax = 2400;
+const shutdownMsMax = 60_000;
+const outputLengthMax = 65_536;
+
+/** The pipe also closes when dsp is killed, so the server never outlives it. */
+const untilStdinCloses = `exec 3<&0
+{ read -r _ <&3; kill -s "$0" 0; } >/dev/null 2>&1 &
+exec "$@" </dev/null 3<&-`;
+
+function start(command: readonly string[], setup: Setup) {
+  const { environment, path = [], workingFolder, prefix = [] } = setup;
+  const [file, ...args] = [...prefix, ...command];
+  const PATH = [...path, process.env['PATH']].join(delimiter);
+  const child = spawn(file!, args, {
+    env: { ...withoutConnections(process.env), PATH, ...environment },
+    cwd: workingFolder,
+    detached: true,
+  });
+  let output = '';
+  const keep = (text: string): void => void (output = (output + text).slice(-outputLengthMax));
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', keep);
+  child.stdin.on('error', () => {}); // A client stops reading at the first error in its input.
+  child.on('error', (error) => keep(error.message));
+  const ended = new Promise<ProgramResult>((resolve) =>
+    child.on('close', (code) => resolve({ ok: code === 0, output })),
+  );
+  return { child, ended };
+}

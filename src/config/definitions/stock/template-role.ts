@@ -1,0 +1,78 @@
+/** `prepare` and `command` of a role whose nodes start from a copy of a template. */
+import { join } from 'node:path';
+import { harnessError } from '../../../core/errors.ts';
+import type { Confine, RuntimeName, ServerNode, SteppedServer } from '../../../core/seams/role.ts';
+import type { OptionValues } from '../../../core/seams/system.ts';
+import type { RoleDefinition } from '../define-role.ts';
+import { initFiles } from './init-files.ts';
+import { settingsOf, type Settings, type SqlOptions } from './options.ts';
+
+export interface Prepared {
+  readonly template: string;
+  /** `PostgreSQL 15.14`. */
+  readonly version: string;
+  /** Starts the server on `dataFolder`, the node's copy of the template. */
+  command(node: ServerNode, dataFolder: string): readonly string[];
+}
+
+/** In a container there is no template: the image initialises an empty disk and runs `init`. */
+export const startPeriodMs = 60_000;
+
+export interface Preparation {
+  readonly settings: Settings;
+  /** The template is for the simulator, and must not contain the host's date. */
+  readonly isSimulated: boolean;
+  readonly signal: AbortSignal;
+  readonly confine: Confine | undefined;
+}
+
+export function fromTemplate(
+  given: SqlOptions,
+  stepped: Omit<SteppedServer, 'prepared'>,
+  prepare: (preparation: Preparation) => Promise<Prepared>,
+): Required<Pick<RoleDefinition, 'prepare' | 'command' | 'stepped'>> {
+  // One definition serves all runs of a campaign, whose options may give different settings.
+  const all = new Map<string, Prepared>();
+  const keyOf = (runtime: RuntimeName, options: OptionValues): string =>
+    JSON.stringify([runtime, settingsOf(given, options)]);
+  const preparedFor = (runtime: RuntimeName, options: OptionValues): Prepared => {
+    const prepared = all.get(keyOf(runtime, options));
+    if (prepared === undefined) throw harnessError('a ready-made role was not prepared');
+    return prepared;
+  };
+  return {
+    stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
+    async prepare({ runtime, options, signal, confine }) {
+      initFiles(given.init);
+      const settings = settingsOf(given, options);
+      if (runtime === 'docker') return;
+      const prepared = await prepare({ settings, isSimulated: runtime === 'sim', signal, confine });
+      all.set(keyOf(runtime, options), prepared);
+    },
+    command(node) {
+      if (node.runtime === 'docker') return [];
+      const prepared = preparedFor(node.runtime, node.options);
+      if (node.runtime === 'sim') return prepared.command(node, node.dataFolder);
+      const copy = join(node.dataFolder, 'db');
+      return ['sh', '-c', copyOnce, 'sh', prepared.template, copy, ...prepared.command(node, copy)];
+    },
+  };
+}
+
+/**
+ * The node copies the template itself, because its disk may be mounted late or emptied between
+ * starts. The rename makes the copy atomic under a kill. A disk that can lose power is served
+ * through FUSE and drops what was not synced; on other disks a thousand fsyncs only cost time.
+ */
+const copyOnce = `set -e
+template=$1 copy=$2
+shift 2
+if [ ! -d "$copy" ]; then
+  case $(stat -f -c %T "\${copy%/*}") in fuse*) flush=sync ;; *) flush=true ;; esac
+  rm -rf "$copy.new"
+  cp -R --sparse=always "$template" "$copy.new"
+  find "$copy.new" -exec $flush {} +
+  mv "$copy.new" "$copy"
+  $flush "\${copy%/*}"
+fi
+exec "$@"`;

@@ -1,0 +1,290 @@
+/** The schema of a system's definition. */
+import { z } from 'zod';
+import { callNames } from '../../../workloads/registry.ts';
+import { usageError } from '../../core/errors.ts';
+import { parseOutside } from '../../core/model/outside.ts';
+import { nodeCommandNames } from '../../core/seams/external.ts';
+import { isStopSignal, stopSignals } from '../../core/faults/stop-signal.ts';
+import { probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
+import { calmSchema } from './calm.ts';
+import {
+  checkDefinition,
+  func,
+  is,
+  isCommand,
+  isFunction,
+  isText,
+  isTexts,
+  text,
+  timeoutSeconds,
+} from './check-definition.ts';
+import type { RoleDefinition } from './define-role.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import { checkExternalRole } from './external-role.ts';
+
+const isPort = (value: unknown): boolean =>
+  Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
+
+const isNodeCount = (value: unknown): boolean =>
+  Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100;
+
+const isChoice = (value: unknown): boolean => choice.safeParse(value).success;
+const values = z.array(z.string()).min(1);
+const choice = z.union([
+  z.strictObject({ description: z.string(), values }),
+  z.strictObject({ says: z.string(), values }),
+]);
+
+const probe = z
+  .preprocess(
+    (value) => (isProbeName(value) ? probesByName[value] : value),
+    z.strictObject(
+      {
+        ask: is('a string or bytes', (value) => isText(value) || value instanceof Uint8Array),
+        greets: is('true or false', (value) => typeof value === 'boolean').optional(),
+      },
+      {
+        error: `${Object.keys(probesByName).join(', ')}, or an object such as { ask: "PING\\r\\n" }`,
+      },
+    ),
+  )
+  .optional();
+
+const isProbeName = (value: unknown): value is ProbeName =>
+  typeof value === 'string' && Object.hasOwn(probesByName, value);
+
+/** What may differ between versions. */
+const version = {
+  image: text('the name of an image'),
+  command: is(
+    'a list of strings (program and arguments), or a function that returns one',
+    (value) => isFunction(value) || isCommand(value),
+  ).optional(),
+  environment: is(
+    'an object of strings, or a function that returns one',
+    (value) => isFunction(value) || isTexts(value),
+  ).optional(),
+};
+
+const ports = z.strictObject(
+  {
+    client: is('a port number', isPort),
+    peers: is(
+      'a list of port numbers',
+      (value) => Array.isArray(value) && value.every(isPort),
+    ).optional(),
+    others: z
+      .record(z.string(), is('a port number', isPort), {
+        error: 'an object of port numbers by name: { sentinel: 26379 }',
+      })
+      .optional(),
+  },
+  { error: 'an object such as { client: 8080 }' },
+);
+
+const server = {
+  ...version,
+  next: z
+    .strictObject(version, { error: "what differs in the next version: { image: 'my-kv:2' }" })
+    .optional(),
+  dataFolder: is(
+    'the absolute path of a folder',
+    (value) => isText(value) && value.startsWith('/'),
+  ).optional(),
+  stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
+  stopGraceSeconds: is(
+    'a number of seconds',
+    (value) => typeof value === 'number' && value >= 0,
+  ).optional(),
+  ready: func('a function').optional(),
+  status: func('a function that says who leads').optional(),
+  settled: func('a function that returns true or false').optional(),
+  probe,
+  clientProbe: probe,
+};
+
+const system = {
+  description: text('a sentence'),
+  says: text('a sentence'),
+  options: z
+    .record(
+      z.string(),
+      is('a string, or { description, values }', (value) => isText(value) || isChoice(value)),
+      { error: 'an object: what each option means' },
+    )
+    .optional(),
+  varied: z
+    .record(z.string(), z.array(z.string()), {
+      error: "an object of lists of strings: { 'cache-size': ['0', '1000'] }",
+    })
+    .optional(),
+  variedWorkloads: is(
+    'a list of names of workloads',
+    (value) => Array.isArray(value) && value.every(isText),
+  ).optional(),
+  valueBytesMax: is(
+    'a whole number above 0',
+    (value) => Number.isInteger(value) && Number(value) > 0,
+  ).optional(),
+  failpoints: is('true or false', (value) => typeof value === 'boolean').optional(),
+  calm: calmSchema,
+  outside: is(
+    "a list of addresses with ports, or paths of sockets: ['localhost:5432']",
+    (value) => Array.isArray(value) && value.every((each) => isText(each) && parseOutside(each)),
+  ).optional(),
+  nodesMin: is('a whole number from 1 to 100', isNodeCount).optional(),
+  stallSecondsMax: is(
+    'a number of seconds above 0',
+    (value) => typeof value === 'number' && value > 0,
+  ).optional(),
+  offers: is(
+    `a list of calls (${callNames.join(', ')})`,
+    (value) => Array.isArray(value) && value.every((each) => callNames.includes(each as string)),
+  ).optional(),
+  setUp: func('a function').optional(),
+};
+
+const connect = func('a function that returns a session');
+const notASystem = { error: 'a definition of a system: defineSystem({ … })' };
+const schema = z.strictObject({ ...system, ...server, ports, connect }, notASystem);
+/** Actions use `http`, so a system that offers no calls needs no session. */
+const schemaForActions = schema.partial({ connect: true });
+
+const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const isSomeNames = (value: unknown): boolean => isNames(value) && (value as unknown[]).length > 0;
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const flag = is('true or false', (value) => typeof value === 'boolean').optional();
+
+const isFiles = (value: unknown): boolean => isText(value) || isSomeNames(value);
+const composeOptions = z.strictObject({
+  files: z.custom(isFiles),
+  profiles: z.custom(isNames).optional(),
+  exclude: z.custom(isNames).optional(),
+});
+
+const rolesSchema = z.strictObject(
+  {
+    ...system,
+    compose: is(
+      'a Compose file, a list of them, or { files, profiles, exclude }',
+      (value) => isFiles(value) || composeOptions.safeParse(value).success,
+    ).optional(),
+    roles: is('an object of roles by their names', isObject).optional(),
+    clients: is(
+      'the name of a role, or a list of them',
+      (value) => isText(value) || isSomeNames(value),
+    ).optional(),
+    connect: connect.optional(),
+    keyPrefix: flag,
+  },
+  notASystem,
+);
+
+const roleSchema = z.strictObject(
+  {
+    ...server,
+    addresses: is(
+      "an object of 1 to 100 addresses by the nodes' names: { n1: '10.0.0.1' }",
+      (value) => isTexts(value) && isNodeCount(Object.keys(value).length),
+    ).optional(),
+    commands: z
+      .strictObject(Object.fromEntries(nodeCommandNames.map((name) => [name, version.command])), {
+        error: 'an object of commands: { kill, start, pause, resume }',
+      })
+      .optional(),
+    commandTimeoutSeconds: timeoutSeconds,
+    ports: ports.optional(),
+    count: is(
+      "a whole number from 1 to 100, 'nodes', or a list of names",
+      (value) => value === 'nodes' || isSomeNames(value) || isNodeCount(value),
+    ).optional(),
+    dependsOn: is('a list of roles', isNames).optional(),
+    job: flag,
+    faults: is(
+      "true, false or 'links'",
+      (value) => typeof value === 'boolean' || value === 'links',
+    ).optional(),
+    readyMade: flag,
+    stepped: is(
+      'left as postgres(), redis() or mysql() sets it',
+      (value) => isObject(value) && isFunction((value as { prepared?: unknown }).prepared),
+    ).optional(),
+    aliases: is('a list of host names', isNames).optional(),
+    workingFolder: text('the path of a folder'),
+    privateFiles: flag,
+    mounts: func('left as a Compose file sets it').optional(),
+    container: is(
+      'an object, or a function that returns one',
+      (value) => isFunction(value) || isObject(value),
+    ).optional(),
+    build: z
+      .strictObject(
+        {
+          context: is('the path of a folder', isText),
+          dockerfile: text('the path of a file'),
+          args: is('an object of strings', isTexts).optional(),
+          target: text('the name of a stage'),
+        },
+        { error: "an object such as { context: '.' }" },
+      )
+      .optional(),
+    prepare: func('a function').optional(),
+    url: func('a function').optional(),
+  },
+  { error: "a definition of a role: { command: ['node', 'server.js'] }" },
+);
+
+export const hasRoles = (value: unknown): value is RolesDefinition =>
+  isObject(value) && ('roles' in value || 'compose' in value);
+
+/**
+ * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
+ * systems.my-kv`.
+ */
+export function checkedSystem(place: string, value: unknown): SystemDefinition | RolesDefinition {
+  if (!hasRoles(value)) {
+    if (isObject(value) && 'addresses' in value)
+      throw usageError(`${place}.addresses belongs to a role`, 'roles: { db: { addresses, … } }');
+    const offersCalls = !isObject(value) || 'offers' in value;
+    checkDefinition(offersCalls ? schema : schemaForActions, place, 'system', value);
+    checkServer(place, value as SystemDefinition);
+    return value as SystemDefinition;
+  }
+  const misplaced = Object.keys(value).find((field) => field in roleSchema.shape);
+  if (misplaced !== undefined)
+    throw usageError(`${place}.${misplaced} belongs to a role`, `move it into one of roles`);
+  checkDefinition(rolesSchema, place, 'system', value);
+  return value;
+}
+
+/** Throws like `checkedSystem`. */
+export function checkedRole(place: string, value: unknown): void {
+  checkRoleFields(place, value);
+  checkExternalRole(place, value as RoleDefinition);
+  checkServer(place, value as RoleDefinition);
+}
+
+/** For a role that may be incomplete, because it changes one from a Compose file. */
+export const checkRoleFields = (place: string, value: unknown): void =>
+  checkDefinition(roleSchema, place, 'role', value);
+
+function checkServer(place: string, role: RoleDefinition): void {
+  const { image, command, build, addresses, ports: given } = role;
+  if ((image ?? command ?? build ?? addresses) === undefined)
+    throw usageError(
+      `${place} must have an image, a command or both`,
+      'a command runs on this host, an image in containers',
+    );
+  if (given === undefined) return;
+  const { client, others = {} } = given;
+  const all = [client, ...Object.values(others)];
+  const repeated = Object.entries(others).find(
+    ([, port]) => all.indexOf(port) !== all.lastIndexOf(port),
+  );
+  if (repeated !== undefined)
+    throw usageError(
+      `${place}.ports.others.${repeated[0]} must be a different port`,
+      `${repeated[1]} is another port of clients too`,
+    );
+}

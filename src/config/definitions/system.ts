@@ -1,0 +1,176 @@
+/** Converts a checked definition of a user's system into a system of the harness. */
+import { descriptionOf } from '../../core/model/described.ts';
+import { environmentError, harnessError, usageError } from '../../core/errors.ts';
+import { parseOutside } from '../../core/model/outside.ts';
+import { present } from '../../core/data/present.ts';
+import { programIn } from '../../core/seams/client-program.ts';
+import type { RoleNode, Program, Role } from '../../core/seams/role.ts';
+import type { Surroundings } from '../../core/seams/surroundings.ts';
+import type { ProbeScript, System } from '../../core/seams/system.ts';
+import { soleRole } from '../../core/model/topology.ts';
+import { probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
+import { calmFrom } from './calm.ts';
+import { isCommand, isTexts } from './check-definition.ts';
+import type { RoleDefinition } from './define-role.ts';
+import type { Probe, NextVersion } from './define-server.ts';
+import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import { externalNodes } from './external-role.ts';
+import { plannedRoles, rolesOf } from './roles.ts';
+import { settledOf, statusOf } from './status.ts';
+import { hasRoles } from './system-schema.ts';
+
+/** `place` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
+export function systemFrom(
+  place: string,
+  name: string,
+  definition: SystemDefinition | RolesDefinition,
+  surroundings?: Surroundings,
+  folder = '.',
+): System {
+  const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
+  const outside = definition.outside?.map((address) => parseOutside(address)!);
+  const program = programIn(Reflect.get(definition, 'connect'));
+  return {
+    name,
+    description: descriptionOf(definition) ?? `a server of ${place.split(':')[0]}`,
+    nodesMin: definition.nodesMin ?? 1,
+    offers: definition.offers ?? [],
+    bugs: [],
+    patterns: [],
+    ...optionsOf(definition.options ?? {}),
+    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
+    ...calmFrom(definition.calm),
+    ...rolesFrom(place, definition, surroundings, folder),
+    sessions: { followLeader: true, pooled: true },
+    ...(definition.stallSecondsMax === undefined
+      ? {}
+      : { stallSecondsMax: () => definition.stallSecondsMax! }),
+    ...(program && { clientProgram: { ...program, place, folder } }),
+    async connect(address, context) {
+      const session: unknown = definition.connect
+        ? await definition.connect(address, context)
+        : { ...address };
+      if (typeof session === 'object' && session !== null) return session;
+      throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
+    },
+    ...(definition.setUp && {
+      setUp: async (nodes, context) => void (await definition.setUp!(nodes, context)),
+    }),
+  };
+}
+
+/** The options' descriptions for help, and a check of their values. */
+const optionsOf = (
+  options: NonNullable<SystemDefinition['options']>,
+): Pick<System, 'options' | 'checkOptions'> => ({
+  options: Object.fromEntries(
+    Object.entries(options).map(([name, option]) => [
+      name,
+      typeof option === 'string' ? option : `${descriptionOf(option)}: ${option.values.join(', ')}`,
+    ]),
+  ),
+  checkOptions(given) {
+    for (const [name, option] of Object.entries(options)) {
+      const value = given[name];
+      if (typeof option === 'string' || value === undefined || option.values.includes(value))
+        continue;
+      throw usageError(`--option ${name} is "${value}", not ${option.values.join(' or ')}`);
+    }
+  },
+});
+
+function rolesFrom(
+  place: string,
+  definition: SystemDefinition | RolesDefinition,
+  surroundings: Surroundings | undefined,
+  folder: string,
+): Pick<System, 'roles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
+  if (!hasRoles(definition))
+    return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
+  const { roles: defined, notes, services } = rolesOf(place, definition, folder);
+  const roles = Object.entries(defined).map(([name, given]): [string, Role] => {
+    const field = `${place}.roles.${name}`;
+    const role = {
+      ...roleFrom(field, given, surroundings),
+      ...present({ service: services?.get(name) }),
+    };
+    if (given.addresses === undefined) return [name, role];
+    const external = externalNodes(field, name, given);
+    return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];
+  });
+  return {
+    roles: Object.fromEntries(roles),
+    plannedRoles: plannedRoles(place, defined, definition.clients),
+    ...present({ notes, keyPrefix: definition.keyPrefix }),
+  };
+}
+
+function roleFrom(
+  place: string,
+  definition: RoleDefinition,
+  surroundings: Surroundings | undefined,
+): Role {
+  const { ports, dataFolder, next, container, build, workingFolder, dependsOn, aliases } =
+    definition;
+  const probe = scriptOf(definition.probe ?? 'http');
+  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
+  const { mounts, privateFiles = mounts !== undefined } = definition;
+  const asGiven = present({
+    mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
+    build,
+    workingFolder,
+    dependsOn,
+    aliases,
+    stopSignal: definition.stopSignal,
+    stopGraceSeconds: definition.stopGraceSeconds,
+    readyMade: definition.readyMade,
+    // A ready-made role's command is a function, so an array means that the user has replaced it.
+    stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
+    url: definition.url?.bind(definition),
+  });
+  const firstProbe = ports && (clientProbe ?? probe);
+  return {
+    ...(ports && { ports: { ...ports, peers: ports.peers ?? [ports.client] } }),
+    ...asGiven,
+    ...(container && { container: typeof container === 'function' ? container : () => container }),
+    ...(definition.prepare && {
+      prepare: async (context) => void (await definition.prepare!(context)),
+    }),
+    ...present({ dataFolder, clientProbe, next: next && versionFrom(`${place}.next`, next) }),
+    ...versionFrom(place, definition),
+    probe,
+    status: statusOf(definition, firstProbe, surroundings),
+    canBeSetUp: statusOf({ ...definition, status: undefined }, firstProbe, surroundings),
+    settled: settledOf(definition),
+  };
+}
+
+function versionFrom(place: string, { image, command, environment }: NextVersion): Program {
+  return present({
+    image,
+    command:
+      command && validated(command, isCommand, `${place}.command must return a list of strings`),
+    environment:
+      environment && validated(environment, isTexts, `${place}.environment must return strings`),
+  });
+}
+
+/** Turns a value or a function of the node into a function whose result is checked. */
+function validated<T>(
+  given: T | ((node: RoleNode) => T),
+  test: (value: unknown) => value is T,
+  otherwise: string,
+): (node: RoleNode) => T {
+  if (typeof given !== 'function') return () => given;
+  return (node) => {
+    const value: unknown = (given as (node: RoleNode) => T)(node);
+    if (test(value)) return value;
+    throw environmentError(otherwise, `for ${node.id} it returned ${JSON.stringify(value)}`);
+  };
+}
+
+const scriptOf = (probe: ProbeName | Probe): ProbeScript => {
+  if (typeof probe === 'string') return probesByName[probe];
+  const { ask, greets = false } = probe;
+  return { greets, ask: typeof ask === 'string' ? new TextEncoder().encode(ask) : ask };
+};

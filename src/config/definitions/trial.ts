@@ -1,0 +1,71 @@
+/**
+ * The trial of a user's workload: one operation of each kind, which the definition lists or which
+ * are drawn from its `operation`.
+ */
+import { recoveryKey } from '../../../workloads/objects.ts';
+import type { Key } from '../../core/history/entry.ts';
+import { type Random, seededRandom } from '../../core/random.ts';
+import type { TrialPhase, Workload } from '../../core/seams/workload.ts';
+import { inOrder } from '../../core/generator/operations.ts';
+import type { WorkloadOperation, WorkloadDefinition } from './define-workload.ts';
+
+/** Enough to find a kind that makes up 2 % of the operations. */
+const drawsMax = 400;
+const kindsMax = 20;
+/** The values of `n` that one trial may use; the kind of an operation may depend on `n`. */
+const numbersPerTrial = 20;
+/** Without keys, `n` begins here, so that no operation equals one under load. */
+export const unkeyedOffset = 1_000_000_000;
+
+type Operations = Pick<WorkloadDefinition, 'operation' | 'trial' | 'keyed' | 'generator'>;
+
+export function trialFrom(definition: Operations): NonNullable<Workload['trial']> {
+  const { keyed = true } = definition;
+  let kinds: readonly string[] | undefined;
+  return ({ random }, unique, phase) => {
+    const first = (unique * numbersPerTrial) / 2 + (keyed ? 0 : unkeyedOffset);
+    const operations =
+      definition.trial?.(random, first) ??
+      oneOfEach(definition, (kinds ??= kindsOf(definition)), random, first);
+    const key = keyOf(definition, phase);
+    return inOrder(keyed ? operations.map((operation) => ({ ...operation, key })) : operations);
+  };
+}
+
+/**
+ * The warm-up stays away from the key of recovery, where a lock that it took would still be held
+ * long after its session has ended. It uses the load's first key, which every client supports; or,
+ * where a custom generator chooses the keys, one that it is unlikely to reach.
+ */
+function keyOf(definition: Operations, phase: TrialPhase): Key {
+  if (phase === 'recover') return recoveryKey;
+  return definition.generator === undefined ? 0 : 1_000_000;
+}
+
+function kindsOf(definition: Operations): readonly string[] {
+  const random = seededRandom('kinds');
+  const drawn = Array.from({ length: drawsMax }, (_, n) =>
+    definition.operation(random.fork(String(n)), n),
+  );
+  return [...new Set(drawn.map(({ f }) => f))].slice(0, kindsMax);
+}
+
+/** In the order of `kinds`, each with another `n`. */
+function oneOfEach(
+  definition: Operations,
+  kinds: readonly string[],
+  random: Random,
+  first: number,
+): readonly WorkloadOperation[] {
+  const found = new Map<string, WorkloadOperation>();
+  const used = new Set<number>();
+  for (let draw = 0; draw < drawsMax && !kinds.every((kind) => found.has(kind)); draw++) {
+    const n = first + (draw % numbersPerTrial);
+    if (used.has(n)) continue;
+    const operation = definition.operation(random.fork(String(draw)), n);
+    if (found.has(operation.f)) continue;
+    found.set(operation.f, operation);
+    used.add(n);
+  }
+  return [...found.values()].toSorted((a, b) => kinds.indexOf(a.f) - kinds.indexOf(b.f));
+}

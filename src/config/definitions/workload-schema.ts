@@ -1,0 +1,68 @@
+/** The schema of a workload's definition. */
+import { z } from 'zod';
+import { makeChecker } from '../../../checkers/registry.ts';
+import { DspError, usageError } from '../../core/errors.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
+import { checkDefinition, func, is, isFunction, isTexts, text } from './check-definition.ts';
+import type { WorkloadDefinition } from './define-workload.ts';
+import { isOwnChecker } from './own-spec.ts';
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
+
+/** The fields that a workload of actions has too. */
+export const commonFields = {
+  description: text('a sentence'),
+  says: text('a sentence'),
+  system: is('the definition of a system', isObject).optional(),
+  options: is('an object of strings: what each option means', isTexts).optional(),
+};
+
+const schema = z.strictObject(
+  {
+    ...commonFields,
+    operation: func('a function that returns { f, value }'),
+    keyed: is('true or false', (value) => typeof value === 'boolean').optional(),
+    generator: func('a function that returns a generator').optional(),
+    trial: func('a function that returns a list of { f, value }').optional(),
+    finalRead: text('the name of a function of the workload'),
+    perform: func('a function that performs an operation'),
+    checks: is(
+      "a list of checks, such as [{ checker: 'set-full' }]",
+      (value) => isChecks(value) && value.length > 0,
+    ),
+  },
+  { error: 'a definition of a workload: defineWorkload({ … })' },
+);
+
+export const isChecks = (value: unknown): value is readonly unknown[] =>
+  Array.isArray(value) && value.every(isCheck);
+
+/** A user-defined checker, or the name of one of dsp's. */
+const isCheck = (value: unknown): boolean =>
+  isObject(value) && (isFunction(value['check']) || typeof value['checker'] === 'string');
+
+/**
+ * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
+ * workloads.x`.
+ */
+export function checkedWorkload(place: string, value: unknown): WorkloadDefinition {
+  checkDefinition(schema, place, 'workload', value);
+  const definition = value as WorkloadDefinition;
+  refuseUnknownCheckers(place, definition.checks);
+  return definition;
+}
+
+export function refuseUnknownCheckers(place: string, checks: WorkloadDefinition['checks']): void {
+  for (const [at, check] of checks.entries())
+    if (!isOwnChecker(check)) refuseUnknownChecker(`${place}.checks.${at}`, check);
+}
+
+function refuseUnknownChecker(place: string, check: CheckerSpec): void {
+  try {
+    makeChecker(check);
+  } catch (thrown) {
+    if (!(thrown instanceof DspError)) throw thrown;
+    throw usageError(`${place}: ${thrown.message.replace(/^--checker: /, '')}`, thrown.hint);
+  }
+}

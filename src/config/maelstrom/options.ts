@@ -1,0 +1,35 @@
+/** Reads the options of Maelstrom's system and workloads. Their names are Maelstrom's flags. */
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+
+export type Options = Readonly<Record<string, string>>;
+
+export function numberOf(
+  options: Options,
+  name: string,
+  usual: number,
+  min: number,
+  max: number,
+): number {
+  const text = options[name];
+  const value = text === undefined ? usual : text.trim() === '' ? Number.NaN : Number(text);
+  if (value >= min && value <= max) return value;
+  throw usageError(`${name} is "${text}": expected a number from ${min} to ${max}`);
+}
+
+export function countOf(options: Options, name: string, usual: number): number {
+  const count = numberOf(options, name, usual, 1, 100_000);
+  if (Number.isInteger(count)) return count;
+  throw usageError(`${name} is "${options[name]}": expected a whole number`);
+}
+
+/** The first word is the default. */
+export function wordOf<Word extends string>(
+  options: Options,
+  name: string,
+  words: readonly Word[],
+): Word {
+  const { [name]: text = words[0]! } = options;
+  if (words.includes(text as Word)) return text as Word;
+  throw usageError(`${name}: ${text} is not known`, nearestHint(text, words));
+}

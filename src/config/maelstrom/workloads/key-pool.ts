@@ -1,0 +1,48 @@
+/** The keys of transactions and logs: a few at a time, each replaced after some writes. */
+import type { Random } from '../../../core/random.ts';
+import type { Generator, OperationSpec } from '../../../core/seams/generator.ts';
+import { fromFunction } from '../../../core/generator/operations.ts';
+import { countOf, type Options } from '../options.ts';
+
+export const poolOptions: Options = {
+  'key-count': 'how many keys are in use at a time [10]',
+  'max-writes-per-key': 'the writes after which a key is replaced [16]',
+};
+
+export interface KeyPool {
+  /** Some are much busier than others, so that operations meet. */
+  key(): number;
+  /** A key, and a value that it has not had. */
+  write(): [key: number, value: number];
+}
+
+export const poolSizeOf = (options: Options): [keys: number, writesMax: number] => [
+  countOf(options, 'key-count', 10),
+  countOf(options, 'max-writes-per-key', 16),
+];
+
+/** Operations are drawn once and in order, so the n-th is the same whenever it is asked for. */
+export function drawnFromPool(
+  random: Random,
+  options: Options,
+  draw: (pool: KeyPool, random: Random) => OperationSpec,
+): Generator {
+  const [count, writesMax] = poolSizeOf(options);
+  const stream = random.fork('pool');
+  const slots = Array.from({ length: count }, (_, key) => ({ key, writes: 0 }));
+  let nextKey = count;
+  const anySlot = () => slots[Math.floor(count * stream.fraction() ** 2)]!;
+  const pool: KeyPool = {
+    key: () => anySlot().key,
+    write() {
+      const slot = anySlot();
+      if (slot.writes === writesMax) Object.assign(slot, { key: nextKey++, writes: 0 });
+      return [slot.key, ++slot.writes];
+    },
+  };
+  const drawn: OperationSpec[] = [];
+  return fromFunction(random, (_, n) => {
+    while (drawn.length <= n) drawn.push(draw(pool, stream));
+    return drawn[n];
+  });
+}

@@ -1,0 +1,120 @@
+/** What Maelstrom's workloads share: their one call, the meaning of errors, and their checks. */
+import type { Key } from '../../../core/history/entry.ts';
+import type { CallTable, ReturnType } from '../../../core/seams/calls.ts';
+import type { CheckerSpec } from '../../../core/seams/checker.ts';
+import { fail, info } from '../../../core/seams/client.ts';
+import type { Generator, OperationSpec } from '../../../core/seams/generator.ts';
+import type { Body, MessageCalls, ResponseFields } from '../../../core/seams/stdio.ts';
+import type { Workload } from '../../../core/seams/workload.ts';
+import { eachThread } from '../../../core/generator/each-thread.ts';
+import { limit } from '../../../core/generator/limit.ts';
+import { constant } from '../../../core/generator/operations.ts';
+import { sequence } from '../../../core/generator/sequence.ts';
+import { nothing } from '../../../core/generator/step.ts';
+import { sleep } from '../../../core/generator/time-limit.ts';
+import { untilOk } from '../../../core/generator/until.ts';
+import { numberOf, type Options } from '../options.ts';
+
+export type MaelstromWorkload = Workload<MessageCalls>;
+
+const calls: CallTable<MessageCalls> = {
+  request: {
+    takes: 'body, fields',
+    description: "sends a message to the client's node, and returns the response",
+    returns: { description: 'a message', accepts: () => true },
+  },
+};
+
+interface Definition extends Pick<
+  MaelstromWorkload,
+  'description' | 'generator' | 'client' | 'keysOf'
+> {
+  readonly options?: Options;
+  /** The operations that show that a node works; no other call gets the same `unique`. */
+  trial(unique: number): Generator;
+  readonly finalReads?: (keys: readonly Key[]) => Generator;
+  checks(options: Options): readonly CheckerSpec[];
+  /** Its operations are those of a set, so that the time until each is stable can be shown. */
+  readonly isSet?: true;
+}
+
+export const maelstromWorkload = (
+  name: string,
+  { isSet, ...own }: Definition,
+): MaelstromWorkload => ({
+  ...own,
+  name: `maelstrom-${name}`,
+  system: 'maelstrom',
+  options: {
+    ...own.options,
+    availability: 'the share of operations that must succeed: total, or a number from 0 to 1',
+  },
+  calls,
+  trial: (_, unique) => own.trial(unique),
+  recovery: (_, thread) => own.trial(thread),
+  finalReads: (_, keys) => own.finalReads?.(keys) ?? nothing,
+  checks(options) {
+    const okShareMin =
+      options['availability'] === 'total' ? 1 : numberOf(options, 'availability', 0, 0, 1);
+    return [
+      ...own.checks(options),
+      { checker: 'messages', options: { okShareMin, stable: isSet === true } },
+      // Maelstrom does not judge logs, and nodes log whatever they like. A crash still fails.
+      { checker: 'log-patterns', options: { patterns: ['^(?!)'] } },
+    ];
+  },
+});
+
+/** The time that nodes get to converge after the faults, without any request. */
+const convergenceSeconds = 10;
+
+/** Every client, and so every node, does this once the nodes have had their time. */
+export const atTheEnd = (generator: Generator): Generator =>
+  sequence([sleep(convergenceSeconds), eachThread(generator)]);
+
+export const read: OperationSpec = { f: 'read', value: null };
+
+export const finalRead = (): Generator => atTheEnd(untilOk(limit(3, constant(read))));
+
+const errors: Readonly<Record<number, readonly [name: string, isDefinite: boolean]>> = {
+  0: ['timeout', false],
+  1: ['node-not-found', true],
+  10: ['not-supported', true],
+  11: ['temporarily-unavailable', true],
+  12: ['malformed-request', true],
+  13: ['crash', false],
+  14: ['abort', true],
+  20: ['key-does-not-exist', true],
+  21: ['key-already-exists', true],
+  22: ['precondition-failed', true],
+  30: ['txn-conflict', true],
+};
+
+/** Throws `fail` for a definite error, and `info` for any other, also one of the node's own. */
+export function succeeded(response: Body): Body {
+  if (response.type !== 'error') return response;
+  const code = response['code'] as number;
+  const [name, isDefinite] = errors[code] ?? [`error ${code}`, false];
+  throw isDefinite ? fail(name) : info(name);
+}
+
+export const call = async (
+  session: MessageCalls,
+  body: Body,
+  fields: ResponseFields,
+  signal: AbortSignal,
+): Promise<Body> => succeeded(await session.request(body, fields, signal));
+
+export const forms = {
+  anything: { description: 'with any value', accepts: () => true },
+  wholeNumber: { description: 'a whole number', accepts: (value) => Number.isSafeInteger(value) },
+  // Go writes an empty slice as null.
+  list: { description: 'a list', accepts: (value) => value === null || Array.isArray(value) },
+} satisfies Record<string, ReturnType>;
+
+/** An object whose values all have this form, or null for an empty one. */
+export const mapOf = (description: string, accepts: (value: unknown) => boolean): ReturnType => ({
+  description,
+  accepts: (value) =>
+    typeof value === 'object' && !Array.isArray(value) && Object.values(value ?? {}).every(accepts),
+});

@@ -1,0 +1,80 @@
+/** `echo`, `unique-ids` and `lin-kv`: workloads in which each request stands alone. */
+import { keysInTurn } from '../../../../workloads/objects.ts';
+import { registerOperations } from '../../../../workloads/register-operations.ts';
+import { fail } from '../../../core/seams/client.ts';
+import { constant, fromFunction, inOrder, once } from '../../../core/generator/operations.ts';
+import { call, forms, maelstromWorkload, succeeded } from './requests.ts';
+
+const echoOf = (number: number) => ({ f: 'echo', value: `Please echo ${number}` });
+
+export const echo = maelstromWorkload('echo', {
+  description: 'a node sends back what it gets',
+  generator: ({ random }) => fromFunction(random, (_, n) => echoOf(n)),
+  trial: (unique) => once(echoOf(unique)),
+  client: (session) => ({
+    echo: async ({ value }, signal) =>
+      (await call(session, { type: 'echo', echo: value }, { echo: forms.anything }, signal))[
+        'echo'
+      ],
+  }),
+  checks: () => [{ checker: 'echo' }],
+});
+
+const generate = { f: 'generate', value: null };
+const id = { description: 'with any value but null', accepts: (value: unknown) => value !== null };
+
+export const uniqueIds = maelstromWorkload('unique-ids', {
+  description: 'nodes generate ids: none twice',
+  generator: () => constant(generate),
+  trial: () => once(generate),
+  client: (session) => ({
+    generate: async (_, signal) =>
+      (await call(session, { type: 'generate' }, { id }, signal))['id'],
+  }),
+  checks: () => [{ checker: 'unique-ids' }],
+});
+
+const [keyDoesNotExist, preconditionFailed] = [20, 22];
+const trialKey = 1_000_000;
+const otherValue = fail('other value');
+
+export const linKv = maelstromWorkload('lin-kv', {
+  description: 'a linearizable key-value store with read, write and cas',
+  generator: ({ random }) => keysInTurn(random, registerOperations({})),
+  trial: (unique) =>
+    inOrder([
+      { f: 'write', key: trialKey, value: unique },
+      { f: 'compare-and-set', key: trialKey, value: [unique, unique + 1] },
+      { f: 'read', key: trialKey, value: null },
+    ]),
+  client: (session) => ({
+    async read({ key }, signal) {
+      const response = await session.request(
+        { type: 'read', key },
+        { value: forms.anything },
+        signal,
+      );
+      return response.type === 'error' && response['code'] === keyDoesNotExist
+        ? null
+        : succeeded(response)['value'];
+    },
+    async write({ key, value }, signal) {
+      await call(session, { type: 'write', key, value }, {}, signal);
+      return value;
+    },
+    async 'compare-and-set'({ key, value }, signal) {
+      const [from, to] = value as [number | null, number];
+      // The protocol cannot expect an absent key, and nodes in typed languages need a number.
+      if (from === null) return otherValue;
+      const response = await session.request({ type: 'cas', key, from, to }, {}, signal);
+      if (
+        response.type === 'error' &&
+        [keyDoesNotExist, preconditionFailed].includes(response['code'] as number)
+      )
+        return otherValue;
+      succeeded(response);
+      return value;
+    },
+  }),
+  checks: () => [{ checker: 'linearizable', options: { model: 'cas-register' } }],
+});

@@ -1,0 +1,90 @@
+/** `txn-list-append` and `txn-rw-register`: transactions, judged for the claimed isolation. */
+import type { ReturnType } from '../../../core/seams/calls.ts';
+import { once } from '../../../core/generator/operations.ts';
+import { countOf } from '../options.ts';
+import { drawnFromPool, poolOptions, poolSizeOf } from './key-pool.ts';
+import { call, type MaelstromWorkload, maelstromWorkload } from './requests.ts';
+
+type Step = readonly [f: string, key: number, value: unknown];
+
+const transactions = (
+  name: string,
+  description: string,
+  write: 'append' | 'w',
+  checker: string,
+): MaelstromWorkload =>
+  maelstromWorkload(name, {
+    description,
+    options: {
+      ...poolOptions,
+      'max-txn-length': 'the most reads and writes in a transaction [4]',
+      'consistency-models': 'the isolation levels to check, comma-separated [strict-serializable]',
+    },
+    generator({ random, options }) {
+      const lengthMax = countOf(options, 'max-txn-length', 4);
+      return drawnFromPool(random, options, (pool, drawn) => ({
+        f: 'txn',
+        value: Array.from({ length: drawn.integer(1, lengthMax) }, () =>
+          drawn.chance(0.5) ? ['r', pool.key(), null] : [write, ...pool.write()],
+        ),
+      }));
+    },
+    trial: (unique) =>
+      once({
+        f: 'txn',
+        value: [
+          [write, unique, 1],
+          ['r', unique, null],
+        ],
+      }),
+    client: (session) => ({
+      txn: async ({ value }, signal) =>
+        (
+          await call(
+            session,
+            { type: 'txn', txn: value },
+            { txn: completionOf(value as Step[], write) },
+            signal,
+          )
+        )['txn'],
+    }),
+    checks(options) {
+      // Refuses invalid values before the run starts.
+      poolSizeOf(options);
+      countOf(options, 'max-txn-length', 4);
+      const levels = new Set((options['consistency-models'] ?? 'strict-serializable').split(','));
+      return Array.from(levels, (level) => ({
+        checker,
+        options: { consistency: level.trim(), ...(write === 'w' && { keys: 'wfr' }) },
+      }));
+    },
+  });
+
+const completionOf = (asked: readonly Step[], write: string): ReturnType => ({
+  description: `the steps of the request with ${write === 'w' ? 'a value' : 'a list'} or null in each read, as in ${JSON.stringify(asked)}`,
+  accepts: (steps) =>
+    Array.isArray(steps) &&
+    steps.length === asked.length &&
+    asked.every(([f, key, value], at) => {
+      const step: unknown = steps[at];
+      if (!Array.isArray(step) || step.length !== 3 || step[0] !== f || step[1] !== key)
+        return false;
+      return f === 'r'
+        ? write === 'w' || step[2] === null || Array.isArray(step[2])
+        : step[2] === value;
+    }),
+});
+
+export const txnListAppend = transactions(
+  'txn-list-append',
+  'transactions that append to lists and read them',
+  'append',
+  'list-append',
+);
+
+export const txnRwRegister = transactions(
+  'txn-rw-register',
+  'transactions that write registers and read them',
+  'w',
+  'rw-register',
+);

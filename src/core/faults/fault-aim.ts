@@ -1,0 +1,57 @@
+/** What a fault aimed at, from the value of its entry in the history, which may have any shape. */
+import { fields } from '../data/fields.ts';
+
+/**
+ * `halves` or `minority`, and with roles `etcd:minority`, `api-1` or `db`. Empty if the value does
+ * not say. The evidence has the last word, because a fault may pass over the role that was drawn.
+ */
+export function aimOf(value: unknown): string {
+  const drawn = fields(value);
+  const { shape, target = shape, role } = { ...drawn, ...fields(drawn['evidence']) };
+  const keyword = typeof target === 'string' ? target : '';
+  if (typeof role !== 'string') return keyword;
+  const { order } = [drawn, ...listOf(drawn['fallbacks']).map(fields)].find(
+    (each) => each['role'] === role,
+  ) ?? { order: [] };
+  if (keyword === 'one') return namesIn(order)[0] ?? role;
+  return keyword === '' ? role : `${role}:${keyword}`;
+}
+
+/**
+ * The groups that a partition cuts from each other, if it aims at roles or nodes. Undefined for
+ * other faults, and for a shape such as a ring, which leaves no separate groups.
+ */
+export function sidesOf(value: unknown): readonly (readonly string[])[] | undefined {
+  const { evidence, groups, order } = fields(value);
+  const { sides, order: members, cut } = fields(evidence);
+  const named = listOf(sides ?? groups).map(namesIn);
+  if (sides !== undefined) return named;
+  if (groups !== undefined)
+    return named.flat().length === namesIn(order).length ? named : undefined;
+  return members === undefined ? undefined : groupsAmong(namesIn(members), namesIn(cut));
+}
+
+/** Undefined unless the cut links divide the nodes into groups that are whole in themselves. */
+export function groupsAmong(
+  nodes: readonly string[],
+  cutLinks: readonly string[],
+): readonly (readonly string[])[] | undefined {
+  const cut = new Set(cutLinks);
+  const sorted = nodes.slice(0, nodesMax).toSorted();
+  const reached = (from: string) => sorted.filter((to) => !cut.has(`${from}→${to}`)).join(' ');
+  const groups = [...Map.groupBy(sorted, reached)];
+  const isSplit = groups.length > 1 && groups.every(([seen, own]) => seen === own.join(' '));
+  return isSplit ? groups.map(([, own]) => own) : undefined;
+}
+
+/** `api-1 | db cache` */
+export const sidesText = (sides: readonly (readonly string[])[]): string =>
+  sides.map((side) => side.join(' ')).join(' | ');
+
+/** The strings of a list; none for any other value. */
+export const namesIn = (list: unknown): string[] =>
+  listOf(list).filter((each) => typeof each === 'string');
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+const nodesMax = 200;

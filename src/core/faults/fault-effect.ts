@@ -1,0 +1,97 @@
+/** What faults did, from the evidence in the history. */
+import { fields } from '../data/fields.ts';
+import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
+import { grouped } from '../text/numbers.ts';
+
+/** Why a fault hit nothing; see `FaultEffect`. */
+export interface Miss {
+  readonly why: string;
+  readonly dataFolderUnused: boolean;
+}
+
+/**
+ * The faults that hit nothing, by the index of the entry that completes their `start`. The effect
+ * of a `pending` fault is in the next `stop` of its nemesis. Faults without a recorded effect are
+ * not listed: kills need none, and older runs have none.
+ */
+export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> {
+  const missed = new Map<number, Miss>();
+  const pending = new Map<ProcessId, number>();
+  for (const { index, process, type, f, value } of marks) {
+    if (!isNemesis(process) || type === 'invoke') continue;
+    const { effect } = fields(value);
+    const start = pending.get(process);
+    pending.delete(process);
+    if (f === 'start' && effect === 'pending') {
+      pending.set(process, index);
+      missed.set(index, { why: 'its effect could not be measured', dataFolderUnused: false });
+    } else if (f === 'stop' && start !== undefined) {
+      const { hit, why, dataFolderUnused } = fields(effect);
+      if (hit === true) missed.delete(start);
+      else if (typeof why === 'string')
+        missed.set(start, { why, dataFolderUnused: dataFolderUnused === true });
+    }
+  }
+  return missed;
+}
+
+/** By node, from the value of the entry that confirms the fault. */
+export function effectsIn(value: unknown): Record<string, unknown> {
+  const { after, struck } = fields(fields(value)['evidence']);
+  return { ...fields(after), ...fields(struck) };
+}
+
+/** Undefined for a mere state, such as `dead`, and for the evidence of a user's nemesis. */
+export function effectText(effect: unknown): string | undefined {
+  if (typeof effect === 'string')
+    return effect.startsWith('bit ') ? `${effect} flipped` : undefined;
+  const {
+    bytesLost,
+    aheadMsMin: min,
+    aheadMsMax: max,
+    rate,
+    syncMs,
+    errors,
+    isFull,
+  } = fields(effect);
+  const { of, lasting } = fields(errors);
+  if (typeof bytesLost === 'number') return lossText([effect]);
+  if (typeof of === 'string') return `${lasting === true ? 'every' : 'one'} ${of} fails`;
+  if (isFull === true) return 'the disk is full';
+  if (typeof syncMs === 'number') return `a sync takes ${Math.round(syncMs)} ms`;
+  if (typeof min !== 'number' || typeof max !== 'number') return undefined;
+  const [unit, ms] = Math.max(-min, max) < 10_000 ? ['ms', 1] : ['s', 1000];
+  const offset = [...new Set([Math.round(min / ms), Math.round(max / ms)])].join(' to ');
+  const speed = typeof rate === 'number' ? Number(rate.toFixed(3)) : 1;
+  return `off by ${offset} ${unit}${speed === 1 ? '' : `, at ${speed} times the speed`}`;
+}
+
+/** The sum of what a power failure did to these disks; undefined for other faults. */
+export function lossText(effects: readonly unknown[]): string | undefined {
+  const losses = effects.map(fields).filter(({ bytesLost }) => typeof bytesLost === 'number');
+  if (losses.length === 0) return undefined;
+  const bytes = losses.reduce((sum, { bytesLost }) => sum + (bytesLost as number), 0);
+  const [lost, restored] = ['filesLost', 'filesRestored'].map((field) =>
+    filesText(losses.flatMap((loss) => (Array.isArray(loss[field]) ? loss[field] : []))),
+  );
+  const gone = [
+    ...(bytes === 0
+      ? []
+      : [`${grouped(bytes)} unsynced bytes${losses.length > 1 ? ' in all' : ''}`]),
+    ...(lost === undefined ? [] : [lost]),
+  ];
+  const parts = [
+    ...(gone.length === 0 ? [] : [`lost ${gone.join(' and ')}`]),
+    ...(restored === undefined ? [] : [`brought back ${restored}`]),
+  ];
+  if (parts.length === 0) return 'lost 0 unsynced bytes';
+  const isBlind = losses.some(({ missesSyncfs }) => missesSyncfs === true);
+  return `${parts.join(', ')}${isBlind ? ' (sync and syncfs do not count on this host: see dsp doctor)' : ''}`;
+}
+
+function filesText(all: readonly unknown[]): string | undefined {
+  const names = [...new Set(all.map(String))];
+  if (names.length === 0) return undefined;
+  if (names.length === 1) return `the file ${names[0]}`;
+  return names.length === 2 ? `the files ${names.join(' and ')}` : `${all.length} files`;
+}

@@ -1,0 +1,37 @@
+/** The replies that the `lost-reply` nemesis dropped, as the history records them. */
+import { fields } from '../data/fields.ts';
+import { type Entry, nemesisProcess } from '../history/entry.ts';
+
+export interface LostReply {
+  /** When the reply was dropped, by the cluster's clock: subtract the history's `originNs`. */
+  readonly atNs: number;
+  /** Who sent the request: a node, or `clients`. */
+  readonly from: string;
+  /** The node that answered it. */
+  readonly to: string;
+  /** What became of the connection. */
+  readonly mode: 'reset' | 'hang';
+  /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
+  readonly request?: string;
+  /** Whole numbers in the request, or in its transaction. Not recorded in the simulator. */
+  readonly numbers?: readonly number[];
+}
+
+/** The evidence of each `stop` lists the replies that its fault dropped, up to a limit. */
+export function lostRepliesIn(entries: Iterable<Entry>): LostReply[] {
+  const process = nemesisProcess('lost-reply');
+  return [...entries]
+    .filter((entry) => entry.process === process && entry.type !== 'invoke')
+    .flatMap(({ value }) => {
+      const { lostReplies } = { ...fields(value), ...fields(fields(value)['evidence']) };
+      return Array.isArray(lostReplies) ? lostReplies.filter(isLostReply) : [];
+    });
+}
+
+/** A history is data, and may have any shape. */
+function isLostReply(value: unknown): value is LostReply {
+  const { atNs, from, to, mode, request = '', numbers = [] } = fields(value);
+  const areNames = [from, to, request].every((each) => typeof each === 'string');
+  if (!Array.isArray(numbers)) return false;
+  return typeof atNs === 'number' && areNames && (mode === 'reset' || mode === 'hang');
+}

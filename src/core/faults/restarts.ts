@@ -1,0 +1,45 @@
+/** The shutdowns that the `restart` nemesis caused, as the history records them. */
+import { fields } from '../data/fields.ts';
+import { type Entry, nemesisProcess } from '../history/entry.ts';
+import type { Terminated } from '../seams/runtime.ts';
+
+/**
+ * Compose waits 10 s and Kubernetes 30 s. With either, a server that ignores the signal would be
+ * restarted only once or twice in a run of 15 s.
+ */
+export const usualGraceSeconds = 5;
+/** As in Kubernetes. An operation of a nemesis must end within a minute. */
+export const graceSecondsMax = 30;
+
+/** The evidence for one node. */
+export interface Shutdown extends Pick<Terminated, 'how' | 'orphans'> {
+  readonly signal: string;
+  /** When the signal was sent, by the cluster's clock: subtract the history's `originNs`. */
+  readonly atNs: number;
+  readonly graceSeconds: number;
+  readonly endedBy: Terminated['by'];
+  /** From the signal to its end. */
+  readonly tookMs: number;
+  /** From the signal to the last moment at which its client port was seen to be open. */
+  readonly listenedMs: number;
+}
+
+export interface RecordedShutdown extends Shutdown {
+  readonly node: string;
+  /** The entry that has the evidence. */
+  readonly index: number;
+}
+
+/** The completion of each `start` has the shutdowns of its roll, by node. */
+export function shutdownsIn(entries: Iterable<Entry>): RecordedShutdown[] {
+  const process = nemesisProcess('restart');
+  return [...entries]
+    .filter((entry) => entry.process === process && entry.type !== 'invoke')
+    .flatMap(({ index, value }) =>
+      Object.entries(fields(fields(fields(value)['evidence'])['shutdowns']))
+        .filter(([, shutdown]) => times.every((time) => Number.isFinite(fields(shutdown)[time])))
+        .map(([node, shutdown]) => Object.assign({}, shutdown as Shutdown, { node, index })),
+    );
+}
+
+const times = ['atNs', 'tookMs', 'listenedMs'];

@@ -1,0 +1,50 @@
+/**
+ * A finding's type and title identify its kind of failure across runs. Fingerprints are made of
+ * them, shrinking preserves them, and a list of findings that is cut short keeps one of each.
+ */
+import { placeholders } from '../redaction/placeholder.ts';
+import type { Finding } from './verdict.ts';
+
+type Titled = Pick<Finding, 'type' | 'title' | 'summary'>;
+
+/** Empty if the type says enough. */
+export const titleOf = ({ type, title, summary }: Titled): string =>
+  title ?? titleFromSummary(type, summary);
+
+/**
+ * The title of a finding that has none, as in runs of earlier versions. `--known` files contain
+ * these titles, so the result for a given summary must never change.
+ */
+export function titleFromSummary(type: string, summary: string): string {
+  if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? unclassified;
+  if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
+  const [message] = summary.slice(summary.indexOf(': ') + 1).split(';', 1);
+  return message!
+    .replaceAll(placeholders, '0')
+    .replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word))
+    .slice(0, 200);
+}
+
+/** A closed list, because keys and values may be any words. */
+const anomalies = /^(stale read|lost update|impossible (read|update))/;
+
+/** The title of every other violation of linearizability. */
+export const unclassified = 'contradiction';
+
+/** Equal for findings of the same type and title. */
+export const signatureOf = (finding: Titled): string =>
+  `${finding.type} ${titleOf(finding)}`.trimEnd();
+
+/**
+ * The first finding of each signature, and the earliest others as long as there are fewer than
+ * `count`. The order is kept. A plain `slice` would let a frequent failure hide a rare one.
+ */
+export function sampleFindings<T extends Titled>(findings: readonly T[], count: number): T[] {
+  const firsts = new Set(
+    Map.groupBy(findings, signatureOf)
+      .values()
+      .map(([first]) => first),
+  );
+  let room = count - firsts.size;
+  return findings.filter((finding) => firsts.has(finding) || room-- > 0);
+}

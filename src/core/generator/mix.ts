@@ -1,0 +1,75 @@
+/**
+ * A weighted random mix of generators.
+ *
+ * The seed decides which generator supplies the n-th operation. If that generator has no operation
+ * yet, the mix waits for it instead of skipping it: otherwise the timing of completions would
+ * decide the sequence of operations.
+ */
+import type { Random } from '../random.ts';
+import type { Generator } from '../seams/generator.ts';
+import { done, informAll, operationStep, pending, replaceAt } from './step.ts';
+
+/**
+ * A generator that is done is no longer drawn; the mix is done when all are. The default weight is
+ * 1.
+ */
+export function mix(
+  random: Random,
+  generators: readonly Generator[],
+  weights: readonly number[] = generators.map(() => 1),
+): Generator {
+  if (weights.length !== generators.length || !weights.every((weight) => weight > 0))
+    throw new RangeError(
+      `mix wants ${generators.length} weights above 0, not ${JSON.stringify(weights)}`,
+    );
+  return blend(random, 0, generators, weights);
+}
+
+/** The mix after `n` operations. */
+function blend(
+  random: Random,
+  n: number,
+  generators: readonly Generator[],
+  weights: readonly number[],
+): Generator {
+  let drawn: number | undefined;
+  const self: Generator = {
+    step(context) {
+      if (generators.length === 0) return done;
+      drawn ??= draw(random.fork(String(n)).fraction(), weights);
+      const step = generators[drawn]!.step(context);
+      switch (step.kind) {
+        case 'operation':
+          return operationStep(
+            step.operation,
+            blend(random, n + 1, replaceAt(generators, drawn, step.next), weights),
+          );
+        case 'pending':
+          if (step.next === generators[drawn]) return pending(self, step.untilNs);
+          return pending(
+            blend(random, n, replaceAt(generators, drawn, step.next), weights),
+            step.untilNs,
+          );
+        case 'done':
+          return blend(random, n, generators.toSpliced(drawn, 1), weights.toSpliced(drawn, 1)).step(
+            context,
+          );
+      }
+    },
+    update(context, entry) {
+      const informed = informAll(generators, context, entry);
+      return informed === generators ? self : blend(random, n, informed, weights);
+    },
+  };
+  return self;
+}
+
+/** The index of the weight that contains the given fraction of the total. */
+function draw(fraction: number, weights: readonly number[]): number {
+  let rest = fraction * weights.reduce((sum, weight) => sum + weight, 0);
+  for (let place = 0; place < weights.length - 1; place++) {
+    rest -= weights[place]!;
+    if (rest < 0) return place;
+  }
+  return weights.length - 1;
+}

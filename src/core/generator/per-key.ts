@@ -1,0 +1,111 @@
+/**
+ * Independent objects, each with its own key, so that a long run consists of many short histories
+ * that can be judged separately.
+ *
+ * Keys take turns: each operation uses the next key in a window of active keys. A key that has had
+ * its share of operations is replaced by a new one. Nothing else decides the next key, neither
+ * which thread is free nor how long an operation takes: otherwise the same seed would not give the
+ * same operations. (Jepsen's `independent` binds a group of threads to each key instead, so its
+ * keys advance at the speed of their threads.)
+ */
+import { harnessError } from '../errors.ts';
+import type { Key } from '../history/entry.ts';
+import type { Generator, GeneratorContext, Step } from '../seams/generator.ts';
+import { limit } from './limit.ts';
+import { done, operationStep, pending, replaceAt } from './step.ts';
+
+export interface PerKeyOptions {
+  /** The n-th key, counted from 0; undefined when there are no more. */
+  readonly keys: (n: number) => Key | undefined;
+  /** The number of keys that are active at a time. */
+  readonly window: number;
+  /** The maximum number of operations for one key. */
+  readonly operationsMax: number;
+  /** The generator of a key's operations. The key is added to them automatically. */
+  readonly generator: (key: Key, n: number) => Generator;
+}
+
+/** Done when all keys are. If the next key has no operation yet, the generator waits for it. */
+export function perKey(options: PerKeyOptions): Generator {
+  if (!(options.window >= 1)) throw new RangeError(`a window of ${options.window} keys`);
+  return turns(options, { slots: [], turn: 0, keysBegun: 0 });
+}
+
+interface Slot {
+  readonly key: Key;
+  readonly generator: Generator;
+}
+
+interface Turns {
+  /** The active keys: as many as the window holds, or fewer at the end. */
+  readonly slots: readonly Slot[];
+  /** The slot of the next operation. */
+  readonly turn: number;
+  readonly keysBegun: number;
+}
+
+function turns(options: PerKeyOptions, state: Turns): Generator {
+  const self: Generator = {
+    step: (context) =>
+      stepOf(options, state.slots.length === 0 ? begin(options, state) : state, context),
+    update(context, entry) {
+      const { key } = entry;
+      const place = key === undefined ? -1 : state.slots.findIndex((slot) => slot.key === key);
+      if (place < 0) return self;
+      const { generator } = state.slots[place]!;
+      const next = generator.update(context, entry);
+      if (next === generator) return self;
+      return turns(options, {
+        ...state,
+        slots: replaceAt(state.slots, place, { key: key!, generator: next }),
+      });
+    },
+  };
+  return self;
+}
+
+/** Fills the window. */
+function begin(options: PerKeyOptions, { turn, keysBegun }: Turns): Turns {
+  const slots: Slot[] = [];
+  let begun = keysBegun;
+  for (; slots.length < options.window; begun++) {
+    const slot = freshSlot(options, begun);
+    if (slot === undefined) break;
+    slots.push(slot);
+  }
+  return { slots, turn, keysBegun: begun };
+}
+
+function freshSlot({ keys, operationsMax, generator }: PerKeyOptions, n: number): Slot | undefined {
+  const key = keys(n);
+  return key === undefined
+    ? undefined
+    : { key, generator: limit(operationsMax, generator(key, n)) };
+}
+
+function stepOf(options: PerKeyOptions, state: Turns, context: GeneratorContext): Step {
+  let { slots, keysBegun } = state;
+  let turn = state.turn;
+  let emptyKeys = 0;
+  while (slots.length > 0) {
+    const { key, generator } = slots[turn]!;
+    const step = generator.step(context);
+    if (step.kind !== 'done') {
+      slots = replaceAt(slots, turn, { key, generator: step.next });
+      if (step.kind === 'pending')
+        return pending(turns(options, { slots, turn, keysBegun }), step.untilNs);
+      const next = turns(options, { slots, turn: (turn + 1) % slots.length, keysBegun });
+      return operationStep({ ...step.operation, key }, next);
+    }
+    const fresh = freshSlot(options, keysBegun);
+    slots = fresh === undefined ? slots.toSpliced(turn, 1) : replaceAt(slots, turn, fresh);
+    if (fresh !== undefined) keysBegun += 1;
+    if (turn >= slots.length) turn = 0;
+    if (++emptyKeys > emptyKeysMax)
+      throw harnessError(`the generators of ${emptyKeysMax} keys in a row yield no operation`);
+  }
+  return done;
+}
+
+/** Without this limit, a generator that yields nothing for any key would never return. */
+const emptyKeysMax = 10_000;

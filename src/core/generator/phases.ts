@@ -1,0 +1,24 @@
+/** Barriers: what follows a barrier begins only when all earlier operations have ended. */
+import type { Generator } from '../seams/generator.ts';
+import { inform, passOn, pending } from './step.ts';
+import { sequence } from './sequence.ts';
+
+/** Waits once until every thread that it may use is free, then becomes `generator`. */
+export function synchronize(generator: Generator): Generator {
+  const self: Generator = {
+    step: (context) =>
+      context.free.length < context.threads.length
+        ? pending(self)
+        : passOn(generator.step(context), (next) => next),
+    update: (context, entry) => inform(self, generator, context, entry, synchronize),
+  };
+  return self;
+}
+
+/** Runs the generators in order, with a barrier before each of them, including the first. */
+export const phases = (...generators: readonly Generator[]): Generator =>
+  sequence(generators.map(synchronize));
+
+/** `first`, a barrier, then `second`. Jepsen's `then`, in reading order. */
+export const andThen = (first: Generator, second: Generator): Generator =>
+  sequence([first, synchronize(second)]);

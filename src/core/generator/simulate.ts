@@ -1,0 +1,181 @@
+/**
+ * Runs a generator without a cluster, clients or waiting, in virtual time and with responses drawn
+ * from the seed.
+ *
+ * For trying out generators and testing their properties. It follows the interpreter's rules (one
+ * operation a thread, retirement on `info`, the order of `update` calls), but is a loop of its own
+ * without promises, so that thousands of runs are fast. The same arguments give the same history.
+ */
+import { harnessError } from '../errors.ts';
+import type { Entry, EntryType, History } from '../history/entry.ts';
+import { type Random, seededRandom } from '../random.ts';
+import { type Completion, ok } from '../seams/client.ts';
+import type { Generator, OperationSpec, ThreadId } from '../seams/generator.ts';
+import { nsPerMs, nsPerSecond } from '../time.ts';
+import { earliest } from './step.ts';
+import { type Threads, threadsOf } from './threads.ts';
+
+export interface Simulation {
+  readonly generator: Generator;
+  readonly clientThreads: number;
+  /** Fault families; by default none. */
+  readonly nemeses?: readonly string[];
+  /** Used to draw responses; by default a fixed seed. */
+  readonly random?: Random;
+  /**
+   * The response to the n-th operation; by default `ok` with the invocation's value, after 1 to 20
+   * ms.
+   */
+  readonly answer?: (operation: OperationSpec, random: Random, n: number) => SimulatedResponse;
+  /** The maximum number of operations; by default 10,000. */
+  readonly operationsMax?: number;
+  /** The time after which no operation begins; by default an hour. */
+  readonly secondsMax?: number;
+}
+
+export interface SimulatedResponse {
+  readonly latencyNs: number;
+  readonly completion: Completion;
+}
+
+export interface Simulated {
+  readonly history: History;
+  /**
+   * `limit`: one of the limits was reached. `stuck`: the generator waits for a completion while no
+   * operation is open; a real run would fail.
+   */
+  readonly ended: 'done' | 'limit' | 'stuck';
+}
+
+/** Runs until the generator is done and all open operations have completed. */
+export function simulate(simulation: Simulation): Simulated {
+  const world = new World(simulation);
+  let ended: Simulated['ended'] | undefined;
+  for (;;) {
+    const asked = ended === undefined ? world.ask() : {};
+    ended ??= asked.ended;
+    if (!world.advance(asked.wakeNs)) break;
+  }
+  const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
+  return {
+    history: { header, entries: world.entries, torn: false },
+    ended: ended ?? 'stuck',
+  };
+}
+
+class World {
+  readonly entries: Entry[] = [];
+  readonly #threads: Threads;
+  readonly #answer: NonNullable<Simulation['answer']>;
+  readonly #random: Random;
+  readonly #operationsMax: number;
+  readonly #timeNsMax: number;
+  readonly #open: OpenOperation[] = [];
+  #generator: Generator;
+  #operations = 0;
+  #timeNs = 0;
+
+  constructor(simulation: Simulation) {
+    this.#threads = threadsOf(simulation.clientThreads, simulation.nemeses ?? []);
+    this.#answer = simulation.answer ?? defaultAnswer;
+    this.#random = simulation.random ?? seededRandom('simulate');
+    this.#operationsMax = simulation.operationsMax ?? 10_000;
+    this.#timeNsMax = (simulation.secondsMax ?? 3600) * nsPerSecond;
+    this.#generator = simulation.generator;
+  }
+
+  /**
+   * Begins all operations that are due. Returns when to call again if nothing completes earlier.
+   */
+  ask(): { readonly ended?: Simulated['ended']; readonly wakeNs?: number } {
+    while (this.#operations < this.#operationsMax && this.#timeNs < this.#timeNsMax) {
+      const step = this.#generator.step(this.#threads.context(this.#timeNs));
+      if (step.kind === 'done') return { ended: 'done' };
+      this.#generator = step.next;
+      if (step.kind === 'pending') {
+        const wakeNs = earliest(this.#timeNs, step.untilNs, undefined);
+        return wakeNs === undefined ? {} : { wakeNs };
+      }
+      this.#begin(step.operation);
+    }
+    return { ended: 'limit' };
+  }
+
+  /**
+   * Advances to the next completion, or to `wakeNs` if that is earlier. False if there is neither.
+   */
+  advance(wakeNs: number | undefined): boolean {
+    const first = takeEarliest(this.#open, wakeNs);
+    if (first === undefined) {
+      if (wakeNs === undefined) return false;
+      this.#timeNs = wakeNs;
+      return true;
+    }
+    this.#timeNs = first.endNs;
+    this.#complete(first);
+    return true;
+  }
+
+  #begin(operation: OperationSpec): void {
+    const thread = operation.thread ?? this.#threads.free[0];
+    if (thread === undefined || !this.#threads.claim(thread))
+      throw harnessError(`the generator chose thread ${thread}, which is not free`);
+    const random = this.#random.fork(String(this.#operations));
+    const { latencyNs, completion } = this.#answer(operation, random, this.#operations);
+    this.#operations += 1;
+    this.#open.push({ thread, operation, completion, endNs: this.#timeNs + latencyNs });
+    this.#record(thread, 'invoke', operation, { value: operation.value });
+  }
+
+  #complete({ thread, operation, completion }: OpenOperation): void {
+    this.#threads.release(thread);
+    this.#record(thread, completion.type, operation, restOf(operation, completion));
+    if (completion.type === 'info') this.#threads.retire(thread);
+  }
+
+  #record(thread: ThreadId, type: EntryType, operation: OperationSpec, rest: Rest): void {
+    const entry: Entry = {
+      index: this.entries.length,
+      timeNs: this.#timeNs,
+      process: this.#threads.processOf(thread),
+      type,
+      f: operation.f,
+      ...(operation.key === undefined ? {} : { key: operation.key }),
+      ...rest,
+    };
+    this.entries.push(entry);
+    this.#generator = this.#generator.update(this.#threads.context(this.#timeNs), entry);
+  }
+}
+
+interface OpenOperation {
+  readonly thread: ThreadId;
+  readonly operation: OperationSpec;
+  readonly completion: Completion;
+  readonly endNs: number;
+}
+
+type Rest = Pick<Entry, 'value' | 'error'>;
+
+function restOf(operation: OperationSpec, completion: Completion): Rest {
+  return completion.type === 'ok'
+    ? { value: completion.value }
+    : { value: operation.value, error: completion.error };
+}
+
+/** Removes and returns the operation that ends first, unless `wakeNs` is earlier. */
+function takeEarliest(
+  open: OpenOperation[],
+  wakeNs: number | undefined,
+): OpenOperation | undefined {
+  let place = -1;
+  for (let i = 0; i < open.length; i++)
+    if (place < 0 || open[i]!.endNs < open[place]!.endNs) place = i;
+  if (place < 0 || (wakeNs !== undefined && wakeNs < open[place]!.endNs)) return undefined;
+  return open.splice(place, 1)[0];
+}
+
+const defaultAnswer = ({ value }: OperationSpec, random: Random): SimulatedResponse => ({
+  latencyNs: random.integer(nsPerMs, 20 * nsPerMs),
+  completion: ok(value),
+});

@@ -1,0 +1,132 @@
+/**
+ * Finds the addresses of databases and brokers in settings: URLs, connection strings, and variables
+ * such as `DB_HOST`. `URL` cannot parse them, because drivers accept several hosts, an empty host
+ * after a user, and unescaped passwords.
+ */
+import type { OutsideAddress } from '../model/outside.ts';
+
+export type Variables = Readonly<Record<string, string | undefined>>;
+
+export interface DatabaseAddress {
+  /** Its port is 0 if neither the setting nor the product gives one. */
+  readonly address: OutsideAddress;
+  /** Identifies the product; 0 if it is unknown. */
+  readonly usualPort: number;
+}
+
+/** The words for each product in URL schemes and variable names, by its usual port. */
+const products: Readonly<Record<number, string>> = {
+  5432: 'postgres postgresql postgis pgsql psql pg pgbouncer',
+  3306: 'mysql mysql2 mariadb trilogy',
+  6379: 'redis rediss valkey valkeys',
+  27_017: 'mongo mongodb',
+  5672: 'amqp amqps pyamqp rabbit rabbitmq',
+  9092: 'kafka',
+  4222: 'nats',
+  1883: 'mqtt mqtts',
+  2379: 'etcd',
+  2181: 'zookeeper',
+  11_211: 'memcache memcached',
+  1433: 'mssql sqlserver',
+  1521: 'oracle',
+  26_257: 'cockroach cockroachdb',
+  9042: 'cassandra scylla',
+  8123: 'clickhouse',
+  9200: 'elasticsearch opensearch',
+  7687: 'neo4j bolt',
+  6650: 'pulsar',
+  0: 'db database datasource sql broker ecto',
+};
+
+const portsByWord = new Map(
+  Object.entries(products).flatMap(([port, words]) =>
+    words.split(' ').map((word) => [word, Number(port)] as const),
+  ),
+);
+
+export const isDatabasePort = (port: number): boolean => port !== 0 && port in products;
+
+/** The usual port of the product in a scheme or a variable's name; undefined if it names none. */
+export function productIn(name: string): number | undefined {
+  const words = name
+    .toLowerCase()
+    .replace(/host/, '_')
+    .split(/[^a-z]+/);
+  const ports = words.flatMap((word) => portsByWord.get(word) ?? []);
+  return ports.find((port) => port !== 0) ?? ports[0];
+}
+
+/** `others` supplies what the value leaves out, such as `DB_PORT` for `DB_HOST`. */
+export function databaseAddresses(
+  name: string,
+  value: string,
+  others: Variables = {},
+): DatabaseAddress[] {
+  if (describesListener.test(name)) return [];
+  const named = addressSuffix.test(name) ? productIn(name) : undefined;
+  const found = [
+    ...inUrls(value, named, others),
+    ...inKeywords(value, named),
+    ...[...value.matchAll(goMysqlDsn)].flatMap(([, host]) => inHostList(host!, 3306)),
+  ];
+  if (found.length > 0 || named === undefined || value.includes('://')) return found;
+  // Without a port, `DATABASE_URL=app.db` is a file and `MESSAGE_BROKER=kafka` a product.
+  if (/(url|uri|dsn|broker)s?$/i.test(name) && !/:\d+$|\.sock$/.test(value)) return [];
+  if (/^(true|false|yes|no|none|null|\d+)$/i.test(value)) return [];
+  return inHostList(value, named, others[name.replace(addressSuffix, 'PORT')]);
+}
+
+const addressSuffix =
+  /(host(name|addr)?|addr(ess)?|server|broker|node|socket(_path)?|unix_port|endpoint|url|uri|dsn)(e?s)?$/i;
+const describesListener = /listen|advertise|(^|_)bind(_|$)|allowed|root_host|v(irtual_?)?host/i;
+const goMysqlDsn = /(?:^|@)(?:tcp|unix)\(([^()]+)\)\//g;
+
+function inUrls(value: string, named: number | undefined, others: Variables): DatabaseAddress[] {
+  const urls = value.matchAll(/(?<![\w+:.-])([\w+:.-]+):@?\/\/((?:(?![,;][\w+]+:\/\/)[^\s"'])*)/g);
+  return [...urls].flatMap(([, scheme = '', rest = '']) => {
+    const usualPort = productIn(scheme) ?? named;
+    if (usualPort === undefined || /sqlite|file|memory|duckdb|spatialite/i.test(scheme)) return [];
+    const location = rest.replace(/^(?:(?![?;]\w+=).)*@/, '');
+    const parameter = (names: string): string | undefined =>
+      new RegExp(`[?&;](?:${names})=([^&;]+)`, 'i').exec(location)?.[1];
+    const hosts =
+      parameter('host|hostaddr|socket|socketPath|unix_socket') ??
+      location.split(/unix|socket/.test(scheme) ? '?' : /[/?;#]/)[0]!;
+    const fallback = usualPort === 5432 ? others['PGHOST'] || '/var/run/postgresql' : 'localhost';
+    const port = parameter('port') ?? schemePorts.get(scheme);
+    return inHostList(
+      hosts.replaceAll(/%2f/gi, '/').replace(/^(?=:|$)/, fallback),
+      usualPort,
+      port,
+    );
+  });
+}
+
+const schemePorts = new Map(Object.entries({ http: '80', https: '443', amqps: '5671' }));
+
+/** As in libpq (`host=h dbname=d`), PDO (`mysql:host=h`) and .NET (`Server=h;Database=d`). */
+function inKeywords(value: string, named: number | undefined): DatabaseAddress[] {
+  const keyword = (names: string): string | undefined =>
+    new RegExp(`(?:^|[\\s;:"'])(?:${names}) ?= ?'?([^\\s;'"]+)`, 'i').exec(value)?.[1];
+  const hosts = keyword('host|hostaddr|server|unix_socket');
+  if (hosts === undefined || (named ?? keyword('dbname|database|initial catalog')) === undefined)
+    return [];
+  const usualPort = productIn(/^\w+(?=:)/.exec(value)?.[0] ?? '') ?? named ?? 0;
+  return inHostList(
+    hosts.replace(/^tcp:/, '').replace(/,(?=\d+$)/, ':'),
+    usualPort,
+    keyword('port'),
+  );
+}
+
+const inHostList = (list: string, usualPort: number, port?: string): DatabaseAddress[] =>
+  list.split(',').flatMap((entry): DatabaseAddress[] => {
+    const written = entry.trim().replace(/^::1$/, '[::1]');
+    if (written.startsWith('/'))
+      return [{ address: { path: written.replace(/:\d+$/, '') }, usualPort }];
+    const [, ipv6, name, own] =
+      /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d*))?$/i.exec(written) ?? [];
+    const host = (ipv6 ?? name)?.toLowerCase();
+    if (host === undefined) return [];
+    return [{ address: { host, port: Number(own ?? port) || usualPort }, usualPort }];
+  });

@@ -1,0 +1,50 @@
+/** Finds where an error comes from by its stack: a package, or a line of a user's file. */
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The folder of dsp's package: above `src/` in a checkout, above `dist/` in the package. */
+const packageFolder = fileURLToPath(
+  new URL(import.meta.url.endsWith('.ts') ? '../../../' : '../../../../', import.meta.url),
+);
+
+/** A checkout also has tests and examples, which count as a user's code. */
+const ownFolders = /^(bin|checkers|dist|nemeses|nodes|src|workloads)\//;
+
+interface Frame {
+  readonly path: string;
+  readonly line: string;
+}
+
+/** Whether the error comes from dsp's own code, by the top frame. False for a stack without any. */
+export function isOfDsp(thrown: unknown): boolean {
+  const [first] = framesOf(thrown);
+  return first !== undefined && isOwn(first);
+}
+
+/** `pg` or `dsp.config.ts:12`: the first stack frame outside of dsp; undefined if there is none. */
+export function originOf(thrown: unknown): string | undefined {
+  const frame = framesOf(thrown).find((each) => !isOwn(each));
+  if (frame === undefined) return undefined;
+  const parts = frame.path.split('/node_modules/');
+  if (parts.length === 1) return `${relative(process.cwd(), frame.path)}:${frame.line}`;
+  return /^(@[^/]+\/)?[^/]+/.exec(parts.at(-1)!)![0];
+}
+
+const isOwn = ({ path }: Frame): boolean => isFileOfDsp(path);
+
+/** Whether this is a source file of dsp itself, in a checkout or in the package. */
+export const isFileOfDsp = (path: string): boolean =>
+  path.startsWith(packageFolder) && ownFolders.test(path.slice(packageFolder.length));
+
+/** `nodes/kit/retries.ts` for a file of dsp, wherever it is installed. */
+export const pathInDsp = (path: string): string | undefined =>
+  isFileOfDsp(path) ? path.slice(packageFolder.length) : undefined;
+
+/** The frames of the stack, without those of Node.js itself. */
+function framesOf(thrown: unknown): Frame[] {
+  const stack = thrown instanceof Error ? String(thrown.stack) : '';
+  return stack.split('\n').flatMap((text) => {
+    const found = /^\s+at (?:.*\()?(?:file:\/\/)?(\/.*?):(\d+):\d+\)?$/.exec(text);
+    return found === null ? [] : [{ path: decodeURI(found[1]!), line: found[2]! }];
+  });
+}

@@ -1,0 +1,16 @@
+/** An error of a start that says what failed, so that a runtime can replace its advice. */
+import { DspError, type DspErrorOptions } from '../errors.ts';
+import type { NodeId } from '../model/ids.ts';
+
+export type StartFailure =
+  | { readonly kind: 'exited' | 'not-ready'; readonly node: NodeId }
+  | { readonly kind: 'no-operation-succeeded' };
+
+export class StartError extends DspError {
+  readonly failure: StartFailure;
+
+  constructor(failure: StartFailure, message: string, options: DspErrorOptions) {
+    super('environment', message, options);
+    this.failure = failure;
+  }
+}

@@ -1,0 +1,34 @@
+/**
+ * Marks what runs on behalf of a user's own code: the clients, drivers and status requests of a
+ * `dsp.config.ts`. Promises that such code does not await and connections without an error listener
+ * keep the mark, which distinguishes their late errors from faults of dsp.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { DspError } from '../errors.ts';
+import { isOfDsp } from './origin.ts';
+
+export type ErrorSink = (thrown: unknown) => void;
+
+const current = new AsyncLocalStorage<ErrorSink>();
+
+/** Runs the work; `sink` receives the errors that it leaves unhandled. */
+export const asUserCode = <T>(sink: ErrorSink, work: () => T): T => current.run(sink, work);
+
+/**
+ * The sink of the running code. In a handler of unhandled rejections or uncaught exceptions: of the
+ * code that failed. Undefined outside of a user's code.
+ */
+export const currentErrorSink = (): ErrorSink | undefined => current.getStore();
+
+/** Whether an unhandled error belongs to a user's code. To be called in the error's handler. */
+export const isOfUserCode = (thrown: unknown): boolean =>
+  currentErrorSink() !== undefined && !isFaultOfDsp(thrown);
+
+/**
+ * A user's code also calls dsp's. Only these errors prove a fault of dsp: an aborted request's
+ * error, for example, is made by the code that aborts it.
+ */
+const isFaultOfDsp = (thrown: unknown): boolean =>
+  thrown instanceof DspError ||
+  ([TypeError, ReferenceError, RangeError].some((type) => thrown instanceof type) &&
+    isOfDsp(thrown));

@@ -1,0 +1,56 @@
+/**
+ * What a workload of actions records in the history besides its operations. The checkers read only
+ * these marks, so `dsp check` needs neither the cluster nor the configuration.
+ */
+import { type Entry, phaseProcess } from '../history/entry.ts';
+
+export interface ActionMarks {
+  /** What `once.ACTION` returned last, without the ids that were there before any action. */
+  readonly once: Ending & { readonly action: string; readonly ids: readonly number[] };
+  /** The last result of an invariant, or its first failure under load. */
+  readonly invariant: Ending & {
+    readonly name: string;
+    readonly underLoad?: true;
+    /** Absent if it held. */
+    readonly failure?: FailedAssertion;
+    /** With `underLoad`, and if it held: how often it was evaluated. */
+    readonly times?: number;
+  };
+  readonly 'assertion-failed': FailedAssertion & { readonly action: string; readonly id: number };
+  /** An error in the user's own code, which says nothing about the system. */
+  readonly 'workload-error': { readonly message: string };
+}
+
+/** Why a result that is not yet right proves nothing. */
+export interface Ending {
+  /** `cut-short`: the run did not wait for the bound. `catching-up`: it was still improving. */
+  readonly unfinished?: 'cut-short' | 'catching-up';
+}
+
+export interface FailedAssertion {
+  readonly message: string;
+  /** `dsp.config.ts:12`. */
+  readonly origin?: string;
+  /** The numbers and words in the first rows that it rejected, which may be keys and ids. */
+  readonly rows?: readonly (readonly (number | string)[])[];
+}
+
+/**
+ * Ends the error of an action whose request was refused after another one had been accepted. Its
+ * outcome is unknown, but the system has answered.
+ */
+export const refusedHalfway = ' after another request';
+
+export type NoteMark = <Name extends keyof ActionMarks>(
+  name: Name,
+  value: ActionMarks[Name],
+) => void;
+
+/** The marks of one name. A damaged history may have any value there, so fields may be missing. */
+export const actionMarks = <Name extends keyof ActionMarks>(
+  marks: readonly Entry[],
+  name: Name,
+): (Partial<ActionMarks[Name]> & { readonly index: number })[] =>
+  marks
+    .filter(({ process, f }) => process === phaseProcess && f === name)
+    .map(({ index, value }) => Object.assign({}, value as Partial<ActionMarks[Name]>, { index }));

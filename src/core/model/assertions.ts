@@ -1,0 +1,76 @@
+/** Assertions and failpoints inside the nodes, as a run records them. */
+import { fields } from '../data/fields.ts';
+import { type Entry, nemesisProcess, phaseProcess } from '../history/entry.ts';
+
+export interface Assertion {
+  readonly kind: 'always' | 'sometimes' | 'reachable' | 'unreachable';
+  readonly message: string;
+  /** `server.js:12`; absent if the program does not say. */
+  readonly place?: string;
+}
+
+/** One line of a node. */
+export interface AssertionReport extends Assertion {
+  readonly node: string;
+  /** Undefined for an entry of a catalog, which only says that the assertion exists. */
+  readonly condition: boolean | undefined;
+  /** Whether a campaign should satisfy it at least once. */
+  readonly isGoal: boolean;
+  /** As JSON, possibly cut short. */
+  readonly details?: string;
+}
+
+/** An assertion that a campaign should satisfy at least once. */
+export interface Goal extends Assertion {
+  readonly isMet: boolean;
+}
+
+export const messageLengthMax = 200;
+
+export const assertionKey = ({ kind, message }: Assertion): string => `${kind} ${message}`;
+
+/** The mark of a false `always` or a reached `unreachable`. Its value is a `FailedAssertion`. */
+export const assertionFailed = 'node-assertion';
+
+export type FailedAssertion = Omit<AssertionReport, 'condition' | 'isGoal'>;
+
+/** The mark at the end of a run whose nodes have assertions. Its value is an `AssertionTotals`. */
+export const assertionTotals = 'assertions';
+
+export interface AssertionTotals {
+  /** How many different `always` were evaluated. */
+  readonly evaluated: number;
+  readonly goals: readonly Goal[];
+  /** Where a line could not be read, which may have been a violation. */
+  readonly damaged?: string;
+}
+
+export const totalsIn = (marks: readonly Entry[]): Partial<AssertionTotals> =>
+  fields(marks.find(({ process, f }) => process === phaseProcess && f === assertionTotals)?.value);
+
+export interface Firing {
+  readonly name: string;
+  readonly node: string;
+  /** By the cluster's clock: subtract the history's `originNs`. */
+  readonly atNs: number;
+}
+
+/** The evidence of each `stop` lists the firings during its fault, up to a limit. */
+export const firingsIn = (entries: readonly Entry[]): Firing[] =>
+  entries
+    .filter(({ process, type }) => process === nemesisProcess('failpoint') && type !== 'invoke')
+    .flatMap(({ value }) => firingsOf(value));
+
+export function firingsOf(value: unknown): Firing[] {
+  const { firings } = { ...fields(value), ...fields(fields(value)['evidence']) };
+  return Array.isArray(firings) ? firings.filter(isFiring) : [];
+}
+
+/** `after-commit, before-reply`, from the value of a `stop`. */
+export const firedNames = (value: unknown): string =>
+  [...new Set(firingsOf(value).map(({ name }) => name))].slice(0, 5).join(', ');
+
+function isFiring(value: unknown): value is Firing {
+  const { name, node, atNs } = fields(value);
+  return typeof name === 'string' && typeof node === 'string' && typeof atNs === 'number';
+}

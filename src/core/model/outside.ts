@@ -1,0 +1,20 @@
+/** Addresses outside the cluster that a system's definition allows its nodes to use. */
+import type { Address } from '../seams/node.ts';
+
+/** A TCP address, or the path of a Unix socket or of its folder. */
+export type OutsideAddress = Address | { readonly path: string };
+
+/** Reads `db.test:5432`, `[::1]:6379` or `/run/postgresql`; undefined for anything else. */
+export function parseOutside(written: string): OutsideAddress | undefined {
+  if (written.startsWith('/')) return { path: written };
+  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*)):(\d+)$/i.exec(written) ?? [];
+  const [host, port] = [ipv6 ?? name, Number(digits)];
+  if (host === undefined || port < 1 || port > 65_535) return undefined;
+  return { host: host.toLowerCase(), port };
+}
+
+/** The inverse of `parseOutside`. */
+export function formatOutside(address: OutsideAddress): string {
+  if ('path' in address) return address.path;
+  return `${address.host.includes(':') ? `[${address.host}]` : address.host}:${address.port}`;
+}

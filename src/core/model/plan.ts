@@ -1,0 +1,109 @@
+/**
+ * The plan: everything that a run depends on, as data. It is validated once and written to the
+ * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts` makes
+ * it from flags and configuration.
+ */
+import type { Schedule } from './schedule.ts';
+import type { CheckerSpec } from '../seams/checker.ts';
+import type { Stability } from '../seams/stability.ts';
+import type { PlannedRole } from './topology.ts';
+
+/**
+ * Settings that a command can leave out, because the configuration file or `DSP_*` variables of the
+ * place where the run was made supply them.
+ */
+export interface Given {
+  /** The value of `--config`. */
+  readonly config?: string;
+  /** The names of settings from a file or a variable, whether or not a flag overrode them. */
+  readonly settings: readonly string[];
+  /** The names of options from there; absent for none, and in plans of older versions. */
+  readonly options?: readonly string[];
+}
+
+/** `auto`: networks of their own where the host allows it and the servers can do without it. */
+export const networkChoices = ['auto', 'own', 'host'] as const;
+export type NetworkChoice = (typeof networkChoices)[number];
+
+/** The settings and the seed of one run, as its `plan.json` records them. */
+export interface Plan {
+  readonly format: 'dsp-plan';
+  readonly version: 1;
+  /** The version of the procedure that the run follows; absent means 1. See `rules.ts`. */
+  readonly rules?: number;
+  readonly system: string;
+  readonly workload: string;
+  /** Families, in the order given; empty for none. */
+  readonly nemeses: readonly string[];
+  readonly runtime: string;
+  /** The number of nodes; with `roles`, of each role that follows `--nodes`. */
+  readonly nodes: number;
+  /** Absent for a system without roles, whose nodes are n1 … nN. See `topology.ts`. */
+  readonly roles?: readonly PlannedRole[];
+  /** Present if the nodes are n0, n1 …, as in Maelstrom. */
+  readonly firstNode?: 0;
+  /** Client threads. */
+  readonly concurrency: number;
+  /** Operations a second, all clients together; 0 means no limit. */
+  readonly rateOpsPerSec: number;
+  /** Duration of the load with faults. */
+  readonly timeLimitSeconds: number;
+  readonly seed: string;
+  /** Planted bugs, `pattern/name`. */
+  readonly bugs: readonly string[];
+  readonly options: Readonly<Record<string, string>>;
+  readonly stability: Stability;
+  /**
+   * Whether the first partition, kill and the like aim at the leader. Absent in plans of older
+   * versions, which draw the first fault like all others.
+   */
+  readonly leaderFirst?: boolean;
+  readonly operationTimeoutMs: number;
+  readonly readyTimeoutMs: number;
+  /** Timeout of a status request to a node. */
+  readonly statusTimeoutMs: number;
+  /**
+   * After healing, every kind of operation must work again and the cluster must have settled within
+   * this time.
+   */
+  readonly recoveryBoundSeconds: number;
+  /** How long the cluster must stay settled before the final reads. */
+  readonly quietSeconds: number;
+  readonly checkBudgetSeconds: number;
+  readonly checkMemoryMegabytes: number;
+  /**
+   * `auto`: the real server if it is installed, else the embedded one. Or `embedded`, or the path
+   * of a server.
+   */
+  readonly toxiproxy: string;
+  /**
+   * Whether servers that run as processes have networks of their own, or the host's. Absent for
+   * `auto`, and in plans of older versions.
+   */
+  readonly network?: NetworkChoice;
+  /**
+   * Container images that replace the public ones, by purpose: `base` (of the image that dsp builds
+   * for its own nodes), `toxiproxy`, or the name of a system.
+   */
+  readonly images: Readonly<Record<string, string>>;
+  /**
+   * The names of the invariants that the nodes' traces are judged by: the system's, which a
+   * configuration file may define, so that a run can be judged from its folder alone. Absent in
+   * plans of older versions.
+   */
+  readonly invariants?: readonly string[];
+  /**
+   * The workload's checks, which a configuration file may define. A run is also judged by
+   * invariants and by the checks that every run has. Absent in plans of older versions.
+   */
+  readonly checks?: readonly CheckerSpec[];
+  /**
+   * The exact load, in place of what workload and nemeses would generate. The time limit still
+   * applies.
+   */
+  readonly schedule?: Schedule;
+  /**
+   * Absent where every setting came from flags. A command that repeats the run must name all of it.
+   */
+  readonly given?: Given;
+}

@@ -1,0 +1,95 @@
+/** Looks up what a system's roles say about one node or link of its cluster. */
+import { isDatabasePort } from '../host/database-addresses.ts';
+import { clientsHost, type Link, type NodeId } from './ids.ts';
+import type { Role, ServerPorts } from '../seams/role.ts';
+import type { NodeAddress, NodeStatus, ProbeScript, System } from '../seams/system.ts';
+import { roleOf, type Topology } from './topology.ts';
+
+/** A system with the nodes that it has in one run. */
+export interface Deployment {
+  readonly system: Pick<System, 'roles' | 'plannedRoles'>;
+  readonly topology: Topology;
+}
+
+/**
+ * Whether the nodes are dsp's own programs. They listen at any address that they are given, skew
+ * their own clocks, and write nowhere but to a disk that they simulate themselves.
+ */
+export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).some(({ module }) => module !== undefined);
+
+export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
+  system.roles[roleOf(topology, node)!.name]!;
+
+/** Whether some of its nodes already run. */
+export const hasExternalRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).some(({ external }) => external !== undefined);
+
+export const startsNoNode = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).every(({ external }) => external !== undefined);
+
+export const readyMadeRoles = ({ roles }: Pick<System, 'roles'>): readonly string[] =>
+  Object.keys(roles).filter((name) => roles[name]!.readyMade);
+
+/** Whether the simulator would run a real database for it. */
+export const hasSteppedRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
+  Object.values(roles).some(({ stepped }) => stepped !== undefined);
+
+/** The name of a role in messages and in `--image`: the system's, if it declares no roles. */
+export const nameOfRole = ({ name, plannedRoles }: System, role: string): string =>
+  plannedRoles === undefined ? name : role;
+
+/** The names that resolve to the node: its id, its role's name, and the role's aliases. */
+export function hostNamesOf(deployment: Deployment, node: NodeId): readonly string[] {
+  if (deployment.system.plannedRoles === undefined) return [node];
+  const { aliases = [] } = roleAt(deployment, node);
+  return [...new Set([node, roleOf(deployment.topology, node)!.name, ...aliases])];
+}
+
+/** The ports that clients use, the main one first. */
+export const clientPortsOf = (ports: ServerPorts | undefined): readonly number[] =>
+  ports === undefined ? [] : [ports.client, ...Object.values(ports.others ?? {})];
+
+export const isBetweenPeers = (topology: Topology, { from, to }: Link): boolean =>
+  roleOf(topology, from) === roleOf(topology, to);
+
+/** The ports that a link leads to; the first is probed. Another role may use all of them. */
+export function portsOfLink(deployment: Deployment, link: Link): readonly number[] {
+  const ports = roleAt(deployment, link.to).ports!;
+  if (link.from === clientsHost) return clientPortsOf(ports);
+  if (isBetweenPeers(deployment.topology, link)) return ports.peers;
+  return [...new Set([...clientPortsOf(ports), ...ports.peers])];
+}
+
+/** The request that the receiver of each link answers at the link's first port. */
+export const probeScripts =
+  (deployment: Deployment) =>
+  (link: Link): ProbeScript => {
+    const { probe, clientProbe = probe } = roleAt(deployment, link.to);
+    return isBetweenPeers(deployment.topology, link) ? probe : clientProbe;
+  };
+
+/** The address of a server under this host name. Its port is 0 if it does not listen. */
+export const addressAt = (host: string, ports: ServerPorts | undefined): NodeAddress => ({
+  host,
+  port: ports?.client ?? 0,
+  others: Object.fromEntries(
+    Object.entries(ports?.others ?? {}).map(([name, port]) => [name, { host, port }]),
+  ),
+});
+
+/** Whether each role calls its nodes among `asked` settled. */
+export const areSettled = (
+  { system, topology }: Deployment,
+  asked: readonly NodeId[],
+  statuses: readonly NodeStatus[],
+): boolean =>
+  topology.roles.every(({ name, nodes, job }) => {
+    const count = asked.filter((node) => nodes.includes(node)).length;
+    const own = statuses.filter(({ node }) => nodes.includes(node));
+    return job || system.roles[name]!.settled(own, count);
+  });
+
+/** A database or broker: ready-made, or at the usual port of one. */
+export const isDatabase = ({ readyMade, ports }: Role): boolean =>
+  ports !== undefined && (readyMade === true || isDatabasePort(ports.client));

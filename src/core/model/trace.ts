@@ -1,0 +1,139 @@
+/**
+ * Traces: events that nodes report about themselves, stamped with true time. The patterns'
+ * invariants are judged from them.
+ *
+ * A trace is a node's own claim. It is used for what clients cannot see: which node led which
+ * generation, how far the high-water mark went. What clients can see is judged from the history.
+ */
+import type { NodeId } from './ids.ts';
+import type { TrueTimeNs } from '../time.ts';
+
+/** What happened to a node, with the type of each field, and how the report shows it. */
+export interface EventLabel {
+  readonly fields: Readonly<Record<string, keyof FieldTypes>> & {
+    readonly [Field in keyof Stamp]?: never;
+  };
+  /** Completes "the node …": `has an entry on disk`. */
+  readonly description: string;
+  /**
+   * Where it is shown: in the timeline and in diagrams, in diagrams only, or only as evidence of a
+   * finding.
+   */
+  readonly shown: 'timeline' | 'diagrams' | 'evidence';
+  /**
+   * For an event by which the node takes or loses a role, such as leader: it is drawn as a diamond
+   * instead of a dot.
+   */
+  readonly role?: 'taken' | 'lost';
+}
+
+export type EventLabels = Readonly<Record<string, EventLabel>>;
+
+interface FieldTypes {
+  readonly number: number;
+  readonly string: string;
+  readonly node: NodeId;
+}
+
+/** The events that the labels describe, each with the types of its fields. */
+export type EventsOf<Labels extends EventLabels> = {
+  readonly [Name in keyof Labels]: {
+    readonly [Field in keyof Labels[Name]['fields']]: FieldTypes[Labels[Name]['fields'][Field]];
+  };
+};
+
+/** The events of any node program. */
+export const nodeEvents = {
+  started: {
+    fields: { incarnation: 'number' },
+    description: 'started; `incarnation` counts its starts on this disk',
+    shown: 'timeline',
+  },
+  refused: {
+    fields: { reason: 'string' },
+    description: 'refused to start or to continue, and ends',
+    shown: 'timeline',
+  },
+} satisfies EventLabels;
+
+/**
+ * Every event that a node may trace, with its fields. Each pattern adds its own in its `events.ts`:
+ *
+ *   declare module '../../../src/core/trace.ts' {
+ *     interface TraceEvents extends EventsOf<typeof leaseEvents> {}
+ *   }
+ */
+export interface TraceEvents extends EventsOf<typeof nodeEvents> {}
+
+export type TraceEventName = keyof TraceEvents;
+
+/** The fields that every traced event has. */
+interface Stamp<Name extends string = string> {
+  readonly node: NodeId;
+  /** Counts the events from the node's start, from 0, so that a missing one is noticed. */
+  readonly number: number;
+  readonly timeNs: TrueTimeNs;
+  readonly event: Name;
+}
+
+export type Traced<Name extends TraceEventName = TraceEventName> = {
+  [N in Name]: Stamp<N> & TraceEvents[N];
+}[Name];
+
+/**
+ * All nodes' traces of a run, merged by true time. Iterating throws a `TornTrace` where events are
+ * missing or damaged.
+ */
+export interface Trace {
+  of<Name extends TraceEventName>(...names: readonly Name[]): Iterable<Traced<Name>>;
+  /**
+   * Like `of`, but yields an error where `of` would throw it, and then the events that remain.
+   * After a `TornTrace` with a `kind`, events of this kind may be missing, and no others.
+   */
+  withErrors?(names: ReadonlySet<TraceEventName>): Iterable<Traced | Error>;
+  /**
+   * The available events, without throwing: for each node those up to where its trace is damaged or
+   * ends too soon. Absent where nothing can be missing.
+   */
+  readonly remains?: Trace;
+}
+
+/** A trace with missing events. The events already read are correct; what follows is unknown. */
+export class TornTrace extends Error {
+  override readonly name = 'TornTrace';
+  /** No event before this true time is missing. */
+  readonly sinceNs: number;
+  /**
+   * The trace has no end mark, so events may or may not be missing. Missing ones might explain a
+   * violation; all other results stand.
+   */
+  readonly isMaybeWhole: boolean;
+  /** The kind of the only event that is damaged. */
+  readonly kind: string | undefined;
+
+  constructor(
+    message: string,
+    sinceNs = Number.NEGATIVE_INFINITY,
+    isMaybeWhole = false,
+    kind?: string,
+  ) {
+    super(message);
+    this.sinceNs = sinceNs;
+    this.isMaybeWhole = isMaybeWhole;
+    this.kind = kind;
+  }
+}
+
+/** A trace held in memory; `events` need not be sorted. */
+export function traceOf(events: readonly Traced[]): Trace {
+  const isSorted = events.every((each, i) => i === 0 || events[i - 1]!.timeNs <= each.timeNs);
+  const sorted = isSorted ? [...events] : events.toSorted((a, b) => a.timeNs - b.timeNs);
+  return {
+    of<Name extends TraceEventName>(...names: readonly Name[]) {
+      const wanted = new Set<string>(names);
+      return sorted.filter((each) => wanted.has(each.event)) as Iterable<unknown> as Iterable<
+        Traced<Name>
+      >;
+    },
+  };
+}

@@ -1,0 +1,90 @@
+/**
+ * Reduces a server's log message to a title that is the same in every run and on every machine.
+ *
+ *   1706:M 25 Dec 2026 20:02:08.439 # cannot open /tmp/a/n1/dump.rdb at offsets 7, 19
+ *   cannot open dump.rdb at offsets _
+ *
+ * Users keep titles in `--known` files, so a change here outdates their files.
+ */
+import { placeholders } from '../redaction/placeholder.ts';
+
+export function messageTitle(line: string): string {
+  return (fieldsOfJson(line) ?? line)
+    .replace(/^\s*Uncaught (?!exception)/, '')
+    .replace(/This error originated either by .* The promise rejected with the reason /, '')
+    .replaceAll(placeholders, '0')
+    .replaceAll(temporaryFolder, value)
+    .replaceAll(folders, '')
+    .replaceAll(/[\w-]+/g, (word) => (isValue(word) ? value : word))
+    .replaceAll(calendarWords, value)
+    .replaceAll(values, value)
+    .replaceAll(redisRole, '')
+    .replace(prefix, '')
+    .replaceAll(commentSigns, '')
+    .replaceAll(value, '_')
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .slice(0, titleLengthMax)
+    .trimEnd();
+}
+
+/** Whether the line only announces a crash, and the next line with words says which one. */
+export const announcesCrash = (line: string): boolean => announcements.test(line);
+
+/** Rust, Redis, C++, the JVM, and `assert(condition)` in Node.js. */
+const announcements =
+  /panicked at \S+:$|=== ASSERTION FAILED ===$|^terminate called after|detected by the Java Runtime Environment:$|evaluated to a falsy value:$/;
+
+const titleLengthMax = 200;
+
+/** Marks a removed value. Unlike `_`, it does not occur in identifiers. */
+const value = '\ue000';
+
+/** `mkdtemp` makes names that may have no digit. */
+const temporaryFolder = /(?<![\w.-])\/tmp\/[\w.-]*[-._][a-zA-Z\d]{6,}(?![\w./-])/g;
+
+/** An absolute path without its last segment. */
+const folders = /(?<![\w.:/-])(file:\/\/)?(\/[^\s/'"`:,()]+)+\/(?=[^\s/])/g;
+
+/** Times, pids, ports, offsets, ids and hashes, but not `Base64Error`. */
+const isValue = (word: string): boolean =>
+  /\d/.test(word) ? !/(Error|Exception)$/.test(word) : /^[a-f]{8,}$/.test(word);
+
+const months = 'Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec';
+const zones = '[AP]M|UTC|GMT|MSK|[A-Z]{1,2}[SDE]T';
+
+/** A number with the names of its day, month and time zone. */
+const calendarWords = new RegExp(
+  `(\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(\\b(${months}) +)?${value}([ /](${months}|${zones})\\b)*`,
+  'g',
+);
+
+/** An address, a time or a list counts as one value, however long it is. */
+const values = new RegExp(`${value}([\\s.,:/+]+${value})+`, 'g');
+
+/** Redis begins a line with its pid, its current role and the time. */
+const redisRole = new RegExp(`${value}:[MSCX] ${value}`, 'g');
+
+/** The time and the process at the start of a line. */
+const prefix = new RegExp(`^(\\[${value}\\]|${value}|[\\s|:-])+`);
+
+/** In a `--known` file they would begin a comment. */
+const commentSigns = /(?<=^|\s)#+/g;
+
+/** The message and the error of a structured log line, without its other fields. */
+function fieldsOfJson(line: string): string | undefined {
+  if (!line.startsWith('{')) return undefined;
+  try {
+    return messagesIn(JSON.parse(line)).join(': ') || undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function messagesIn(field: unknown): string[] {
+  if (typeof field === 'string') return field.split('\n', 1);
+  if (typeof field !== 'object' || field === null) return [];
+  return messageFields.flatMap((name) => messagesIn((field as Record<string, unknown>)[name]));
+}
+
+const messageFields = ['msg', 'message', 'fields', 'error', 'err', 'exception', 'reason'];

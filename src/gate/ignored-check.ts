@@ -1,8 +1,0 @@
-/** A check that does not apply is `unknown`, but fails no gate where others decided the run. */
-import type { CheckResult } from '../core/verdict.ts';
-import type { VerdictFile } from '../store/verdict-file.ts';
-
-export const isIgnored = (
-  { verdict }: Pick<VerdictFile, 'verdict'>,
-  { notApplicable }: Pick<CheckResult, 'notApplicable'>,
-): boolean => notApplicable === true && (verdict === 'valid' || verdict === 'invalid');

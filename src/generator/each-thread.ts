@@ -1,7 +1,0 @@
-/** Runs the same generator independently on every thread. */
-import type { Generator } from '../core/seams/generator.ts';
-import { ownWork } from './own-work.ts';
-
-/** A copy of `generator` for each thread, which sees only that thread. Done when all copies are. */
-export const eachThread = (generator: Generator): Generator =>
-  ownWork({ begin: () => generator, first: 'longest-free' });

@@ -1,0 +1,154 @@
+/** The actions that a finding is about, as the history records them. */
+import { durationText } from '../../../core/text/duration.ts';
+import { eachEntry } from '../../../core/history/entry-columns.ts';
+import { type Entry, type History, isClient, type Key } from '../../../core/history/entry.ts';
+import { actionFindings } from '../../../core/findings/sequence.ts';
+import type { Statement } from '../../../core/findings/statements.ts';
+import type { Finding } from '../../../core/findings/verdict.ts';
+import { answerTo } from '../circumstances.ts';
+import { haveRaced } from './race.ts';
+
+export interface Action {
+  readonly invoke: Entry;
+  readonly id: number;
+  readonly key: Key;
+  /** `deposit 17`. */
+  readonly name: string;
+  /** `client 3`. */
+  readonly client: string;
+  readonly node: string | undefined;
+  readonly outcome: 'ok' | 'fail' | 'info';
+  readonly requests: readonly Request[];
+  /** What the nemesis `duplicate-request` sent besides. */
+  readonly copy: Copy | undefined;
+  readonly fromNs: number;
+  /** Its start, if it never completed. */
+  readonly toNs: number;
+}
+
+export interface Request {
+  /** `POST /wallets/3/deposits`. */
+  readonly text: string;
+  /** `201`, `reset` or `no reply`. */
+  readonly result: string;
+}
+
+export interface Copy {
+  /** `at once` or `afterwards`. */
+  readonly when: string;
+  readonly node: string | undefined;
+  readonly requests: readonly Request[];
+}
+
+const candidatesMax = 50;
+
+/** All that the finding names, of which `actionsOf` chooses. */
+export function candidatesOf({ type, entries }: Finding, history: History): Action[] {
+  if (!actionFindings.has(type)) return [];
+  const named = entries
+    .slice(0, candidatesMax)
+    .flatMap((index) => actionAt(eachEntry(history, index).next().value, history) ?? []);
+  return type === 'invariant-broken' ? named : named.slice(0, 1);
+}
+
+/**
+ * One action, or two that overlapped, or none for other findings. Where the statements are known,
+ * two that raced in the database come first.
+ */
+export function actionsOf(
+  finding: Finding,
+  history: History,
+  statements: readonly Statement[] = [],
+): Action[] {
+  const named = candidatesOf(finding, history);
+  const pairs = named.flatMap((one, i) =>
+    named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
+  );
+  const acknowledged = pairs.filter((both) => both.every(({ outcome }) => outcome === 'ok'));
+  const pair =
+    acknowledged.find(([one, other]) => haveRaced(one!.id, other!.id, statements)) ??
+    acknowledged[0] ??
+    pairs[0];
+  return (pair ?? named.slice(0, 2)).toSorted((a, b) => a.invoke.index - b.invoke.index);
+}
+
+/** Negative if one ended before the other began. */
+export const overlapNs = (a: Action, b: Action): number =>
+  Math.min(a.toNs, b.toNs) - Math.max(a.fromNs, b.fromNs);
+
+function actionAt(invoke: Entry | void, history: History): Action | undefined {
+  if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
+  if (typeof invoke.value !== 'number') return undefined;
+  const answer = answerTo(invoke, history);
+  const requests = answer?.requests ?? [];
+  return {
+    invoke,
+    id: invoke.value,
+    key: invoke.key ?? '',
+    name: `${invoke.f} ${invoke.value}`,
+    client: `client ${invoke.process}`,
+    node: answer?.node ?? invoke.node,
+    outcome: answer?.type === 'ok' || answer?.type === 'fail' ? answer.type : 'info',
+    requests: requests.filter((line) => !copied.test(line)).map(requestOf),
+    copy: copyIn(requests),
+    fromNs: invoke.timeNs,
+    toNs: (answer ?? invoke).timeNs,
+  };
+}
+
+function requestOf(line: string): Request {
+  const [, text = line, result = ''] = /^(.*) → (.*)$/s.exec(line) ?? [];
+  return { text, result };
+}
+
+export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
+
+/** `again at once at api-2: POST /orders → 201`. */
+const copied = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
+
+function copyIn(lines: readonly string[]): Copy | undefined {
+  const found = lines.map((line) => copied.exec(line)).filter((each) => each !== null);
+  if (found.length === 0) return undefined;
+  const [, when = '', node] = found[0]!;
+  return { when, node, requests: found.flatMap((each) => each[3] ?? []).map(requestOf) };
+}
+
+export const outcomeWords = {
+  ok: 'acknowledged',
+  fail: 'refused',
+  info: 'outcome unknown',
+} as const;
+
+const requestsMax = 3;
+
+/** `Client 3 at api-1: POST /wallets/3/deposits → 201, acknowledged after 12 ms.` */
+export function requestSentence(action: Action): string {
+  const { invoke, node, outcome, fromNs, toNs } = action;
+  const at = node === undefined ? '' : ` at ${node}`;
+  const end = `${outcomeWords[outcome]} after ${durationText(toNs - fromNs)}`;
+  return `Client ${invoke.process}${at}: ${requestsText(action.requests) || action.name}, ${end}.`;
+}
+
+/** `GET /seats/3 → 200, POST /seats/3 → 201`; empty for an action that used no HTTP. */
+export function requestsText(requests: readonly Request[]): string {
+  const texts = requests.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
+  return [...(requests.length > requestsMax ? ['…'] : []), ...texts].join(', ');
+}
+
+export const copySentence = (name: string, { when, node, requests }: Copy): string =>
+  `duplicate-request sent ${name} again ${when}, to ${node}${requests.length === 0 ? '' : `: ${requestsText(requests)}`}.`;
+
+/** How many other operations were open at the action's node at that time. */
+export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {
+  const open = new Map<Entry['process'], Entry>();
+  let count = 0;
+  for (const entry of eachEntry(history)) {
+    if (entry.timeNs > atNs && open.size === 0) break;
+    if (!isClient(entry.process)) continue;
+    if (entry.type === 'invoke') {
+      if (entry.timeNs <= atNs && entry.index !== invoke.index) open.set(entry.process, entry);
+    } else if (open.delete(entry.process) && entry.timeNs >= atNs && entry.node === node)
+      count += 1;
+  }
+  return count;
+}

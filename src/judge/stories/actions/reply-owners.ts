@@ -1,0 +1,58 @@
+/**
+ * Whose reply was lost, where calls are not traced. A request belongs to an action if it contains
+ * the action's id, and that action was running at one end of the connection or has ended lately.
+ */
+import type { Key } from '../../../core/history/entry.ts';
+import type { PerformedAction } from '../../../core/history/performed-actions.ts';
+import { nsPerSecond } from '../../../core/time.ts';
+import type { Strike } from './strikes.ts';
+
+/** How long a worker may take to get to an action. A match with an older id may be chance. */
+const backlogNs = 10 * nsPerSecond;
+
+export function withOwners(
+  strikes: readonly Strike[],
+  actions: readonly PerformedAction[],
+): Strike[] {
+  const byId = new Map(actions.map((action) => [action.id, action]));
+  const keys = new Set(actions.map(({ key }) => Number(key)));
+  const owned = (strike: Strike): Strike => {
+    const { connection, fromNs } = strike;
+    if (connection?.numbers === undefined) return strike;
+    const { from, to, numbers } = connection;
+    const named = numbers.flatMap((number) => byId.get(number) ?? []);
+    const running = named.filter(
+      ({ node, callNs, returnNs }) =>
+        (node === from || node === to) && callNs <= fromNs && fromNs <= returnNs,
+    );
+    const ended = named.filter(
+      ({ id, returnNs }) => !keys.has(id) && returnNs < fromNs && fromNs < returnNs + backlogNs,
+    );
+    return { ...strike, connection: { ...connection, owners: [...running, ...ended] } };
+  };
+  return strikes.map(owned);
+}
+
+export interface Identified {
+  readonly id: number;
+  readonly key: Key;
+}
+
+/**
+ * The strike as these actions met it. The lost reply of another action concerns them only if that
+ * is running on the same key, because its retry may overwrite what they wrote.
+ */
+export function asMetBy(strike: Strike, actions: readonly Identified[]): Strike | undefined {
+  const { connection, name } = strike;
+  if (connection?.owners === undefined) return strike;
+  const { owners, request } = connection;
+  if (owners.some((owner) => actions.some(({ id }) => id === owner.id)))
+    return { ...strike, whose: 'own' };
+  if (owners.length === 0) return strike;
+  const rival = owners.find(
+    (owner) => strike.fromNs <= owner.returnNs && actions.some(({ key }) => key === owner.key),
+  );
+  if (rival === undefined) return undefined;
+  const text = `${rival.action} ${rival.id}, on the same key, lost the reply to ${request} (${name})`;
+  return { ...strike, text, whose: 'same key' };
+}

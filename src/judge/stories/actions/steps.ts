@@ -1,0 +1,99 @@
+/** The steps of the picture of actions: from their calls if known, or else from the history. */
+import { clientsHost } from '../../../core/model/ids.ts';
+import { present } from '../../../core/data/present.ts';
+import type { SequenceStep } from '../../../core/findings/sequence.ts';
+import type { ActionCall } from '../../../core/model/simulated-record.ts';
+import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
+import { fateOf } from './call-story.ts';
+import type { Strike } from './strikes.ts';
+
+/** What fits on the first screen. */
+const stepsMax = 14;
+
+/** The history has the times of an action's start and end only. */
+export function stepsOfHistory(action: Action): SequenceStep[] {
+  const { name, client, outcome, copy, fromNs, toNs } = action;
+  const exchange = ({ node = 'service', requests }: Action | Copy): SequenceStep[] => {
+    const last = requests.at(-1);
+    const text = [requestsText(requests.slice(0, -1)), last?.text ?? name]
+      .filter(Boolean)
+      .join(', ');
+    const isLost = last === undefined ? outcome === 'info' : !hasStatus(last);
+    const [kind, reply] = [
+      isLost ? 'lost' : 'reply',
+      last?.result ?? outcomeWords[outcome],
+    ] as const;
+    return [
+      { timeNs: fromNs, kind: 'request', from: client, to: node, text, action: name },
+      { timeNs: toNs, kind, from: node, to: client, text: reply, action: name },
+    ];
+  };
+  const [sent, replied] = exchange(action) as [SequenceStep, SequenceStep];
+  if (copy === undefined) return [sent, replied];
+  const [again, answered] = exchange(copy) as [SequenceStep, SequenceStep];
+  const marked = {
+    ...again,
+    text: `again (duplicate-request): ${again.text}`,
+    stressed: true as const,
+  };
+  return copy.when === 'at once'
+    ? [sent, marked, replied, answered]
+    : [sent, { ...replied, timeNs: fromNs, untimed: true }, { ...marked, untimed: true }, answered];
+}
+
+export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {
+  if (connection?.request === undefined || connection.from === clientsHost)
+    return { timeNs, kind: 'fault', text };
+  const lost = `reply to ${connection.request} lost (${name})`;
+  return {
+    timeNs,
+    kind: 'lost',
+    from: connection.to,
+    to: connection.from,
+    text: lost,
+    stressed: true,
+  };
+}
+
+/** A good reply shares the row of its request, unless other calls of the action lie between. */
+export function stepsOfCalls(
+  { name: action, client }: Action,
+  calls: readonly ActionCall[],
+  stressed: readonly ActionCall[],
+  strikes: readonly Strike[],
+): SequenceStep[] {
+  return calls.flatMap((call, i): SequenceStep[] => {
+    const { to, request, place, sentNs, arrivedNs, answeredNs, reply, end, endedNs } = call;
+    const from = call.from === clientsHost ? client : call.from;
+    const own = { action, ...(stressed.includes(call) && { stressed: true as const }) };
+    const sent = { ...own, ...present({ place }), timeNs: sentNs, from, to };
+    if (arrivedNs === undefined)
+      return [{ ...sent, kind: 'lost', text: `${request}: ${fateOf(call, strikes)}` }];
+    const back = { ...own, timeNs: endedNs ?? answeredNs ?? arrivedNs, from: to, to: from };
+    const step = { ...sent, kind: 'request', text: request } as const;
+    if (end !== 'replied') return [step, { ...back, kind: 'lost', text: fateOf(call, strikes) }];
+    if (from === client || (calls[i + 1]?.sentNs ?? Infinity) < back.timeNs)
+      return [step, { ...back, kind: 'reply', text: reply ?? 'reply' }];
+    return [{ ...step, text: reply === undefined ? request : `${request} → ${reply}` }];
+  });
+}
+
+/** In the order of time. Of too many, those near stressed ones stay, and notes count the rest. */
+export function arranged(steps: readonly SequenceStep[]): SequenceStep[] {
+  const sorted = steps.toSorted((a, b) => a.timeNs - b.timeNs);
+  const anchors = sorted.flatMap((step, i) => (isAnchor(step) ? [i] : []));
+  const distance = (i: number): number => Math.min(...anchors.map((each) => Math.abs(each - i)));
+  const places = [...sorted.keys()].toSorted((a, b) => distance(a) - distance(b));
+  const kept = new Set(sorted.length <= stepsMax + 2 ? places : places.slice(0, stepsMax));
+  return sorted.flatMap((step, i): SequenceStep[] => {
+    if (kept.has(i)) return [step];
+    if (i > 0 && !kept.has(i - 1)) return [];
+    const count = Math.min(sorted.length, ...[...kept].filter((each) => each > i)) - i;
+    return count === 1
+      ? [step]
+      : [{ timeNs: step.timeNs, kind: 'note', text: `${count} more steps` }];
+  });
+}
+
+const isAnchor = ({ stressed, kind, from = '', to = '' }: SequenceStep): boolean =>
+  stressed === true || kind === 'fault' || from.startsWith('client ') || to.startsWith('client ');

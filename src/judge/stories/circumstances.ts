@@ -1,0 +1,93 @@
+/**
+ * Adds to a violation's headline the node of the client that observed it, and the faults in force:
+ * `(at n4, during partition n2 n4 | n1 n3 n5)`.
+ */
+import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { actionFindings } from '../../core/findings/sequence.ts';
+import { sidesText } from '../../core/faults/fault-aim.ts';
+import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entry-columns.ts';
+import { type Entry, isClient } from '../../core/history/entry.ts';
+import type { CheckInput } from '../../core/seams/checker.ts';
+import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+
+export function withCircumstances(
+  result: CheckResult,
+  { history, nodes }: Pick<CheckInput, 'history' | 'nodes'>,
+): CheckResult {
+  if (!result.findings.some(isViolation)) return result;
+  const faults = disturbancesIn(marksIn(history), nodes);
+  const findings = result.findings.map((finding) =>
+    isViolation(finding)
+      ? { ...finding, summary: `${finding.summary}${circumstancesOf(finding)}` }
+      : finding,
+  );
+  const [first] = result.findings as [Finding];
+  const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
+  return { ...result, summary, findings };
+
+  /** Empty if the finding does not begin with a client's operation, or if neither is known. */
+  function circumstancesOf({ type, entries }: Finding): string {
+    // For a lost element, the node that acknowledged the write and the faults at that time are more
+    // informative than those of the read.
+    const isLoss = type === 'lost-element' && entries.length > 1;
+    const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
+    const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
+    if (!invoke || !isClient(invoke.process)) return '';
+    const answer = answerTo(invoke, history);
+    const node = answer?.node ?? invoke.node;
+    const inForce = faults
+      .filter(({ fromNs, toNs }) => fromNs < (answer?.timeNs ?? Infinity) && toNs > invoke.timeNs)
+      .map((fault) => faultInWords(fault, nodes));
+    const wasWritten = (isLoss || type === 'lost-value') && !invoke.f.includes('read');
+    const known = [
+      ...(node === undefined
+        ? []
+        : [`${wasWritten ? 'acknowledged by' : isLoss ? 'read at' : 'at'} ${node}`]),
+      ...(inForce.length === 0 ? [] : [`during ${inForce.join(', ')}`]),
+    ];
+    return known.length === 0 ? '' : ` (${known.join(', ')})`;
+  }
+}
+
+/** Their evidence begins with the rightful holder of a lock. */
+const blamesSecond = new Set(['stale-token', 'stale-token-accepted']);
+
+/** The story of an action names its node and the faults on its path. */
+const isViolation = ({ kind, type }: Finding): boolean =>
+  kind === 'safety' && !actionFindings.has(type);
+
+export function answerTo(invoke: Entry, history: HistoryEntries): Entry | undefined {
+  for (const entry of eachEntry(history, invoke.index + 1))
+    if (entry.process === invoke.process) return entry;
+  return undefined;
+}
+
+/**
+ * `partition n2 n4 | n1 n3 n5` if the partition separates groups of nodes, otherwise the fault's
+ * own name. A history that is checked without its run's folder has no nodes.
+ */
+export function faultInWords(
+  { what, touched, sides }: Disturbance,
+  nodes: readonly string[],
+): string {
+  if (!what.startsWith('partition') || touched === undefined) return what;
+  const groups = sides ?? groupsOf(nodes, touched);
+  return groups.length < 2 ? what : `partition ${sidesText(groups)}`;
+}
+
+/**
+ * Groups of nodes that can reach each other, in at least one direction, over links that are not
+ * cut.
+ */
+function groupsOf(nodes: readonly string[], cut: ReadonlySet<string>): string[][] {
+  const groups: string[][] = [];
+  for (const node of nodes) {
+    if (groups.some((group) => group.includes(node))) continue;
+    const group = [node];
+    const isNext = (from: string) => (to: string) =>
+      !group.includes(to) && !(cut.has(`${from}→${to}`) && cut.has(`${to}→${from}`));
+    for (const member of group) group.push(...nodes.filter(isNext(member)));
+    groups.push(nodes.filter((each) => group.includes(each)));
+  }
+  return groups;
+}

@@ -1,0 +1,119 @@
+/** Asks the patterns what the traces show around a finding (`src/core/seams/clue.ts`). */
+import { clueFinders } from '../../../checkers/invariants.ts';
+import type { CheckInput } from '../../core/seams/checker.ts';
+import { type ClueFinder, only, type Subject, type TracedClue } from '../../core/seams/clue.ts';
+import type { Trace, Traced } from '../../core/model/trace.ts';
+import type { Clue, Finding } from '../../core/findings/verdict.ts';
+import { relayedFrom, roleEvents } from './leadership.ts';
+import type { Occurrence } from './occurrence.ts';
+
+/** About ten minutes of an ordinary run. More could exhaust the budget of a finished check. */
+const eventsMax = 500_000;
+const cluesMax = 3;
+
+const read = new WeakMap<Trace, readonly Traced[]>();
+
+/**
+ * The events that stories need; of a long trace only those about roles. None of a damaged trace: a
+ * missing event could reverse what the others say.
+ */
+export function storyEvents(trace: Trace): readonly Traced[] {
+  const events = read.get(trace) ?? readEvents(trace);
+  read.set(trace, events);
+  return events;
+}
+
+function readEvents(trace: Trace): Traced[] {
+  const names = new Set([
+    ...roleEvents,
+    'answer-relayed' as const,
+    ...clueFinders.flatMap(({ reads }) => reads),
+  ]);
+  try {
+    const events = Iterator.from(trace.of(...names))
+      .take(eventsMax)
+      .toArray();
+    return events.length < eventsMax ? events : [...trace.of(...roleEvents)];
+  } catch {
+    return [];
+  }
+}
+
+export function cluesOf(
+  finding: Finding,
+  occurrence: Occurrence,
+  events: readonly Traced[],
+  input: CheckInput,
+): Clue[] {
+  const { originNs } = input.history.header;
+  const subject = subjectOf(finding, occurrence, events, input);
+  const clues = clueFinders.flatMap((finder): Clue[] => {
+    const found = nearest(foundBy(finder, events, subject), subject, occurrence.nodes);
+    if (found === undefined) return [];
+    const moments = found.moments.map(([{ node, timeNs }, text]) => ({
+      timeNs: timeNs - originNs,
+      node,
+      text,
+    }));
+    return [{ name: finder.name, sentence: `${found.sentence}.`, moments }];
+  });
+  const restarts = clues.filter(({ sentence }) => sentence.includes('restarted')).length;
+  return clues.filter(({ name }) => name !== 'restart' || restarts === 1).slice(0, cluesMax);
+}
+
+/** A user's nodes and checkers may record anything, and an explanation must not cost a verdict. */
+function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject): TracedClue[] {
+  try {
+    const own = only(events, ...finder.reads);
+    return own.length === 0 ? [] : [...finder.find(own, subject)];
+  } catch {
+    return [];
+  }
+}
+
+function subjectOf(
+  { type, summary }: Finding,
+  { calls, evidence, fromNs, toNs }: Occurrence,
+  events: readonly Traced[],
+  { history, nodes }: CheckInput,
+): Subject {
+  const { originNs } = history.header;
+  return {
+    type,
+    summary,
+    key: /(?<!\ba )\bkey "?([^\s":,]+)/.exec(summary)?.[1],
+    evidence,
+    calls: calls.map((call) => ({
+      client: Number(call.invoke.process),
+      f: call.invoke.f,
+      node: relayedFrom(call, events, originNs) ?? call.answer.node,
+      fromNs: originNs + call.invoke.timeNs,
+      toNs: originNs + call.answer.timeNs,
+    })),
+    fromNs: originNs + fromNs,
+    toNs: originNs + toNs,
+    members: nodes.length,
+  };
+}
+
+/**
+ * The first one during the finding, if possible at one of its nodes; otherwise the last one before
+ * it; otherwise one without a time.
+ */
+function nearest(
+  clues: readonly TracedClue[],
+  { fromNs, toNs }: Subject,
+  nodes: readonly string[],
+): TracedClue | undefined {
+  const past = clues.filter((clue) => endOf(clue) <= toNs).toSorted((a, b) => endOf(a) - endOf(b));
+  const during = past.filter((clue) => endOf(clue) >= fromNs);
+  const isLocal = ({ moments }: TracedClue) => moments.some(([{ node }]) => nodes.includes(node));
+  return (
+    during.find(isLocal) ??
+    during[0] ??
+    past.at(-1) ??
+    clues.find(({ moments }) => moments.length === 0)
+  );
+}
+
+const endOf = ({ moments }: TracedClue): number => moments.at(-1)?.[0].timeNs ?? Infinity;

@@ -1,0 +1,73 @@
+/** Adds the faults that the simulator injected by itself to what a story says about faults. */
+import { offsetText } from '../../core/text/duration.ts';
+import type { Entry, Key } from '../../core/history/entry.ts';
+import { clientsHost } from '../../core/model/ids.ts';
+import { grouped } from '../../core/text/numbers.ts';
+import type { Injected, InjectedReset } from '../../core/model/simulated-record.ts';
+
+interface Span {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly calls?: readonly { readonly invoke: Entry }[];
+}
+
+/**
+ * `told` is about the faults of nemeses. The result is one entry too, because the terminal shows
+ * only the last entry about faults.
+ */
+export function withInjected(
+  told: readonly string[],
+  span: Span,
+  injected: Injected | undefined,
+): readonly string[] {
+  const own =
+    injected === undefined ? [] : [...resetStory(injected, span), ...delayStory(injected)];
+  if (own.length === 0) return told;
+  const ofNemeses = told.map((sentence) =>
+    sentence.replace(/\b(no|first) fault\b/i, '$1 fault of a nemesis'),
+  );
+  const hadNone = ofNemeses.some((sentence, i) => sentence !== told[i]);
+  return [(hadNone ? [...own, ...ofNemeses] : [...ofNemeses, ...own]).join(' ')];
+}
+
+/** The damage of a reset may be seen much later, so an earlier one is named too. */
+function resetStory({ resets }: Injected, { fromNs, toNs, calls }: Span): string[] {
+  const before = resets.filter(({ atNs }) => atNs < fromNs);
+  const during = resets.filter(({ atNs }) => fromNs <= atNs && atNs <= toNs);
+  const key = calls?.[0]?.invoke.key;
+  // A client knows that its own request may have taken effect, so links between nodes say more.
+  const weight = (reset: InjectedReset): number =>
+    hasLostWrite(reset)
+      ? 1 + Number(reset.from !== clientsHost) + 2 * Number(names(reset, key))
+      : 0;
+  const best = (some: readonly InjectedReset[]) =>
+    some.toSorted((a, b) => weight(a) - weight(b)).at(-1);
+  const [earlier, then] = [best(before), best(during)];
+  const among = during.length === 1 ? '' : `${grouped(during.length)} connections, among them `;
+  return [
+    ...(earlier === undefined || (then !== undefined && weight(then) >= weight(earlier))
+      ? []
+      : [`The simulator had reset ${resetText(earlier)}, ${offsetText(earlier.atNs, fromNs)}.`]),
+    ...(then === undefined ? [] : [`Meanwhile the simulator reset ${among}${resetText(then)}.`]),
+  ];
+}
+
+const names = ({ unanswered = '' }: InjectedReset, key: Key | undefined): boolean =>
+  key !== undefined && unanswered.split(/[^\w-]+/).includes(String(key));
+
+const hasLostWrite = ({ unanswered }: InjectedReset): boolean =>
+  unanswered !== undefined && !isRead(unanswered);
+
+/** Whether the words of a request are those of one that usually changes nothing. */
+export const isRead = (request: string): boolean =>
+  /^(GET|HEAD|SELECT|BEGIN|START|ROLLBACK|PING|INFO|PREPARE|login)\b/i.test(request);
+
+export const resetText = ({ from, to, unanswered }: InjectedReset): string =>
+  `a connection ${from} → ${to}${unanswered === undefined ? '' : `, which lost the reply to ${unanswered}`}`;
+
+export const delayStory = ({ slowShare }: Injected): string[] =>
+  slowShare === 0
+    ? []
+    : [
+        `Throughout, the simulator delayed ${Number((100 * slowShare).toPrecision(2))} % of all messages up to tenfold.`,
+      ];

@@ -1,0 +1,44 @@
+/** Quotes what a node printed last before it ended by itself. */
+import { stripVTControlCharacters } from 'node:util';
+import { fields } from '../../core/data/fields.ts';
+import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
+import { isNemesis } from '../../core/history/entry.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
+import type { CheckInput } from '../../core/seams/checker.ts';
+import { nsPerMs } from '../../core/time.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+
+const linesMax = 5;
+const lineLengthMax = 160;
+/** Logs are stamped at intervals, so the last lines may seem later than the exit. */
+const stampDelayNsMax = 250 * nsPerMs;
+
+/** Empty for other findings, and for a node that printed nothing. */
+export function lastLines({ type, entries }: Finding, { history, logs }: CheckInput): string[] {
+  if (type !== 'unexpected-exit' || entries[0] === undefined) return [];
+  const exit = eachEntry(history, entries[0]).next().value;
+  const { node } = fields(exit?.value);
+  if (exit === undefined || typeof node !== 'string') return [];
+  // Healing may restart the node, which then writes to the same log.
+  const healing = marksIn(history).find(
+    ({ index, process, type, f }) =>
+      index > exit.index && isNemesis(process) && type === 'invoke' && f === 'stop',
+  );
+  const untilNs = Math.min(exit.timeNs + stampDelayNsMax, (healing?.timeNs ?? Infinity) - 1);
+  const lines = (logs?.() ?? [])
+    .filter((log) => log.node === node)
+    // Of lines with the same stamp, those of stderr come last.
+    .toSorted((a, b) => b.file.localeCompare(a.file))
+    .flatMap((log) => log.until?.(history.header.originNs + Math.max(exit.timeNs, untilNs)) ?? [])
+    .toSorted((a, b) => a.timeNs - b.timeNs)
+    .map(({ text }) => stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim())
+    .filter((text, i, all) => /\p{L}/u.test(text) && !isFiller(text, all[i - 1] ?? ''))
+    .slice(-linesMax)
+    .map((text) => shortened(text, lineLengthMax));
+  return lines.length === 0 ? [] : [`Last lines of ${node}: ${lines.join(lineBreak)}`];
+}
+
+/** Only the first frame of a stack is kept, or the frames would displace the message. */
+const isFiller = (text: string, before: string): boolean =>
+  (text.startsWith('at ') && before.startsWith('at ')) || /^Node\.js v\d/.test(text);

@@ -1,0 +1,74 @@
+/** Which node answered an operation, and which leader it believed in, according to the traces. */
+import { durationText } from '../../core/text/duration.ts';
+import { only } from '../../core/seams/clue.ts';
+import { firstWhere } from '../../core/data/sorted.ts';
+import type { Traced } from '../../core/model/trace.ts';
+import type { Call } from './occurrence.ts';
+
+export const roleEvents = [
+  'started',
+  'leader-elected',
+  'leader-followed',
+  'leader-missed',
+  'leader-stepped-down',
+] as const;
+
+type RoleEvent = Traced<(typeof roleEvents)[number]>;
+
+interface Leadership {
+  /** The node itself, or the one that it followed. */
+  readonly leader: string;
+  /** The first election of another node in a later generation, if it preceded the operation. */
+  readonly successor: Traced<'leader-elected'> | undefined;
+}
+
+/** `Client 7 asked n3, served by n5, which no longer led; n2 had been elected 0.28 s before.` */
+export function whoAnswered(call: Call, events: readonly Traced[], originNs: number): string[] {
+  const { invoke, answer } = call;
+  const reached = answer.node ?? invoke.node;
+  if (reached === undefined) return [];
+  const node = relayedFrom(call, events, originNs) ?? reached;
+  const first = invoke.node ?? reached;
+  const tried = reached === first || reached === node ? first : `${first} and then ${reached}`;
+  const asked = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, served by ${node}`}`;
+  const fromNs = originNs + invoke.timeNs;
+  const known = leadershipAt(only(events, ...roleEvents), node, fromNs, originNs + answer.timeNs);
+  if (known === undefined) return [`${asked}.`];
+  const { leader, successor } = known;
+  if (successor === undefined)
+    return [`${asked}, which ${leader === node ? 'acted as the leader' : `followed ${leader}`}.`];
+  const belief = leader === node ? 'no longer led' : `still believed that ${leader} led`;
+  const election = `${successor.node} had been elected ${durationText(fromNs - successor.timeNs)} before`;
+  return [`${asked}, which ${belief}; ${election}.`];
+}
+
+/** The leader whose answer the client's node passed on. A request's id has `/CLIENT@` in it. */
+export function relayedFrom(
+  { invoke, answer }: Call,
+  events: readonly Traced[],
+  originNs: number,
+): string | undefined {
+  const after = (timeNs: number) =>
+    firstWhere(0, events.length, (i) => events[i]!.timeNs > originNs + timeNs);
+  return only(events.slice(after(invoke.timeNs), after(answer.timeNs)), 'answer-relayed').findLast(
+    ({ node, request }) => node === answer.node && request.includes(`/${invoke.process}@`),
+  )?.leader;
+}
+
+/** Undefined unless `node` believed in one leader from `fromNs` to `toNs`, in true time. */
+function leadershipAt(
+  events: readonly RoleEvent[],
+  node: string,
+  fromNs: number,
+  toNs: number,
+): Leadership | undefined {
+  const last = events.findLast((each) => each.node === node && each.timeNs <= toNs);
+  if (last === undefined || last.timeNs > fromNs) return undefined;
+  if (last.event !== 'leader-elected' && last.event !== 'leader-followed') return undefined;
+  const leader = last.event === 'leader-elected' ? node : last.leader;
+  const later = events
+    .filter((each) => each.event === 'leader-elected')
+    .filter(({ generation, timeNs }) => generation > last.generation && timeNs < fromNs);
+  const isReelected = later.some((each) => each.node === leader);
+  return { leader, successor: isReelected ? undefined : later[0] };
+}

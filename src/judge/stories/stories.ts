@@ -1,0 +1,52 @@
+/**
+ * The sentences under a violation's headline: what the nodes traced, who answered the client, and
+ * the faults. They state recorded facts, and never claim a cause.
+ */
+import { disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
+import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+import { actionTeller } from './actions/action-story.ts';
+import { cluesOf, storyEvents } from './clues.ts';
+import { faultStory } from './fault-story.ts';
+import { withInjected } from './injected-story.ts';
+import { lastLines } from './last-lines.ts';
+import { whoAnswered } from './leadership.ts';
+import { occurrenceOf } from './occurrence.ts';
+import type { StoryInput } from './story-input.ts';
+
+const storiesMax = 20;
+/** Reading the traces of a longer history could exhaust the budget of a finished check. */
+const tracedEntriesMax = 200_000;
+
+/** A history without its run has no traces, and its faults have no evidence: it gets no stories. */
+export function withStories(result: CheckResult, input: StoryInput): CheckResult {
+  const { history, trace, nodes } = input;
+  if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
+  const faults = disturbancesIn(marksIn(history), nodes);
+  const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
+  const tellActions = actionTeller(input);
+  const withStory = (finding: Finding, place: number): Finding => {
+    if (place >= storiesMax || finding.kind === 'note') return finding;
+    const ofActions = tellActions(finding);
+    if (ofActions !== undefined) return ofActions;
+    const occurrence = occurrenceOf(finding, history);
+    if (occurrence === undefined) return finding;
+    const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
+    const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
+    const named = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
+    const [seen] = occurrence.calls;
+    const story = [
+      ...lastLines(finding, input),
+      ...clues.map(({ sentence }) => sentence),
+      ...(finding.story ?? []),
+      ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
+      ...withInjected(
+        faultStory({ ...occurrence, nodes: [...occurrence.nodes, ...named] }, faults, input),
+        occurrence,
+        input.injected,
+      ),
+    ];
+    return { ...finding, ...(story.length > 0 && { story }), ...(clues.length > 0 && { clues }) };
+  };
+  return { ...result, findings: result.findings.map(withStory) };
+}

@@ -1,0 +1,8 @@
+/** What stories know about a run besides the input of its checkers. */
+import type { CheckInput } from '../../core/seams/checker.ts';
+import type { SimulatedRecord } from '../../core/model/simulated-record.ts';
+import type { Topology } from '../../core/model/topology.ts';
+
+export interface StoryInput extends CheckInput, SimulatedRecord {
+  readonly topology?: Topology;
+}

@@ -1,8 +1,0 @@
-/** What stories know about a run besides the input of its checkers. */
-import type { CheckInput } from '../core/seams/checker.ts';
-import type { SimulatedRecord } from '../core/simulated-record.ts';
-import type { Topology } from '../core/topology.ts';
-
-export interface StoryInput extends CheckInput, SimulatedRecord {
-  readonly topology?: Topology;
-}

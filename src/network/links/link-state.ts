@@ -1,0 +1,131 @@
+/**
+ * Installs faults on a link, and removes all that the server lists: toxics named after the link,
+ * and disabled proxies.
+ */
+import type { HostPair } from '../../core/model/ids.ts';
+import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
+import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
+import { type Lane, ownProxies, toxicFor, toxicName } from './faults.ts';
+import type { ShownProxies } from './shown.ts';
+import { changeChain } from './toxic-chain.ts';
+import type { Toxiproxy } from './toxiproxy.ts';
+import { ToxiproxyRefusal } from './transport.ts';
+
+export const allFaultKinds = Object.keys({
+  blackhole: 0,
+  disconnect: 0,
+  delay: 0,
+  limit: 0,
+  slice: 0,
+  reset: 0,
+  break: 0,
+} satisfies Record<LinkFaultKind, 0>) as LinkFaultKind[];
+
+/**
+ * Installs the fault, replacing one of the same kind. If it fails halfway, `undoFaults` can remove
+ * the rest, and other faults of the link may be lost.
+ */
+export async function installFault(
+  toxiproxy: Toxiproxy,
+  link: HostPair,
+  lanes: readonly Lane[],
+  fault: LinkFault,
+): Promise<void> {
+  if (fault.kind === 'disconnect') {
+    for (const proxy of ownProxies(lanes)) await toxiproxy.setEnabled(proxy, false);
+    return;
+  }
+  for (const lane of lanes) {
+    const added = toxicFor(link, fault, lane);
+    const { toxics } = await toxiproxy.proxy(lane.proxy);
+    await changeChain(toxiproxy, lane, toxics, (chain) => [
+      ...chain.filter(({ name }) => name !== added.name),
+      added,
+    ]);
+  }
+}
+
+/**
+ * Replaces the disabled proxies of a link with ones that close every connection at once, as a proxy
+ * does in front of a dead node. The server logs those connections; refused ones leave no trace.
+ */
+export async function logRefusals(toxiproxy: Toxiproxy, lanes: readonly Lane[]): Promise<void> {
+  const shown = await toxiproxy.proxies();
+  const missing = ownProxies(lanes).filter((proxy) => !shown.has(refusingProxy(proxy)));
+  if (missing.length === 0) return;
+  await toxiproxy.populate(
+    missing.map((proxy) => ({
+      name: refusingProxy(proxy),
+      listen: shown.get(proxy)!.listen,
+      upstream: invalidAddress,
+      enabled: true,
+    })),
+  );
+}
+
+export const refusingProxy = (proxy: string): string => `${proxy}:refusing`;
+
+/** It has no port, so dialling fails before any packet is sent. */
+const invalidAddress = 'nowhere';
+
+/** Removes every fault of these kinds that the server lists; there may be none. */
+export async function undoFaults(
+  toxiproxy: Toxiproxy,
+  link: HostPair,
+  lanes: readonly Lane[],
+  kinds: readonly LinkFaultKind[],
+): Promise<void> {
+  const shown = await toxiproxy.proxies();
+  const isUndone = toxicsOf(link, kinds);
+  for (const lane of lanes) {
+    const { toxics = [] } = shown.get(lane.proxy) ?? {};
+    await changeChain(toxiproxy, lane, toxics, (chain) =>
+      chain.filter((toxic) => !isUndone(toxic)),
+    );
+  }
+  if (!kinds.includes('disconnect')) return;
+  for (const proxy of ownProxies(lanes)) {
+    if (shown.has(refusingProxy(proxy))) await toxiproxy.removeProxy(refusingProxy(proxy));
+    if (shown.get(proxy)?.enabled !== true) await enable(toxiproxy, proxy);
+  }
+}
+
+/** Whether there is nothing to undo. False if one of the link's proxies is missing. */
+export const isWhole = (
+  link: HostPair,
+  lanes: readonly Lane[],
+  kinds: readonly LinkFaultKind[],
+  shown: ShownProxies,
+): boolean =>
+  (!kinds.includes('disconnect') ||
+    ownProxies(lanes).every((proxy) => shown.get(proxy)?.enabled === true)) &&
+  lanes.every(({ proxy }) => shown.get(proxy)?.toxics.some(toxicsOf(link, kinds)) === false);
+
+/** Matches the toxics of these kinds of faults. */
+function toxicsOf(
+  link: HostPair,
+  kinds: readonly LinkFaultKind[],
+): (toxic: { readonly name: string }) => boolean {
+  const names = new Set(kinds.map((kind) => toxicName(link, kind)));
+  return ({ name }) => names.has(name);
+}
+
+const portFreeMsMax = 5000;
+const retryMs = 50;
+
+/**
+ * While the proxy did not listen, the system may have assigned its port to an outgoing connection;
+ * the port becomes free again.
+ */
+async function enable(toxiproxy: Toxiproxy, name: string): Promise<void> {
+  const deadline = AbortSignal.timeout(portFreeMsMax);
+  for (;;) {
+    try {
+      return await toxiproxy.setEnabled(name, true);
+    } catch (error) {
+      const taken = error instanceof ToxiproxyRefusal && error.reason.includes('already in use');
+      if (!taken || deadline.aborted) throw error;
+      await sleep(hostClock, retryMs * nsPerMs);
+    }
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * The links of a run: every directed link is one proxy, named after it and created before any node
+ * starts. A link to a server with several ports has a proxy for each, and every change of the link
+ * applies to all of them.
+ *
+ * The server is the only record of faults. So healing also removes a fault that was installed
+ * partially, twice, or by a call whose answer was lost, and healing a whole link changes nothing.
+ * Changes of one link are serialised; different links change concurrently.
+ */
+import { environmentError, harnessError, messageOf } from '../../core/errors.ts';
+import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
+import type { LinkFaultKind, Links } from '../../core/seams/runtime.ts';
+import type { Address } from '../../core/seams/system.ts';
+import { hostPairsOf } from '../../core/model/topology.ts';
+import { formatAddress, parseAddress } from './addresses.ts';
+import { type Lane, lanesOf, ownProxies } from './faults.ts';
+import {
+  allFaultKinds,
+  installFault,
+  isWhole,
+  logRefusals,
+  refusingProxy,
+  undoFaults,
+} from './link-state.ts';
+import { createMutex, type Mutex } from './mutex.ts';
+import type { Prober } from './probe.ts';
+import { openRoutes, type Relayed, type RelayOptions } from '../relay/relayed.ts';
+import type { RunningToxiproxy } from './serve.ts';
+import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
+import type { ProxySpec } from './toxics.ts';
+import { trafficIn } from './traffic.ts';
+import { ToxiproxyRefusal } from './transport.ts';
+
+export interface LinksOptions {
+  readonly server: Pick<RunningToxiproxy, 'apiUrl' | 'logFile'>;
+  readonly links: readonly Link[];
+  /** The proxies of each link; at least one, and the first is probed. */
+  readonly proxyAddresses: (link: Link) => readonly ProxyAddresses[];
+  readonly prober: Prober;
+  /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
+  readonly countsRefusals?: boolean;
+  /** Listens in place of the proxies, which get free ports. It needs fixed ports to listen at. */
+  readonly relay?: RelayOptions | undefined;
+}
+
+/** One proxy of a link, for one port of its receiver. */
+export interface ProxyAddresses {
+  /** The address that the link's sender connects to; port 0 lets the system choose. */
+  readonly listen: Address;
+  /** The address of the link's receiver, as seen by Toxiproxy. */
+  readonly upstream: Address;
+}
+
+export interface OpenLinks extends Links, AsyncDisposable {
+  /** The address at which the link's sender reaches its receiver. */
+  address(link: Link): Address;
+}
+
+/**
+ * Creates all proxies in one call. Disposing of the links removes them, if the server still
+ * answers.
+ */
+export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
+  const { server, links, prober, proxyAddresses, countsRefusals = false } = options;
+  const traffic = trafficIn(server.logFile);
+  const toxiproxy = toxiproxyAt(server.apiUrl);
+  const { known, relayed } = await openProxies(toxiproxy, options).catch((error: unknown) => {
+    toxiproxy[Symbol.dispose]();
+    throw error instanceof ToxiproxyRefusal && error.status === 500
+      ? environmentError(`the links cannot be opened: ${error.reason}`, undefined, error)
+      : error;
+  });
+
+  function linkOf(link: HostPair): OpenLink {
+    const found = known.get(linkName(link));
+    if (found === undefined) throw harnessError(`unknown link ${linkName(link)}`);
+    return found;
+  }
+
+  async function heal(
+    link: HostPair,
+    kinds: readonly LinkFaultKind[] = allFaultKinds,
+  ): Promise<void> {
+    const { lanes, inTurn } = linkOf(link);
+    await inTurn(async () => {
+      if (kinds.includes('disconnect')) await relayed?.setRefused(link, false);
+      await undoFaults(toxiproxy, link, lanes, kinds);
+    });
+  }
+
+  return {
+    all: links,
+    ...(relayed && { replies: relayed.replies, connections: relayed.connections }),
+    address: (link) => linkOf(link).address,
+    async install(link, fault) {
+      const { lanes, inTurn } = linkOf(link);
+      await inTurn(async () => {
+        await installFault(toxiproxy, link, lanes, fault);
+        if (fault.kind !== 'disconnect') return;
+        if (countsRefusals && !(await traffic.wasUsed(link))) await logRefusals(toxiproxy, lanes);
+        else await relayed?.setRefused(link, true);
+      });
+    },
+    heal,
+    async healAll(kinds = allFaultKinds) {
+      const all = [...known.values()];
+      // A change in progress may still install a fault.
+      await Promise.all(all.map(({ inTurn }) => inTurn(async () => {})));
+      const shown = await toxiproxy.proxies();
+      const faulty = all.filter(({ link, lanes }) => !isWhole(link, lanes, kinds, shown));
+      const outcomes = await Promise.allSettled(faulty.map(({ link }) => heal(link, kinds)));
+      const failures = outcomes.filter((outcome) => outcome.status === 'rejected');
+      if (failures.length === 0) return;
+      const why = messageOf(failures[0]!.reason);
+      throw harnessError(`${failures.length} of ${links.length} links were not healed: ${why}`);
+    },
+    probe: async (link, timeoutMs, bytesMin) =>
+      traffic.discount(link, () => prober.probe(link, linkOf(link).address, timeoutMs, bytesMin)),
+    wasUsed: (link) => traffic.wasUsed(link),
+    async closedPorts(link, timeoutMs) {
+      const upstreams = proxyAddresses(link).map(({ upstream }) => upstream);
+      const open = await Promise.all(upstreams.map((each) => prober.accepts(each, timeoutMs)));
+      return upstreams.filter((_, i) => !open[i]).map(({ port }) => port);
+    },
+    async [Symbol.asyncDispose]() {
+      toxiproxy[Symbol.dispose]();
+      const proxies = links.flatMap((link) => ownProxies(linkOf(link).lanes));
+      await removeProxies(server.apiUrl, proxies);
+    },
+  };
+}
+
+interface OpenLink {
+  readonly link: HostPair;
+  readonly address: Address;
+  readonly lanes: readonly Lane[];
+  readonly inTurn: Mutex;
+}
+
+async function openProxies(
+  toxiproxy: Toxiproxy,
+  { links, proxyAddresses, relay }: LinksOptions,
+): Promise<{ known: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
+  const addressesOf = (link: Link) => proxyAddresses(link).map(relay ? atFreePort : (own) => own);
+  const proxies = new Map(
+    links.map((link) => [linkName(link), proxiesFor(link, addressesOf(link))]),
+  );
+  const shown = await toxiproxy.populate([...proxies.values()].flat());
+  const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
+  const listenOf = (proxy: string): Address => parseAddress(shown.get(proxy)!.listen);
+  const routes = links.flatMap((link) =>
+    proxyAddresses(link).map(({ listen }, i) => ({
+      link,
+      listen,
+      proxy: listenOf(proxiesOf(link)[i]!),
+    })),
+  );
+  const relayed = relay && (await openRoutes(relay, routes));
+  const known = new Map(
+    hostPairsOf(links).map((pair) => {
+      const [name, back] = [linkName(pair), linkName({ from: pair.to, to: pair.from })];
+      const routeOf = (wanted: string) => routes.find(({ link }) => linkName(link) === wanted);
+      const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
+      const address = relay ? listen : proxy;
+      const lanes = lanesOf(pair, proxiesOf);
+      return [name, { link: pair, address, lanes, inTurn: createMutex() }];
+    }),
+  );
+  return { known, relayed };
+}
+
+const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({
+  listen: { host: listen.host, port: 0 },
+  upstream,
+});
+
+/** The first has the link's name, the others the link's name and their port. */
+const proxiesFor = (link: Link, proxyAddresses: readonly ProxyAddresses[]): ProxySpec[] =>
+  proxyAddresses.map(({ listen, upstream }, i) => ({
+    name: i === 0 ? linkName(link) : `${linkName(link)}:${upstream.port}`,
+    listen: formatAddress(listen),
+    upstream: formatAddress(upstream),
+    enabled: true,
+  }));
+
+/** Time limit for removing them; they end with the server in any case. */
+const closeMsMax = 2000;
+
+async function removeProxies(apiUrl: string, names: readonly string[]): Promise<void> {
+  using toxiproxy = toxiproxyAt(apiUrl, closeMsMax);
+  const shown = await toxiproxy.proxies().catch(() => new Map());
+  const all = names
+    .flatMap((name) => [name, refusingProxy(name)])
+    .filter((name) => shown.has(name));
+  await Promise.allSettled(all.map((name) => toxiproxy.removeProxy(name)));
+}

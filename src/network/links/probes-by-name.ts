@@ -1,0 +1,68 @@
+/**
+ * Requests that make servers of well-known protocols answer a new connection. None of these
+ * requests authenticates or changes anything.
+ */
+import type { ProbeScript } from '../../core/seams/system.ts';
+import { clientHello } from './client-hello.ts';
+
+const text = (ask: string): ProbeScript => ({ greets: false, ask: Buffer.from(ask, 'latin1') });
+const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'hex');
+
+/** Any HTTP server answers this, possibly with an error. */
+const http = text('GET / HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n');
+
+/**
+ * A login as a user that no server has. Most servers refuse it immediately; others first request
+ * another authentication method, and count the probe as a broken connection if it ends there. They
+ * block hosts with too many of those (`max_connect_errors`), except 127.0.0.1.
+ */
+function mysqlLogin(): Uint8Array {
+  const payload = Buffer.concat([
+    hex('00 82 08 00'), // CLIENT_PROTOCOL_41, CLIENT_SECURE_CONNECTION, CLIENT_PLUGIN_AUTH
+    hex('00 00 00 01'), // The largest packet that the client takes.
+    hex('2d'), // utf8mb4
+    Buffer.alloc(23),
+    Buffer.from('dsp-probe\0'),
+    hex('00'), // No password.
+    Buffer.from('caching_sha2_password\0'),
+  ]);
+  // Its length in three bytes, and its sequence number: the greeting is 0.
+  return Buffer.concat([Buffer.of(payload.length, 0, 0, 1), payload]);
+}
+
+/** `{ hello: 1, $db: 'admin' }` as an OP_MSG, which MongoDB answers before any login. */
+function mongodbHello(): Uint8Array {
+  const elements = Buffer.from('\x10hello\0\x01\0\0\0\x02$db\0\x06\0\0\0admin\0\0', 'latin1');
+  const documentLength = 4 + elements.length;
+  const [opMsg, flags, responseTo, requestId] = [2013, 0, 0, 1];
+  const header = int32s(21 + documentLength, requestId, responseTo, opMsg, flags);
+  const sectionKind = Buffer.of(0);
+  return Buffer.concat([header, sectionKind, int32s(documentLength), elements]);
+}
+
+/** Little-endian. */
+const int32s = (...numbers: readonly number[]): Buffer =>
+  Buffer.from(Int32Array.from(numbers).buffer);
+
+/** By protocol, as named in `probe` and `clientProbe` of a definition. */
+export const probesByName = {
+  http,
+  etcd: http,
+  /** ApiVersions, version 0, without a client's name. */
+  kafka: { greets: false, ask: hex('00 00 00 0a 00 12 00 00 00 00 00 01 ff ff') },
+  mongodb: { greets: false, ask: mongodbHello() },
+  mysql: { greets: true, ask: mysqlLogin() },
+  /** The greeting is INFO. */
+  nats: { greets: true, ask: Buffer.from('PING\r\n') },
+  /** SSLRequest. */
+  postgresql: { greets: false, ask: hex('00 00 00 08 04 d2 16 2f') },
+  /** The header of AMQP 0-9-1. */
+  rabbitmq: text('AMQP\0\0\x09\x01'),
+  redis: text('PING\r\n'),
+  /** Any protocol inside TLS, such as HTTPS. */
+  tls: { greets: false, ask: clientHello() },
+  /** The only command that is allowed by default. */
+  zookeeper: text('srvr'),
+} as const satisfies Record<string, ProbeScript>;
+
+export type ProbeName = keyof typeof probesByName;

@@ -1,0 +1,86 @@
+/**
+ * Finds out which links have carried connections other than probes, from Toxiproxy's log.
+ *
+ * Both servers log `Accepted client` with the proxy's name for every connection. The real server's
+ * metrics cannot replace that: they count the bytes of a connection only when it ends, so members
+ * that keep their connections open would seem silent.
+ */
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { fields } from '../../core/data/fields.ts';
+import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
+import type { LinkProbe } from '../../core/seams/runtime.ts';
+
+export interface Traffic {
+  /** Runs a probe of the link, whose connection does not count. */
+  discount(link: Link, probe: () => Promise<LinkProbe>): Promise<LinkProbe>;
+  wasUsed(link: HostPair): Promise<boolean>;
+}
+
+/** Ignores what the log contains already: it may be from an earlier server. */
+export function trafficIn(logFile: string): Traffic {
+  let position = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+  const accepted = new Map<string, number>();
+  /** Probes count from their start, because the log may show them before they end. */
+  const probes = new Map<string, number>();
+  const used = new Set<string>();
+
+  /** Synchronous: on a busy host, each turn of the event loop would delay the start of a fault. */
+  function readLog(): void {
+    let rest = Buffer.alloc(0);
+    for (const chunk of chunksOf(logFile, position)) {
+      const bytes = Buffer.concat([rest, chunk]);
+      const end = bytes.lastIndexOf('\n') + 1;
+      for (const line of bytes.toString('utf8', 0, end).split('\n')) {
+        const link = acceptingLink(line);
+        if (link !== undefined) add(accepted, link, 1);
+      }
+      position += end;
+      rest = bytes.subarray(end);
+    }
+    for (const [link, count] of accepted) if (count > (probes.get(link) ?? 0)) used.add(link);
+  }
+
+  return {
+    async discount(link, probe) {
+      add(probes, linkName(link), 1);
+      const result = await probe();
+      if (result.unconnected) add(probes, linkName(link), -1);
+      return result;
+    },
+    async wasUsed(link) {
+      if (!used.has(linkName(link))) readLog();
+      return used.has(linkName(link));
+    },
+  };
+}
+
+const chunkBytes = 65_536;
+
+/** Each chunk is valid until the next is read. */
+function* chunksOf(file: string, start: number): Generator<Buffer> {
+  const buffer = Buffer.allocUnsafe(chunkBytes);
+  const descriptor = openSync(file, 'r');
+  try {
+    for (let at = start; ;) {
+      const length = readSync(descriptor, buffer, 0, chunkBytes, at);
+      if (length === 0) return;
+      at += length;
+      yield buffer.subarray(0, length);
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+const add = (counts: Map<string, number>, link: string, count: number): void =>
+  void counts.set(link, (counts.get(link) ?? 0) + count);
+
+/** A proxy's name is that of its link, and may have suffixes after a colon. */
+function acceptingLink(line: string): string | undefined {
+  if (!line.includes('"Accepted client"')) return undefined;
+  try {
+    return String(fields(JSON.parse(line))['name']).split(':')[0];
+  } catch {
+    return undefined;
+  }
+}

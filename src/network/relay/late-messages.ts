@@ -1,0 +1,41 @@
+/** Decides which messages are late; for real and for simulated connections. */
+import { type HostPair, linkName } from '../../core/model/ids.ts';
+import type { LateTotals } from '../../core/seams/connections.ts';
+
+export class LateMessages {
+  /** By direction, from when on the next message is late. */
+  #dueMs = new Map<string, number>();
+  #delayMs = 0;
+  #lastArrivalMs = 0;
+  #count = 0;
+
+  get count(): number {
+    return this.#count;
+  }
+
+  get isActive(): boolean {
+    return this.#dueMs.size > 0;
+  }
+
+  start(pairs: readonly HostPair[], delayMs: number): void {
+    this.#dueMs = new Map(pairs.map((pair) => [linkName(pair), -Infinity]));
+    this.#delayMs = delayMs;
+  }
+
+  /** How late a message is that is sent now; 0 for most. */
+  delayMsOf(pair: HostPair, nowMs: number): number {
+    const name = linkName(pair);
+    if (nowMs < (this.#dueMs.get(name) ?? Infinity)) return 0;
+    this.#dueMs.set(name, nowMs + 2 * this.#delayMs);
+    this.#lastArrivalMs = nowMs + this.#delayMs;
+    this.#count += 1;
+    return this.#delayMs;
+  }
+
+  stop(nowMs: number): LateTotals {
+    const count = this.#count;
+    this.#dueMs.clear();
+    this.#count = 0;
+    return { count, pendingMs: count === 0 ? 0 : Math.max(0, this.#lastArrivalMs - nowMs) };
+  }
+}

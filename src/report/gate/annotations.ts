@@ -1,0 +1,54 @@
+/**
+ * Annotations for GitHub Actions: workflow commands on standard output, one line each.
+ *
+ * Everything that fails the job is an `error`, unknown verdicts too. Output of a node must never
+ * become a command: text is put on one line, and the characters that end a message or a property
+ * are encoded.
+ */
+import { sampleFindings } from '../../core/findings/finding-title.ts';
+import { shortened, visibleLine } from '../../core/text/visible-text.ts';
+import { explanationOf } from './explanation.ts';
+import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
+
+/** GitHub shows at most ten annotations of a kind for one step. */
+const annotationsMax = 10;
+const lengthMax = 2000;
+
+/** One line for each finding, the most severe first; one line for a run without findings. */
+export function annotations({ folder, plan, verdict }: JudgedRun): string[] {
+  const title = `dsp: ${verdictWords(verdict)}: ${runName(plan)}`;
+  const where = `(seed ${verdict.seed}, ${folder}; repeat: ${verdict.replay})`;
+  if (verdict.verdict === 'valid') return [command('notice', title, `${verdict.summary} ${where}`)];
+  const grave = verdict.findings.filter((finding) => finding.kind !== 'note');
+  if (grave.length === 0)
+    return [
+      command(
+        'error',
+        title,
+        `${explained(verdict.error ?? verdict.summary, explanationOf(verdict))} ${where}`,
+      ),
+    ];
+  const shown =
+    grave.length <= annotationsMax
+      ? grave
+      : sampleFindings(grave, annotationsMax - 1).slice(0, annotationsMax - 1);
+  const more = grave.length - shown.length;
+  return [
+    ...shown.map(({ type, summary, story }) =>
+      command('error', title, `${type}: ${explained(summary, story)} ${where}`),
+    ),
+    ...(more > 0 ? [command('error', title, `${more} more findings ${where}`)] : []),
+  ];
+}
+
+const explained = (headline: string, sentences: readonly string[] = []): string =>
+  sentences.length === 0 ? headline : `${headline}. ${sentences.join(' ')}`;
+
+/** One command, whatever the texts are. */
+export const command = (level: 'error' | 'notice', title: string, message: string): string =>
+  `::${level} title=${property(title)}::${data(message)}`;
+
+const data = (text: string): string =>
+  shortened(visibleLine(text), lengthMax).replaceAll('%', '%25');
+
+const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

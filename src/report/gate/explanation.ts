@@ -1,0 +1,32 @@
+/** The sentences below a run's headline, the same in every output. */
+import type { UnknownReason } from '../../core/findings/verdict.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+
+/** The story of the leading finding, or what to do about an unknown verdict. */
+export function explanationOf({
+  verdict,
+  reason,
+  findings,
+  checks,
+}: VerdictFile): readonly string[] {
+  if (verdict === 'invalid') return findings[0]?.story ?? [];
+  const actions = checks.find(({ checker }) => checker === 'actions');
+  if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
+    return [
+      'Next: fix the workload, or the service if it fails even for one client (more in docs/actions.md).',
+    ];
+  const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
+  return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];
+}
+
+const nextSteps = {
+  vacuous:
+    'fix the cause if one is named; if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/verdicts.md)',
+  undecided:
+    'if the headline names a setting or asks for a claim, change or state it; if nodes or the host were too slow, lower --rate or --concurrency',
+  budget: 'raise --check-budget-seconds or --check-memory-megabytes, or lower --concurrency',
+  torn: 'repeat the run and let it finish',
+  'assumption-broken': 'repeat the run with weaker faults, within what the system tolerates',
+  disputed: "check your own model, if you have one; otherwise report a bug with the run's folder",
+  'check-failed': 'fix the check that failed, then judge the run again',
+} satisfies Record<UnknownReason, string>;

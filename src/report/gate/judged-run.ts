@@ -1,0 +1,34 @@
+/** A judged run, the input of every gate. Its text may come from a node, so it must be escaped. */
+import { describeVerdict, type UnknownReason } from '../../core/findings/verdict.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+
+export interface JudgedRun {
+  /** The path to show, relative to the working folder. */
+  readonly folder: string;
+  readonly plan: Plan;
+  readonly verdict: VerdictFile;
+}
+
+/** `invalid (safety)`, `unknown (vacuous)`, `error`. */
+export function verdictWords({
+  verdict,
+  kind,
+  reason,
+}: Pick<VerdictFile, 'verdict' | 'kind' | 'reason'>): string {
+  switch (verdict) {
+    case 'error':
+      return 'error';
+    case 'invalid':
+      return describeVerdict({ verdict, kind: kind ?? 'safety' });
+    case 'unknown':
+      // The schema leaves the reason open for readers of newer files.
+      return describeVerdict({ verdict, reason: (reason ?? 'torn') as UnknownReason });
+    case 'valid':
+      return describeVerdict({ verdict });
+  }
+}
+
+/** `replicated-log-register-partition+kill`, as the results folder names it. */
+export const runName = ({ system, workload, nemeses }: Plan): string =>
+  [system, workload, nemeses.join('+') || 'none'].join('-');

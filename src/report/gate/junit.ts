@@ -1,0 +1,84 @@
+/**
+ * `junit.xml`: a test suite for each run, in it a test case for each checker, and one for the run
+ * itself.
+ *
+ * `invalid` is a failure: what was tested did not keep its promise. `unknown` is an error, as is a
+ * harness that failed: JUnit's word for a test that could not be carried out. It is not `skipped`,
+ * which continuous integration counts as passed; a run that proved nothing must stop a release as
+ * surely as one that found something.
+ */
+import { visibleLine } from '../../core/text/visible-text.ts';
+import { type CheckResult, describeVerdict } from '../../core/findings/verdict.ts';
+import { isIgnored } from './ignored-check.ts';
+import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
+import { suitesXml, type Case, type Suite } from './junit-xml.ts';
+
+/** Whether `--known` or `--fail-on` lets a check pass that is not valid. */
+export type IsExcused = (check: CheckResult, run: JudgedRun['verdict']) => boolean;
+
+export const junitXml = (runs: readonly JudgedRun[], isExcused: IsExcused = () => false): string =>
+  suitesXml(runs.map((run) => suiteOf(run, isExcused)));
+
+function suiteOf(run: JudgedRun, isExcused: IsExcused): Suite {
+  const { verdict, plan, folder } = run;
+  const { setUp, run: load, check } = verdict.durationSeconds;
+  return {
+    name: `${runName(plan)} seed ${plan.seed}`,
+    // GitLab keeps one case of each class and name, so the seed belongs to it.
+    className: `${runName(plan)} seed ${plan.seed}`,
+    seconds: setUp + load + check,
+    properties: {
+      verdict: verdictWords(verdict),
+      seed: verdict.seed,
+      folder,
+      replay: verdict.replay,
+      recheck: verdict.recheck,
+      ...verdict.versions,
+    },
+    cases: [caseOfRun(run), ...verdict.checks.map((each) => caseOfCheck(run, each, isExcused))],
+  };
+}
+
+/**
+ * The test case of the run itself. It fails for an interrupted run, which did not test everything
+ * that was requested.
+ */
+function caseOfRun({ verdict, folder }: JudgedRun): Case {
+  const { error, errorHint, interrupted, durationSeconds } = verdict;
+  const broken = error !== undefined || verdict.verdict === 'error' || interrupted;
+  const message = error ?? (interrupted ? 'the run was interrupted' : '');
+  return {
+    name: 'run',
+    seconds: durationSeconds.setUp + durationSeconds.run,
+    outcome: broken ? 'error' : 'passed',
+    type: error === undefined ? 'interrupted' : 'error',
+    message: message === '' ? verdict.summary : message,
+    text: [errorHint, folder].filter((part) => part !== undefined).join('\n'),
+  };
+}
+
+/** The JUnit element for each verdict. */
+export const outcomes = {
+  valid: 'passed',
+  invalid: 'failure',
+  unknown: 'error',
+  error: 'error',
+} as const;
+
+function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, isExcused: IsExcused): Case {
+  const outcome = isIgnored(verdict, check) ? 'passed' : outcomes[check.verdict.verdict];
+  const excused = outcome !== 'passed' && isExcused(check, verdict);
+  const findings = check.findings.flatMap((finding) =>
+    [`${finding.type} (${finding.kind}): ${visibleLine(finding.summary)}`].concat(
+      (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
+    ),
+  );
+  return {
+    name: excused ? `excused: ${check.checker}` : check.checker,
+    seconds: 0,
+    outcome: excused ? 'passed' : outcome,
+    type: describeVerdict(check.verdict),
+    message: check.summary,
+    text: [...findings, `repeat: ${verdict.replay}`, `re-check: ${verdict.recheck}`].join('\n'),
+  };
+}

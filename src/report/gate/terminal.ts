@@ -1,0 +1,239 @@
+/**
+ * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
+ * Callers must escape control characters (`src/cli/output.ts`).
+ */
+import { sampleFindings } from '../../core/findings/finding-title.ts';
+import { join } from 'node:path';
+import type { styleText } from 'node:util';
+import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
+import { grouped } from '../../core/text/numbers.ts';
+import { type CheckResult, describeVerdict, type Finding } from '../../core/findings/verdict.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { explanationOf } from './explanation.ts';
+import { type JudgedRun, verdictWords } from './judged-run.ts';
+import { wrapAtWords } from './wrap.ts';
+
+/** Applies a style to text; returns it unchanged without colours. */
+export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
+
+export const plain: Paint = (_, text) => text;
+
+const colours = { valid: 'green', invalid: 'red', unknown: 'yellow', error: 'magenta' } as const;
+
+type Fields = Readonly<Record<string, string>>;
+
+/**
+ * The verdict, its explanation and the next commands. `more` are additional fields. The report's
+ * path ends the last line, so that it is easy to find after a long run. Sentences are wrapped at
+ * `columns`; commands never are, so that they can be copied.
+ */
+export function closingText(
+  run: JudgedRun,
+  paint: Paint,
+  more: Fields = {},
+  columns = Infinity,
+): string[] {
+  const { folder, verdict } = run;
+  const report = join(folder, runFiles.report);
+  const opening = openingLines(run, paint, columns, briefly(explanationOf(verdict)));
+  if (verdict.verdict === 'valid')
+    return [
+      ...opening,
+      ...noteLines(verdict, paint),
+      ...fieldLines(more, paint),
+      `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
+    ];
+  const first =
+    verdict.verdict === 'invalid'
+      ? { look: verdict.recheck.replace(' check ', ' open ') }
+      : { 're-check': verdict.recheck };
+  return [
+    ...opening,
+    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint),
+    `  ${paint('dim', totalsOf(verdict))}`,
+    ...fieldLines({ ...first, ...more, repeat: verdict.replay, report }, paint),
+  ];
+}
+
+const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
+  type === 'broken-requests' || type === 'message-figures';
+
+/** The sentences nearest to the cause, and the last one, which names the faults. */
+const briefly = (sentences: readonly string[]): string[] =>
+  sentences.filter((_, place) => place < 2 || place === sentences.length - 1);
+
+function openingLines(
+  { plan, verdict }: JudgedRun,
+  paint: Paint,
+  columns: number,
+  sentences: readonly string[],
+): string[] {
+  const words = verdictWords(verdict);
+  const [first = '', ...rest] = wrapAtWords(`${words}: ${verdict.summary}`, columns);
+  return [
+    first.replace(words, () => paint(['bold', colours[verdict.verdict]], words)),
+    ...rest,
+    ...failureLines(verdict, paint),
+    ...sentences.flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
+    ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
+      ? [
+          field(
+            'faults',
+            `${noneText(sentences)}${verdict.verdict === 'invalid' ? '' : ': choose --nemesis'}`,
+            paint,
+          ),
+        ]
+      : []),
+  ];
+}
+
+/** The simulator injects faults of its own, which a story then names. */
+const noneText = (sentences: readonly string[]): string =>
+  sentences.some((sentence) => /the simulator (had )?(reset|delayed)/i.test(sentence))
+    ? 'none by a nemesis'
+    : 'none were injected';
+
+/** `1 of 24 checks failed · 3,187 operations · 6 faults · seed 1` */
+function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {
+  const [wanted, outcome] = verdict === 'invalid' ? ['invalid', 'failed'] : ['valid', 'passed'];
+  const count = checks.filter((check) => check.verdict.verdict === wanted).length;
+  const idle = checks.length - count;
+  // The headline of a valid run has the other figures.
+  if (verdict === 'valid')
+    return `${quantity(count, 'check')} passed${idle > 0 ? `, ${idle} judged nothing` : ''} · seed ${seed}`;
+  return [
+    ...(verdict === 'error' ? [] : [`${count} of ${quantity(checks.length, 'check')} ${outcome}`]),
+    quantity(counts.operations, 'operation'),
+    quantity(counts.faultsInstalled, 'fault'),
+    `seed ${seed}`,
+  ].join(' · ');
+}
+
+const quantity = (count: number, noun: string): string =>
+  `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+const fieldLines = (fields: Fields, paint: Paint): string[] =>
+  Object.entries(fields).map(([name, value]) => field(name, value, paint));
+
+/**
+ * The output of `dsp show`: the verdict, then every checker with its findings and figures.
+ */
+export function showText(run: JudgedRun, paint: Paint): string[] {
+  const { plan, verdict } = run;
+  const { counts } = verdict;
+  const nemeses = plan.nemeses.join(', ') || 'none';
+  return [
+    ...openingLines(run, paint, Infinity, explanationOf(verdict)),
+    ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint) : []),
+    field('seed', verdict.seed, paint),
+    field('repeat', verdict.replay, paint),
+    field('re-check', verdict.recheck, paint),
+    field('report', join(run.folder, runFiles.report), paint),
+    '',
+    field('system', `${plan.system}, ${describeCluster(plan)}, runtime ${plan.runtime}`, paint),
+    field('workload', `${plan.workload}, ${describeClients(plan)}`, paint),
+    field('nemesis', nemeses, paint),
+    ...(plan.bugs.length === 0 ? [] : [field('bugs', plan.bugs.join(', '), paint)]),
+    field(
+      'operations',
+      `${counts.operations}: ${counts.ok} ok, ${counts.fail} fail, ${counts.info} info`,
+      paint,
+    ),
+    field(
+      'faults',
+      `${counts.faultsInstalled} installed, ${counts.faultsSkipped} skipped, ${counts.faultsIndeterminate} indeterminate`,
+      paint,
+    ),
+    field(
+      'versions',
+      Object.entries(verdict.versions)
+        .map((each) => each.join(' '))
+        .join(', '),
+      paint,
+    ),
+    '',
+    ...verdict.checks.flatMap((check) => checkLines(check, paint)),
+  ];
+}
+
+/** The checks that judged the run, those that did not, and their notes. */
+function whatWasJudged(verdict: VerdictFile, paint: Paint): string[] {
+  const { checks } = verdict;
+  const judged = checks.filter((check) => check.verdict.verdict === 'valid');
+  const names = judged.slice(0, checksMax).map(({ checker }) => checker);
+  const more = judged.length - names.length;
+  const by = `${names.join(', ')}${more > 0 ? ` and ${more} more checks` : ''}`;
+  return [
+    field('judged by', by, paint),
+    ...checks
+      .filter((check) => check.verdict.verdict !== 'valid')
+      .map(({ checker, summary }) => field('not judged', `${checker}: ${summary}`, paint)),
+    ...noteLines(verdict, paint),
+  ];
+}
+
+/** The figures of messages are what the user of `dsp maelstrom` is waiting for. */
+const noteLines = ({ findings }: VerdictFile, paint: Paint): string[] =>
+  findings
+    .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
+    .slice(0, notesMax)
+    .map(({ summary }) => field('note', summary, paint));
+
+const checksMax = 4;
+const notesMax = 3;
+
+function failureLines(
+  { verdict, error, errorHint, interrupted, summary, checks }: VerdictFile,
+  paint: Paint,
+): string[] {
+  return [
+    ...(interrupted
+      ? [paint('yellow', 'interrupted; the history up to there has been judged')]
+      : []),
+    ...(error === undefined || error === summary
+      ? []
+      : [`${verdict === 'error' ? '' : 'error: '}${error}`]),
+    ...(errorHint === undefined ? [] : [paint('dim', errorHint)]),
+    ...checks
+      .filter((check) => hasFailed(check) && !summary.includes(check.summary))
+      .map((check) => paint('yellow', check.summary)),
+  ];
+}
+
+/** The checker itself failed, which proves nothing about the system. */
+const hasFailed = ({ verdict }: CheckResult): boolean =>
+  verdict.verdict === 'unknown' && verdict.reason === 'check-failed';
+
+const field = (name: string, value: string, paint: Paint): string =>
+  `  ${paint('dim', name.padEnd(10))} ${value}`;
+
+const signs = { valid: '✓', invalid: '✗', unknown: '?' } as const;
+const findingsMax = 20;
+
+function checkLines(
+  { checker, verdict, summary, findings, figures }: CheckResult,
+  paint: Paint,
+): string[] {
+  const colour = colours[verdict.verdict];
+  const numbers = Object.entries(figures ?? {}).map(([name, value]) => `${name} ${value}`);
+  const more = findings.length - findingsMax;
+  return [
+    `${paint(colour, signs[verdict.verdict])} ${paint('bold', checker)}: ${describeVerdict(verdict)}`,
+    `    ${summary}`,
+    ...(numbers.length === 0 ? [] : [`    ${paint('dim', numbers.join(' · '))}`]),
+    ...sampleFindings(findings, findingsMax)
+      .slice(0, findingsMax)
+      .map((finding) => findingLine(finding, paint)),
+    ...(more > 0 ? [`    and ${more} more findings in verdict.json`] : []),
+  ];
+}
+
+const entriesMax = 6;
+
+const findingLine = ({ type, kind, summary, entries }: Finding, paint: Paint): string => {
+  const more = entries.length > entriesMax ? ', …' : '';
+  const indexes = entries.slice(0, entriesMax).join(', ');
+  const where = indexes === '' ? '' : paint('dim', ` (index ${indexes}${more} in history.jsonl)`);
+  return `    ${paint(kind === 'note' ? 'dim' : 'red', type)}: ${summary}${where}`;
+};

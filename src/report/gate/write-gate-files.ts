@@ -1,0 +1,22 @@
+/** Writes `junit.xml` and `summary.md` into a run's folder, from its plan and verdict. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readPlan, readVerdict } from '../../store/read-run.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import type { JudgedRun } from './judged-run.ts';
+import { type IsExcused, junitXml } from './junit.ts';
+import { summaryMarkdown } from './summary.ts';
+
+/** Returns the run, for annotations and the terminal. */
+export function writeGateFiles(folder: string, isExcused?: IsExcused): JudgedRun {
+  const run = readJudgedRun(folder);
+  writeFileSync(join(folder, runFiles.junit), junitXml([run], isExcused));
+  writeFileSync(join(folder, runFiles.summary), summaryMarkdown(run));
+  return run;
+}
+
+export const readJudgedRun = (folder: string): JudgedRun => ({
+  folder,
+  plan: readPlan(folder),
+  verdict: readVerdict(folder),
+});

@@ -1,0 +1,199 @@
+/**
+ * One process of a client program: requests go to its stdin, and their results come from its stdout
+ * in the same order. After a mistake of the program, no further line is believed.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { type DspError, environmentError } from '../../core/errors.ts';
+import type { ReturnType } from '../../core/seams/calls.ts';
+import { shortened, visibleLine } from '../../core/text/visible-text.ts';
+import { errorLine } from '../../runtimes/error-line.ts';
+import { signalNode } from '../../runtimes/supervisor/group.ts';
+import type { Supervisor } from '../../runtimes/supervisor/supervisor.ts';
+import { readResult, type Request, type Result } from './protocol.ts';
+
+export interface ProcessSpec {
+  readonly command: readonly string[];
+  readonly workingFolder: string;
+  /** Gets its `stderr.log`; removed if that stays empty. */
+  readonly folder: string;
+  readonly nodes: readonly string[];
+  readonly supervisor: Supervisor;
+  readonly onMistake: (error: DspError) => void;
+}
+
+interface Pending extends Request {
+  readonly onResult: (result: Result) => void;
+}
+
+const lineLengthMax = 64 * 2 ** 20;
+/** An exit and the end of stdout come in either order, and one may never come. */
+const endMsMax = 1000;
+const protocolHint = 'docs/client-programs.md describes the protocol';
+
+export class ClientProcess {
+  /** Resolves when the process and its descendants have ended. */
+  readonly ended: Promise<void>;
+  readonly #spec: ProcessSpec;
+  readonly #child: ChildProcess;
+  readonly #pending: Pending[] = [];
+  #lastId = 0;
+  #lastLine = '';
+  #partialLine = '';
+  /** Its output and its exit no longer matter. */
+  #isRetired = false;
+  #hasExited = false;
+
+  constructor(spec: ProcessSpec) {
+    this.#spec = spec;
+    const child = (this.#child = spawned(spec));
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.ended = promise;
+    child.on('error', (error) => {
+      this.#mistake(`cannot be started: ${error.message}`, 'if it is a script, check its #! line');
+      resolve();
+    });
+    // Its exit says more than a failed write.
+    child.stdin?.on('error', () => {});
+    if (child.pid === undefined) return;
+    spec.supervisor.started(child.pid, 'client');
+    child.stdout!.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk));
+    this.#watchEnd(child.pid, resolve);
+  }
+
+  /** The oldest request without a result, for messages. */
+  get unanswered(): string {
+    return quoted(this.#pending[0]?.line ?? '');
+  }
+
+  /** `fields` is JSON without its braces. `onResult` is never called if the process ends first. */
+  send(call: string, fields: string, onResult: Pending['onResult'], returns?: ReturnType): void {
+    const id = ++this.#lastId;
+    const line = `{"id":${id},"call":${JSON.stringify(call)},${fields}}`;
+    this.#lastLine = line;
+    this.#pending.push({ id, line, returns, onResult });
+    this.#child.stdin?.write(`${line}\n`);
+  }
+
+  /** Reports that the program has not answered within the time that it has to start. */
+  blameSilence(ms: number): void {
+    const wrote =
+      this.#partialLine === '' ? '' : `, and wrote ${quoted(this.#partialLine)} without a newline`;
+    this.#mistake(
+      `did not respond to ${this.unanswered} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
+      'flush stdout after each line; if the program needs longer to start, raise --ready-timeout-ms',
+    );
+  }
+
+  /** Reports a result that is well-formed and cannot be accepted. */
+  blameResult(call: string, result: Result, expected: string): void {
+    this.#mistake(
+      `responded to ${call} with ${quoted(JSON.stringify(result))}: expected ${expected}`,
+    );
+  }
+
+  /** Closes its stdin, and kills it if it is still there after `graceMs`. */
+  end(graceMs: number): Promise<void> {
+    this.#isRetired = true;
+    this.#child.stdin?.end();
+    const timer = setTimeout(() => this.#kill(), graceMs);
+    return this.ended.finally(() => clearTimeout(timer));
+  }
+
+  #kill(): void {
+    if (!this.#hasExited && this.#child.pid !== undefined) signalNode(this.#child.pid, 'SIGKILL');
+  }
+
+  #read(chunk: string): void {
+    let from = 0;
+    for (let to; !this.#isRetired && (to = chunk.indexOf('\n', from)) >= 0; from = to + 1) {
+      const line = this.#partialLine + chunk.slice(from, to);
+      this.#partialLine = '';
+      if (line.trim() !== '') this.#take(line);
+    }
+    if (this.#isRetired) return;
+    this.#partialLine += chunk.slice(from);
+    if (this.#partialLine.length > lineLengthMax)
+      this.#mistake(`wrote ${quoted(this.#partialLine)}: expected a newline within 64 MB`);
+  }
+
+  #take(line: string): void {
+    const request = this.#pending[0];
+    const result = readResult(line, request, this.#spec.nodes);
+    if (typeof result !== 'string') return this.#pending.shift()!.onResult(result);
+    const inReply = request === undefined ? '' : ` in reply to ${this.unanswered}`;
+    this.#mistake(`wrote ${quoted(line)}${inReply}: expected ${result}`);
+  }
+
+  #watchEnd(pid: number, onEnd: () => void): void {
+    const child = this.#child;
+    let timer: NodeJS.Timeout | undefined;
+    const soon = () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        if (this.#hasExited) child.stdout!.destroy();
+        else this.#mistake('closed its stdout: expected it to respond until stdin ends');
+      }, endMsMax);
+    };
+    child.stdout!.once('end', soon);
+    child.once('exit', () => {
+      // A launcher, such as a shell or `go run`, may leave the client behind.
+      this.#kill();
+      this.#hasExited = true;
+      this.#spec.supervisor.ended(pid);
+      soon();
+    });
+    child.once('close', (code, signal) => {
+      clearTimeout(timer);
+      this.#blameExit(signal === null ? `exited with code ${code}` : `was killed by ${signal}`);
+      const { folder } = this.#spec;
+      if (statSync(logIn(folder), { throwIfNoEntry: false })?.size === 0)
+        rmSync(folder, { recursive: true, force: true });
+      onEnd();
+    });
+  }
+
+  #blameExit(how: string): void {
+    if (this.#isRetired) return;
+    const { folder } = this.#spec;
+    const said = errorLine(folder, { stderr: 0, stdout: 0 });
+    const [when, expected] =
+      this.#pending.length > 0
+        ? [`before it responded to ${this.unanswered}`, 'a result']
+        : [`after it responded with ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
+    const saying = said === undefined ? '' : `, after logging "${quoted(said)}"`;
+    this.#mistake(
+      `${how} ${when}${saying}: expected ${expected}`,
+      said === undefined ? protocolHint : `its stderr is in ${logIn(folder)}`,
+    );
+  }
+
+  #mistake(what: string, hint = protocolHint): void {
+    if (this.#isRetired) return;
+    this.#isRetired = true;
+    const name = shortened(visibleLine(this.#spec.command.join(' ')), 60);
+    this.#spec.onMistake(environmentError(`the client \`${name}\` ${what}`, hint));
+  }
+}
+
+const logIn = (folder: string): string => join(folder, 'stderr.log');
+
+const quoted = (line: string): string => visibleLine(shortened(line.trim(), 200));
+
+function spawned({ command, workingFolder, folder, supervisor }: ProcessSpec): ChildProcess {
+  mkdirSync(folder, { recursive: true });
+  const log = openSync(logIn(folder), 'w');
+  try {
+    return spawn(command[0]!, command.slice(1), {
+      cwd: workingFolder,
+      // A killed `go run` cannot remove its temporary files.
+      env: { ...process.env, TMPDIR: supervisor.temporaryFolder },
+      stdio: ['pipe', 'pipe', log],
+      // Its own group can be killed as a whole, and does not get the terminal's Ctrl-C.
+      detached: true,
+    });
+  } finally {
+    closeSync(log);
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * The processes of a run's client program. Each serves one session at a time, so that a client is a
+ * plain loop, and a call that hangs blocks no other session. Sessions are replaced after every
+ * error, and a JVM takes a second to start, so processes are started before the run and reused.
+ *
+ * A process is reused only once it has answered `close`, and so every earlier request: a late
+ * result cannot reach another session. One that takes long is replaced, and later killed.
+ */
+import { mkdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { asEnvironmentError } from '../../core/errors.ts';
+import { type Supervisor, superviseRun } from '../../runtimes/supervisor/supervisor.ts';
+import { ClientProcess, type ProcessSpec } from './client-process.ts';
+import type { Result } from './protocol.ts';
+
+export interface PoolSpec extends Pick<ProcessSpec, 'command' | 'workingFolder' | 'nodes'> {
+  /** Gets a numbered folder for each process. */
+  readonly folder: string;
+  /** How many sessions may be open at a time. */
+  readonly sessions: number;
+  readonly operationTimeoutMs: number;
+  readonly readyTimeoutMs: number;
+  /** A process that has not answered `close` after this time is replaced. */
+  readonly overdueMs?: number;
+  readonly say: (line: string) => void;
+}
+
+/** A driver whose timeout is that of the operation returns within this time after it. */
+const overdueMsMin = 250;
+/** A new JVM's first call takes several times as long as its start, and must not get it killed. */
+const startsBeforeKill = 4;
+const exitGraceMs = 500;
+const noArguments = '"args":[]';
+
+export class ClientPool implements AsyncDisposable {
+  readonly #spec: PoolSpec;
+  readonly #supervisor: Supervisor;
+  readonly #failure = new AbortController();
+  readonly #all = new Set<ClientProcess>();
+  readonly #idle: ClientProcess[] = [];
+  readonly #starting = new Set<ClientProcess>();
+  /** Not expected back: others are started in their place. */
+  readonly #overdue = new Set<ClientProcess>();
+  readonly #takers = new Set<(process: ClientProcess) => void>();
+  readonly #timers = new Set<NodeJS.Timeout>();
+  readonly #filled = Promise.withResolvers<void>();
+  #started = 0;
+  /** Grows with each overdue process, so that a client that often hangs has its successor ready. */
+  #spares = 1;
+  /** How long the last start took; undefined before the first has ended. */
+  #startMs: number | undefined;
+  #isDisposed = false;
+
+  constructor(spec: PoolSpec) {
+    this.#spec = spec;
+    this.#supervisor = superviseRun(spec.folder);
+  }
+
+  /** Aborts with the first mistake of the program. */
+  get failed(): AbortSignal {
+    return this.#failure.signal;
+  }
+
+  get idleCount(): number {
+    return this.#idle.length;
+  }
+
+  /** Resolves when every session has a process that is ready. */
+  async start(interrupted: AbortSignal): Promise<void> {
+    const signal = AbortSignal.any([interrupted, this.failed]);
+    const onAbort = () => this.#filled.resolve();
+    signal.throwIfAborted();
+    signal.addEventListener('abort', onAbort);
+    mkdirSync(this.#supervisor.temporaryFolder, { recursive: true });
+    this.#fill();
+    await this.#filled.promise;
+    signal.removeEventListener('abort', onAbort);
+    signal.throwIfAborted();
+  }
+
+  /** Hands over a process, at once if one is idle. The result withdraws the request. */
+  take(taker: (process: ClientProcess) => void): () => void {
+    const process = this.#idle.pop();
+    if (process === undefined) this.#takers.add(taker);
+    else taker(process);
+    return () => void this.#takers.delete(taker);
+  }
+
+  /** Ends the session of a process, which may be in the middle of a call. */
+  giveBack(process: ClientProcess): void {
+    if (this.#isOver) return;
+    // Replacing a process costs a start, so it pays to wait as long as a start takes.
+    const startMs = this.#startMs ?? 0;
+    const { overdueMs = Math.max(overdueMsMin, startMs), operationTimeoutMs } = this.#spec;
+    let cancel = this.#after(overdueMs, () => {
+      this.#overdue.add(process);
+      this.#spares = Math.min(this.#spares + 1, this.#spec.sessions);
+      this.#fill();
+      cancel = this.#after(Math.max(operationTimeoutMs, startsBeforeKill * startMs), () => {
+        this.#spec.say(`killed a client process that did not respond to ${process.unanswered}`);
+        void process.end(0);
+      });
+    });
+    process.send('close', noArguments, () => {
+      cancel();
+      this.#overdue.delete(process);
+      this.#offer(process, 'push');
+    });
+  }
+
+  /** Ends the run with this error, unless an earlier one has. */
+  fail(error: unknown): void {
+    this.#failure.abort(error);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isDisposed = true;
+    for (const timer of this.#timers) clearTimeout(timer);
+    await Promise.all([...this.#all].map((process) => process.end(exitGraceMs)));
+    await this.#supervisor[Symbol.asyncDispose]();
+  }
+
+  get #isOver(): boolean {
+    return this.#isDisposed || this.failed.aborted;
+  }
+
+  /** The first process starts alone, because it may compile what the others then find cached. */
+  #fill(): void {
+    const atOnce = this.#startMs === undefined ? 1 : availableParallelism();
+    const isShort = () => this.#all.size - this.#overdue.size < this.#spec.sessions + this.#spares;
+    try {
+      while (!this.#isOver && isShort() && this.#starting.size < atOnce) this.#startOne();
+    } catch (thrown) {
+      this.fail(asEnvironmentError(thrown));
+    }
+    if (this.#starting.size === 0) this.#filled.resolve();
+  }
+
+  /** The `close` shows at once whether the program survives one without a session. */
+  #startOne(): void {
+    const { folder, readyTimeoutMs } = this.#spec;
+    const beganMs = performance.now();
+    const process = new ClientProcess({
+      ...this.#spec,
+      folder: join(folder, String(++this.#started)),
+      supervisor: this.#supervisor,
+      onMistake: (error) => this.fail(error),
+    });
+    this.#all.add(process);
+    this.#starting.add(process);
+    void process.ended.then(() => (this.#all.delete(process), this.#overdue.delete(process)));
+    const cancel = this.#after(readyTimeoutMs, () => process.blameSilence(readyTimeoutMs));
+    const ask = (call: string, next: () => void) =>
+      process.send(call, noArguments, (result: Result) =>
+        result.type === 'ok' ? next() : process.blameResult(call, result, '"type":"ok"'),
+      );
+    ask('init', () =>
+      ask('close', () => {
+        cancel();
+        this.#startMs = performance.now() - beganMs;
+        this.#starting.delete(process);
+        this.#offer(process, 'unshift');
+        this.#fill();
+      }),
+    );
+  }
+
+  /** The process that ran last is taken first, and a new one last, because its JIT is cold. */
+  #offer(process: ClientProcess, put: 'push' | 'unshift'): void {
+    const [taker] = this.#takers;
+    if (taker === undefined) return void this.#idle[put](process);
+    this.#takers.delete(taker);
+    taker(process);
+  }
+
+  #after(ms: number, work: () => void): () => void {
+    const timer = setTimeout(() => (this.#timers.delete(timer), work()), ms);
+    this.#timers.add(timer);
+    return () => (this.#timers.delete(timer), clearTimeout(timer));
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * The lines between dsp and a client program (docs/client-programs.md). Results are read strictly:
+ * a misspelt `value` that passed for null would be a lost write in the verdict.
+ */
+import type { ReturnType } from '../../core/seams/calls.ts';
+import { shown } from '../../core/text/shown.ts';
+
+/** The protocol's own calls. */
+export const controlCalls: readonly string[] = ['init', 'connect', 'close'];
+
+export interface Request {
+  readonly id: number;
+  /** As it was sent, without the newline. */
+  readonly line: string;
+  readonly returns: ReturnType | undefined;
+}
+
+export interface Result {
+  readonly type: 'ok' | 'fail' | 'info';
+  readonly value?: unknown;
+  readonly error?: string | null;
+  readonly isOpen?: boolean | null;
+  readonly answeredBy?: string | null;
+}
+
+const fields = new Set(['id', 'type', 'value', 'error', 'isOpen', 'answeredBy']);
+
+/**
+ * The result of the oldest open request, or what was expected in place of the line. `nodes` are the
+ * valid values of `answeredBy`.
+ */
+export function readResult(
+  line: string,
+  request: Request | undefined,
+  nodes: readonly string[],
+): Result | string {
+  const parsed = objectIn(line);
+  if (parsed === undefined || !('id' in parsed || 'type' in parsed))
+    return `one line of JSON such as {"id":${request?.id ?? 1},"type":"ok"}; logs belong on stderr`;
+  if (request === undefined) return 'nothing, because every request has had its result';
+  if (parsed['id'] !== request.id) return `"id":${request.id}, the id of the request`;
+  const expected = wrongField(parsed, nodes);
+  if (expected !== undefined) return expected;
+  const result = parsed as unknown as Result;
+  if (result.type !== 'ok') return result;
+  if (request.returns?.accepts(result.value) === false)
+    return `a "value" that is ${request.returns.description}`;
+  const rounded = /\d{16}/.test(line) ? unsafeIntegerIn(line) : undefined;
+  return rounded === undefined
+    ? result
+    : `integers below 2^53, because ${rounded} would be rounded; send an id as a string, a time in microseconds`;
+}
+
+function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
+  try {
+    const parsed: unknown = JSON.parse(line);
+    const isObject = typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed);
+    return isObject ? (parsed as Record<string, unknown>) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Null counts as absent, because that is how many libraries write an unset field. */
+function wrongField(
+  result: Readonly<Record<string, unknown>>,
+  nodes: readonly string[],
+): string | undefined {
+  for (const name in result)
+    if (!fields.has(name)) return `only the fields ${[...fields].join(', ')}, not ${shown(name)}`;
+  const { type, error, isOpen, answeredBy } = result;
+  if (type !== 'ok' && type !== 'fail' && type !== 'info')
+    return 'a "type" that is "ok", "fail" or "info"';
+  if (type === 'ok' && (error ?? '') !== '') return 'no "error" in a result that is ok';
+  if (type !== 'ok' && typeof error !== 'string') return 'an "error" that is a string';
+  if (typeof (isOpen ?? true) !== 'boolean') return 'an "isOpen" that is true or false';
+  if ((answeredBy ?? '') !== '' && !nodes.includes(answeredBy as string))
+    return `an "answeredBy" that names a node (${nodes.join(', ')})`;
+  return undefined;
+}
+
+/** Two distinct 64-bit ids may round to the same number, which would look like a duplicate. */
+function unsafeIntegerIn(line: string): string | undefined {
+  let found: string | undefined;
+  JSON.parse(line, (_, value: unknown, context?: { readonly source?: string }) => {
+    const source = context?.source ?? '';
+    if (/^-?\d+$/.test(source) && !Number.isSafeInteger(value)) found ??= source;
+    return value;
+  });
+  return found;
+}

@@ -1,0 +1,113 @@
+/** A session that a process of the pool serves, from `connect` to `close`. */
+import { SessionError } from '../../core/model/error-registry.ts';
+import { usageError } from '../../core/errors.ts';
+import type { ReturnType } from '../../core/seams/calls.ts';
+import { OperationError } from '../../core/seams/client.ts';
+import type { ConnectContext, NodeAddress, Session } from '../../core/seams/system.ts';
+import type { ClientProcess } from './client-process.ts';
+import { offeredCalls, type OfferedCalls } from './offered-calls.ts';
+import type { ClientPool } from './pool.ts';
+import { controlCalls, type Result } from './protocol.ts';
+
+/**
+ * The `connect` of a system. It gets no signal, so it gives up by itself after `patienceMs`.
+ * `timeoutMs` is that of operations.
+ */
+export function connectThrough(
+  pool: ClientPool,
+  offers: readonly string[],
+  timeoutMs: number,
+  patienceMs = timeoutMs,
+): (address: NodeAddress, context: ConnectContext) => Promise<Session> {
+  const offered = offeredCalls(offers);
+  return async (address, { client, node, nodes, options }) => {
+    const fields = { args: [], ...address, timeoutMs, node, client, options, nodes };
+    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
+    let session: OpenSession | undefined;
+    const withdraw = pool.take((process) => {
+      session = new OpenSession(pool, process, offered);
+      resolve(session.request('connect', JSON.stringify(fields).slice(1, -1)));
+    });
+    const timer = setTimeout(() => {
+      withdraw();
+      session?.close();
+      reject(new SessionError('not-connected', 'no client process was free in time'));
+    }, patienceMs);
+    // An interrupted run does not wait for it.
+    timer.unref();
+    try {
+      await promise;
+      return session!;
+    } catch (thrown) {
+      session?.close();
+      throw thrown;
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+}
+
+class OpenSession {
+  isOpen = true;
+  answeredBy: string | undefined;
+  readonly #pool: ClientPool;
+  /** Undefined once it is closed: the process may be serving another session. */
+  #process: ClientProcess | undefined;
+  readonly #rejects: ((error: Error) => void)[] = [];
+
+  constructor(pool: ClientPool, process: ClientProcess, offered: OfferedCalls) {
+    this.#pool = pool;
+    this.#process = process;
+    for (const [name, { returns, onCall }] of offered) {
+      const call = (...args: unknown[]) => {
+        onCall?.(args, () => this.close());
+        return this.#send(name, args, returns);
+      };
+      Object.assign(this, { [name]: call });
+    }
+  }
+
+  /** A field, so that an action can take it out of its session. */
+  readonly call = (name: string, ...args: unknown[]): Promise<unknown> => {
+    if (typeof name === 'string' && !controlCalls.includes(name)) return this.#send(name, args);
+    const error = usageError(
+      `session.call() got ${JSON.stringify(name)}: expected a name other than ${controlCalls.join(', ')}, which the protocol uses`,
+    );
+    this.#pool.fail(error);
+    return Promise.reject(error);
+  };
+
+  request(call: string, fields: string, returns?: ReturnType): Promise<unknown> {
+    const process = this.#process;
+    // Not `fail`: earlier calls of the same operation may have had an effect.
+    if (process === undefined) return Promise.reject(new SessionError('aborted'));
+    return new Promise((resolve, reject) => {
+      this.#rejects.push(reject);
+      const onResult = ({ type, value, error, isOpen, answeredBy }: Result) => {
+        if (this.#process === undefined) return;
+        this.#rejects.shift();
+        // A connection that failed once may be dead, and a plain client would never replace it.
+        this.isOpen &&= type !== 'info' && (isOpen ?? type === 'ok');
+        if (answeredBy) this.answeredBy = answeredBy;
+        if (type === 'ok') resolve(value);
+        else reject(new OperationError(type, error || 'no reason given'));
+      };
+      process.send(call, fields, onResult, returns);
+    });
+  }
+
+  close(): void {
+    const process = this.#process;
+    if (process === undefined) return;
+    this.#process = undefined;
+    this.isOpen = false;
+    for (const reject of this.#rejects.splice(0)) reject(new SessionError('timeout'));
+    this.#pool.giveBack(process);
+  }
+
+  #send(name: string, args: unknown[], returns?: ReturnType): Promise<unknown> {
+    // The signal is not needed: an operation that is abandoned closes its session.
+    if (args.at(-1) instanceof AbortSignal) args.pop();
+    return this.request(name, `"args":${JSON.stringify(args)}`, returns);
+  }
+}

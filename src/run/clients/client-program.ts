@@ -1,0 +1,127 @@
+/** Starts the processes of a system whose `connect` is a program, before its cluster. */
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { ClientPool } from '../client-programs/pool.ts';
+import { connectThrough } from '../client-programs/session.ts';
+import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { ClientProgram } from '../../core/seams/client-program.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import { shown } from '../../core/text/shown.ts';
+import { clientNodes, topologyOf } from '../../core/model/topology.ts';
+import { isCommand } from '../../config/definitions/check-definition.ts';
+import { refuseMissingProgram } from '../../runtimes/process/find-program.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import { type ClientGate, clientGate } from './client-gate.ts';
+import type { Definitions } from '../plan/definitions.ts';
+
+export interface RunningProgram extends AsyncDisposable {
+  /** Replaces that of the system. */
+  readonly connect: System['connect'];
+  /** Aborts with the first mistake of the program, which ends the run. */
+  readonly failed: AbortSignal;
+  readonly gate: ClientGate;
+  /**
+   * Lets every process open and close one session, outside any operation: a JVM loads its driver
+   * only then, which may take longer than an operation's timeout. Errors are left to the trials.
+   */
+  loadDrivers(cluster: Cluster, signal: AbortSignal): Promise<void>;
+}
+
+interface Context {
+  readonly definitions: Definitions;
+  /** The run's. */
+  readonly folder: string;
+  readonly say: (line: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Each session is a process. */
+const concurrencyMax = 250;
+
+/** Undefined for a system with any other `connect`. */
+export async function startClientProgram(
+  plan: Plan,
+  { definitions, folder, say, signal }: Context,
+): Promise<RunningProgram | undefined> {
+  const program = definitions.systems[plan.system]?.clientProgram;
+  if (program === undefined) return undefined;
+  const { system, concurrency, operationTimeoutMs, readyTimeoutMs } = plan;
+  if (concurrency > concurrencyMax)
+    throw usageError(
+      `--concurrency is ${concurrency}; each client of ${system} is a process, and dsp runs at most ${concurrencyMax}`,
+    );
+  await using resources = new AsyncDisposableStack();
+  const pool = resources.use(
+    new ClientPool({
+      command: commandOf(program, plan),
+      workingFolder: program.folder,
+      folder: join(folder, runFiles.clients),
+      nodes: topologyOf(plan).nodes,
+      // A duplicate is sent on a second session.
+      sessions: concurrency * (plan.nemeses.includes('duplicate-request') ? 2 : 1),
+      operationTimeoutMs,
+      readyTimeoutMs,
+      say,
+    }),
+  );
+  await pool.start(signal);
+  say(`${pool.idleCount} client processes are ready`);
+  const kept = resources.move();
+  return {
+    connect: connectThrough(pool, definitions.systems[system]!.offers, operationTimeoutMs),
+    failed: pool.failed,
+    gate: clientGate(pool, concurrency),
+    loadDrivers: (cluster, until) => loadDrivers(pool, plan, cluster, until),
+    [Symbol.asyncDispose]: () => kept.disposeAsync(),
+  };
+}
+
+async function loadDrivers(
+  pool: ClientPool,
+  { seed, options, operationTimeoutMs, readyTimeoutMs }: Plan,
+  { topology, clientAddresses: nodes = {} }: Cluster,
+  signal: AbortSignal,
+): Promise<void> {
+  if (signal.aborted) return;
+  const connect = connectThrough(pool, [], operationTimeoutMs, readyTimeoutMs);
+  const ids = clientNodes(topology);
+  const loads = Array.from({ length: pool.idleCount }, async (_, n) => {
+    const node = ids[n % ids.length]!;
+    const session = await connect(nodes[node]!, {
+      client: `${seed}/load-${n}`,
+      node,
+      nodes,
+      options,
+    });
+    session.close?.();
+  });
+  await Promise.race([Promise.allSettled(loads), once(signal, 'abort')]);
+}
+
+function commandOf(program: ClientProgram, { options }: Plan): readonly string[] {
+  const { command: given, folder } = program;
+  const place = `${program.place}.connect`;
+  let command: unknown;
+  try {
+    command = typeof given === 'function' ? Reflect.apply(given, undefined, [{ options }]) : given;
+  } catch (cause) {
+    throw usageError(`${place}: the command threw "${messageOf(cause)}"`, undefined, cause);
+  }
+  if (!isCommand(command))
+    throw usageError(
+      `${place}: the command is ${shown(command)}: expected a list of strings (program and arguments)`,
+      "clientProgram(['python3', 'client.py'])",
+    );
+  try {
+    refuseMissingProgram(command[0]!, undefined, folder);
+  } catch (cause) {
+    throw environmentError(
+      `the client ${messageOf(cause)}`,
+      `expected a program on PATH, or the path of an executable file from ${folder}, such as ./client`,
+      cause,
+    );
+  }
+  return command;
+}

@@ -1,0 +1,104 @@
+/**
+ * The clients of a run: each thread has a session with one node, through the clients' link to it.
+ */
+import type { NoteMark } from '../../core/model/action-marks.ts';
+import { classify } from '../../core/model/error-registry.ts';
+import type { ProcessId } from '../../core/history/entry.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Client } from '../../core/seams/client.ts';
+import type { ClientFaults } from '../../core/seams/nemesis.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import type { ErrorSink } from '../../core/host/user-code.ts';
+import { duplicatesOf } from './duplicates.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { sessionAges } from './session-ages.ts';
+import { sessionClients } from './session-client.ts';
+
+export interface Clients {
+  readonly faults: ClientFaults;
+  /** Opens the client of a process that runs on the thread. */
+  open(process: ProcessId, thread: number): Promise<Client>;
+  /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
+  keepTo(offset: number): void;
+  /** Makes every thread open a new session for its next operation. */
+  renew(): void;
+  /**
+   * Reports that a fault has begun or ended. Sessions with servers are then replaced soon, one
+   * after the other.
+   */
+  faultChanged(): void;
+  /** If true, each new session uses the next node; if false, the thread's own again. */
+  goRound(on: boolean): void;
+  /** The error of the last failed call at each node. */
+  readonly failures: ReadonlyMap<NodeId, unknown>;
+  /** The node that each thread last connected to, or tried to. */
+  readonly lastNodes: ReadonlyMap<number, NodeId>;
+}
+
+/**
+ * Thread t uses node t modulo the number of nodes that serve clients. If sessions follow the leader
+ * and a node refuses one for not being it, the thread's next client uses the next node, as a driver
+ * would.
+ */
+export function clientsOf(
+  cluster: Cluster,
+  { system, workload }: Pick<ResolvedPlan, 'system' | 'workload'>,
+  { seed, options }: Pick<Plan, 'seed' | 'options'>,
+  sink?: ErrorSink,
+  note: NoteMark = () => {},
+): Clients {
+  const ids = clientNodes(cluster.topology);
+  const refusalsOf = new Map<number, number>();
+  const ages = sessionAges(seed);
+  const areReplaced = system.sessions.pooled && workload.poolsSessions === true;
+  let fixedOffset: number | undefined;
+  let goesRound = false;
+  /** Incremented when all sessions are to be renewed. */
+  let generation = 0;
+  const nodeOf = (thread: number): NodeId =>
+    ids[(thread + (fixedOffset ?? refusalsOf.get(thread) ?? 0)) % ids.length]!;
+  const failures = new Map<NodeId, unknown>();
+  const lastNodes = new Map<number, NodeId>();
+  const openAt = sessionClients({ cluster, system, workload, seed, options, sink, note, failures });
+  const { idempotent = [] } = workload;
+  const duplicates = duplicatesOf(seed, idempotent, ids);
+  /**
+   * Whether the server refused because it is not the leader. If so, the thread's next client uses
+   * another node.
+   */
+  const isRefused = (thread: number, thrown: unknown): boolean => {
+    if (!system.sessions.followLeader || !isNotLeader(thrown)) return false;
+    refusalsOf.set(thread, (refusalsOf.get(thread) ?? 0) + 1);
+    return true;
+  };
+  return {
+    faults: duplicates,
+    failures,
+    lastNodes,
+    keepTo: (offset) => void (fixedOffset = offset),
+    renew: () => void (generation += 1),
+    faultChanged: () => ages.faultChanged(),
+    goRound: (on) => void ((fixedOffset = on ? 0 : undefined), (goesRound = on)),
+    async open(process, thread) {
+      const node = nodeOf(thread);
+      lastNodes.set(thread, node);
+      if (goesRound) fixedOffset! += 1;
+      let openedIn = generation;
+      const client = await openAt(node, String(process), {
+        isRefused: (thrown) => isRefused(thread, thrown),
+        isWanted: () => openedIn === generation && nodeOf(thread) === node,
+      });
+      openedIn = generation;
+      if (areReplaced) client.isOver = ages.begin(thread);
+      if (idempotent.length === 0) return client;
+      return duplicates.wrap(client, (other) => openAt(other, `${process}/again`));
+    },
+  };
+}
+
+function isNotLeader(thrown: unknown): boolean {
+  const completion = classify(thrown);
+  return completion.type === 'fail' && completion.error === 'not-leader';
+}

@@ -1,0 +1,38 @@
+/**
+ * Makes the values in a store large, while those in the history stay small. A value that comes back
+ * with any other padding is not unwrapped, so the checkers see one that was never written.
+ */
+import { hash32 } from '../../core/random.ts';
+import type { Session, Value } from '../../core/seams/system.ts';
+
+interface Stores {
+  get?(key: string, signal: AbortSignal): Promise<Value>;
+  put?(key: string, value: Value, signal: AbortSignal): Promise<unknown>;
+  'compare-and-set'?(key: string, from: Value, to: Value, signal: AbortSignal): Promise<unknown>;
+}
+
+const prefix = 'dsp:';
+
+export function withLargeValues(session: Session<Stores>, bytes: number): Session {
+  const padded = (value: Value): Value => {
+    const start = `${prefix}${JSON.stringify(value)}:`;
+    if (value === null || start.length > bytes) return value;
+    return start.padEnd(bytes, hash32(start).toString(36));
+  };
+  const unpadded = (stored: Value): Value => {
+    if (typeof stored !== 'string' || !stored.startsWith(prefix)) return stored;
+    try {
+      const value = JSON.parse(stored.slice(prefix.length, stored.lastIndexOf(':'))) as Value;
+      return padded(value) === stored ? value : stored;
+    } catch {
+      return stored;
+    }
+  };
+  const large: Required<Stores> = {
+    get: async (key, signal) => unpadded(await session.get!(key, signal)),
+    put: (key, value, signal) => session.put!(key, padded(value), signal),
+    'compare-and-set': (key, from, to, signal) =>
+      session['compare-and-set']!(key, padded(from), padded(to), signal),
+  };
+  return { ...session, ...Object.fromEntries(Object.entries(large).filter(([f]) => f in session)) };
+}

@@ -1,0 +1,109 @@
+/** One client: a session with one node, on which the workload performs its operations. */
+import type { NoteMark } from '../../core/model/action-marks.ts';
+import { harnessError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { type Client, isOperationError, ok } from '../../core/seams/client.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { Session } from '../../core/seams/system.ts';
+import { asUserCode, type ErrorSink } from '../../core/host/user-code.ts';
+import { withKeyPrefix } from '../external/key-prefix.ts';
+import { withLargeValues } from './large-values.ts';
+import { valueBytes } from '../plan/load-options.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { checkedCalls, fitOf } from './session-calls.ts';
+
+interface Parties
+  extends Pick<ResolvedPlan, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options'> {
+  readonly cluster: Cluster;
+  readonly sink: ErrorSink | undefined;
+  readonly note: NoteMark;
+  /** Receives the error of the last failed call at each node. */
+  readonly failures: Map<NodeId, unknown>;
+}
+
+/** The thread that a client belongs to. */
+interface Owner {
+  /** Receives every error; true if the node has turned the client away. */
+  isRefused(thrown: unknown): boolean;
+  isWanted(): boolean;
+}
+
+/** `name` is unique among the clients of the run. */
+type OpenClient = (node: NodeId, name: string, owner?: Owner) => Promise<Client>;
+
+export function sessionClients(parties: Parties): OpenClient {
+  const { cluster, system, workload, seed, options, sink, note, failures } = parties;
+  const fit = fitOf(workload, system)!;
+  const bytes = Number(options[valueBytes] ?? 0);
+  const { clientAddresses: nodes = {}, keyPrefix } = cluster;
+  const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
+  return async (node, name, owner) => {
+    let session: Session;
+    try {
+      session = await run(() => cluster.connect({ client: `${seed}/${name}`, node, options }));
+    } catch (thrown) {
+      failures.set(node, thrown);
+      owner?.isRefused(thrown);
+      throw thrown;
+    }
+    const client = new SessionNode(session, node);
+    let onClose: (() => void) | undefined;
+    const plain = checkedCalls(system.name, session, fit.calls);
+    const checked = keyPrefix === undefined ? plain : withKeyPrefix(plain, keyPrefix);
+    const calls = fit.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
+    const performs = workload.client(calls, session, {
+      seed,
+      options,
+      node,
+      nodes,
+      note,
+      keyPrefix,
+      describeRequests: (requests) => void Object.assign(client, { requests }),
+      onClose: (close) => void (onClose = close),
+    });
+    let isSpoiled = false;
+    return Object.assign(client, {
+      async invoke(operation, signal) {
+        const perform = typeof performs === 'function' ? performs : performs[operation.f];
+        if (perform === undefined)
+          throw harnessError(
+            `the workload ${workload.name} generates ${operation.f} and its client cannot perform it`,
+          );
+        try {
+          const value = await run(() => perform(operation, signal));
+          if (!isOperationError(value)) return ok(value);
+          failures.set(node, value);
+          return value;
+        } catch (thrown) {
+          failures.set(node, thrown);
+          isSpoiled = owner?.isRefused(thrown) === true || session.isOpen === undefined;
+          throw thrown;
+        }
+      },
+      isOpen: () => !isSpoiled && owner?.isWanted() !== false && isOpen(session),
+      async close() {
+        onClose?.();
+        await run(() => session.close?.());
+      },
+    } satisfies Client);
+  };
+}
+
+/** A class, because a getter in an object literal is costly (see ADR 10). */
+class SessionNode {
+  readonly #session: Session;
+  readonly #connectedTo: NodeId;
+
+  constructor(session: Session, connectedTo: NodeId) {
+    this.#session = session;
+    this.#connectedTo = connectedTo;
+  }
+
+  get node(): NodeId {
+    return (this.#session.answeredBy as NodeId | undefined) ?? this.#connectedTo;
+  }
+}
+
+const isOpen = ({ isOpen: open }: Session): boolean =>
+  typeof open === 'function' ? open() : open !== false;

@@ -1,0 +1,69 @@
+/**
+ * Errors that a user's code does not catch, such as a driver's rejected promise that is never
+ * awaited, or an error of a connection without an error listener. They are no evidence about the
+ * system and do not end the run: they are written to its log, and the verdict notes them.
+ *
+ * An uncaught error of dsp itself still goes to the other listeners of the process, and ends it.
+ */
+import { rootCauseOf } from '../../core/errors.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { currentErrorSink, isOfUserCode, type ErrorSink } from '../../core/host/user-code.ts';
+import { uncaughtListener } from '../../core/host/uncaught-listeners.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { originOf } from '../../core/host/origin.ts';
+
+/** The `f` of the mark, whose value is `{ message, origin }`. */
+export const uncaughtError = 'uncaught-error';
+
+const notesMax = 20;
+const linesMax = 100;
+
+export interface UncaughtErrors {
+  readonly sink: ErrorSink;
+  /** Notes past and future errors in the history. */
+  noteBy(interpreter: Pick<Interpreter, 'note'>): void;
+}
+
+/** Writes a line for each to the log, up to a limit, and notes each kind once. */
+export function uncaughtErrors(say: (line: string) => void): UncaughtErrors {
+  const noted = new Map<string, object>();
+  let count = 0;
+  let interpreter: Pick<Interpreter, 'note'> | undefined;
+  return {
+    sink(thrown) {
+      count += 1;
+      const message = rootCauseOf(thrown);
+      const origin = originOf(thrown) ?? 'a client';
+      if (count <= linesMax) say(`uncaught error of ${origin}: ${message}`);
+      if (count === linesMax) say('further uncaught errors are left out');
+      const kind = `${origin}: ${message}`;
+      if (noted.has(kind) || noted.size >= notesMax) return;
+      const value = { message, origin };
+      noted.set(kind, value);
+      interpreter?.note(uncaughtError, value);
+    },
+    noteBy(opened) {
+      interpreter = opened;
+      for (const value of noted.values()) opened.note(uncaughtError, value);
+    },
+  };
+}
+
+/** The verdict's note about an uncaught error, from its mark. */
+export function uncaughtErrorNote({ index, value }: Entry): Finding {
+  const { message, origin } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  return {
+    type: uncaughtError,
+    kind: 'note',
+    summary: `${String(origin)} left an error uncaught: ${String(message)}`,
+    entries: [index],
+  };
+}
+
+/** Until this is disposed of, errors of a user's code go to its sink. */
+export const interceptUncaughtErrors = uncaughtListener((_, thrown) => {
+  const isOfUser = isOfUserCode(thrown);
+  if (isOfUser) currentErrorSink()!(thrown);
+  return isOfUser;
+});

@@ -1,0 +1,323 @@
+/**
+ * Drives a generator against clients and nemeses, and records each event as it happens.
+ *
+ * It gets operations from the generator, passes each to a free thread, and records its invocation
+ * before the call and its completion after it, by true time. It is single-threaded and
+ * event-driven: code runs only in response to a completion or a timer, and all time comes from the
+ * given clock, so that the same code runs in virtual time. It stores no entries, so memory does not
+ * grow with the run. Whatever clients and nemeses do (refuse, throw, hang, answer late), every
+ * operation is completed exactly once, within its timeout, and `info` retires its process.
+ */
+import { harnessError } from '../../core/errors.ts';
+import type { Entry, EntryType, ProcessId } from '../../core/history/entry.ts';
+import type { Generator, OperationSpec, ThreadId } from '../../core/seams/generator.ts';
+import { type Cancel, type Clock, nsPerMs } from '../../core/time.ts';
+import { type Threads, threadsOf } from '../../core/generator/threads.ts';
+import { Alarm } from './alarm.ts';
+import { type ClientSource, ClientThread } from './client-thread.ts';
+import { defaultLimits, type InterpreterLimits } from './limits.ts';
+import { type ApplyNemesis, NemesisThread } from './nemesis-thread.ts';
+import { type Call, OpenCalls } from './open-calls.ts';
+import type { RecordedCompletion, Performer } from './performer.ts';
+import { type Progress, ProgressCounter } from './progress.ts';
+import { Recorder } from './recorder.ts';
+
+export interface InterpreterOptions extends ClientSource {
+  readonly clientThreads: number;
+  /** Families; each has one thread. */
+  readonly nemeses: readonly string[];
+  readonly clock: Clock;
+  /** The clock's time at the run's origin. */
+  readonly originNs: number;
+  /**
+   * A client's operation that takes longer is `info` (`timeout`), or `fail` if its client was not
+   * open yet.
+   */
+  readonly operationTimeoutMs: number;
+  readonly applyNemesis: ApplyNemesis;
+  /** Receives every entry, in order. An error that it throws ends the run. */
+  readonly record: (entry: Entry) => void;
+  readonly limits?: Partial<InterpreterLimits>;
+}
+
+export interface Interpretation {
+  /**
+   * `done`: the generator had no more operations. `interrupted`: the signal aborted first. Either
+   * way, no operation is open.
+   */
+  readonly ended: 'done' | 'interrupted';
+}
+
+export interface Interpreter extends AsyncDisposable {
+  /**
+   * Runs one generator to its end. The next one continues with the same threads, processes, clients
+   * and count of entries. Only one can run at a time. Rejects when the generator or `record`
+   * throws, or when a limit shows a fault of the harness.
+   */
+  interpret(generator: Generator, signal?: AbortSignal): Promise<Interpretation>;
+  /**
+   * Gives every client thread a new process, between two generators. Needed before sessions are
+   * replaced: a new session does not guarantee to see what the old one has seen.
+   */
+  renewProcesses(): void;
+  /** Records the beginning of a phase of the run. */
+  markPhase(name: string, value?: unknown): void;
+  /**
+   * Records a fact that belongs to no operation and begins no phase, such as a node that exited by
+   * itself. May be called from any event at any time: an entry that cannot be recorded ends the
+   * run, and after disposal nothing is recorded.
+   */
+  note(name: string, value?: unknown): void;
+  progress(): Progress;
+}
+
+/**
+ * Its disposal abandons open operations and closes all clients, within the grace period of an
+ * interruption.
+ */
+export const openInterpreter = (options: InterpreterOptions): Interpreter =>
+  new EventDrivenInterpreter(options);
+
+const readyPollNs = 5 * nsPerMs;
+
+/** The state of one running generator. */
+interface Run {
+  generator: Generator;
+  /** Set when no more operations may begin. */
+  ending: Interpretation['ended'] | undefined;
+  readonly resolve: (interpretation: Interpretation) => void;
+  readonly reject: (error: unknown) => void;
+  /** Releases the resources of this run. */
+  readonly cleanUp: () => void;
+}
+
+class EventDrivenInterpreter implements Interpreter {
+  readonly #options: InterpreterOptions;
+  readonly #limits: InterpreterLimits;
+  readonly #threads: Threads;
+  readonly #performers: ReadonlyMap<ThreadId, Performer>;
+  readonly #recorder: Recorder;
+  readonly #counter = new ProgressCounter();
+  readonly #calls: OpenCalls;
+  readonly #wake: Alarm;
+  #run: Run | undefined;
+  #resting = 0;
+  /** Operations begun in this turn of the event loop. */
+  #operationsThisTurn = 0;
+  #yielding = false;
+  /** The time of the event loop's last turn, and the number of consecutive turns at that time. */
+  #lastTurn = { atNs: 0, count: 0 };
+  /** The timer that abandons open operations after an interruption. */
+  #cancelGrace: Cancel | undefined;
+  #disposed = false;
+  #defect: { readonly error: unknown } | undefined;
+
+  constructor(options: InterpreterOptions) {
+    const { clock, clientThreads, nemeses, originNs } = options;
+    this.#options = options;
+    this.#limits = { ...defaultLimits, ...options.limits };
+    this.#threads = threadsOf(clientThreads, nemeses);
+    this.#performers = performersOf(options, this.#limits);
+    this.#recorder = new Recorder(clock, originNs, (entry) => {
+      options.record(entry);
+      this.#counter.count(entry);
+    });
+    this.#calls = new OpenCalls({
+      clock,
+      abandonedMax: this.#limits.abandonedCallsMax,
+      ended: (call, outcome) => this.#ended(call, outcome),
+      failed: (error) => this.#fail(error),
+    });
+    this.#wake = new Alarm(clock, () => this.#ask());
+  }
+
+  interpret(generator: Generator, signal?: AbortSignal): Promise<Interpretation> {
+    return new Promise((resolve, reject) => {
+      if (this.#defect !== undefined) throw this.#defect.error;
+      if (this.#run !== undefined) throw harnessError('the interpreter runs a generator already');
+      const onAbort = () => this.#interrupt();
+      signal?.addEventListener('abort', onAbort, { once: true });
+      const cleanUp = () => signal?.removeEventListener('abort', onAbort);
+      this.#run = { generator, ending: undefined, resolve, reject, cleanUp };
+      if (signal?.aborted === true) this.#interrupt();
+      else this.#ask();
+    });
+  }
+
+  renewProcesses(): void {
+    for (const thread of this.#threads.all) this.#threads.retire(thread);
+  }
+
+  markPhase(name: string, value: unknown = null): void {
+    this.#recorder.mark(name, value);
+    this.#counter.phase = name;
+  }
+
+  note(name: string, value: unknown = null): void {
+    if (this.#disposed) return;
+    try {
+      this.#recorder.mark(name, value);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  progress(): Progress {
+    return this.#counter.snapshot();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#interrupt();
+    this.#calls.abandonAll('interrupted');
+    this.#disposed = true;
+    const closed = Promise.all([...this.#performers.values()].map((each) => each.close()));
+    await new Promise<void>((resolve) => {
+      const cancel = this.#options.clock.after(this.#limits.interruptGraceMs * nsPerMs, resolve);
+      void closed.then(() => (cancel(), resolve()));
+    });
+  }
+
+  /** Gets operations from the generator until there is none to begin at this time. */
+  #ask(): void {
+    const run = this.#run;
+    if (run === undefined || this.#yielding) return;
+    try {
+      while (run.ending === undefined && this.#threads.free.length > 0) {
+        if (this.#operationsThisTurn >= this.#limits.operationsPerTurnMax) return this.#yield();
+        const nowNs = this.#recorder.nowNs();
+        const step = run.generator.step(this.#threads.context(nowNs));
+        if (step.kind === 'done') run.ending = 'done';
+        else run.generator = step.next;
+        if (step.kind === 'operation') this.#begin(step.operation);
+        if (step.kind === 'pending') return this.#wait(nowNs, step.untilNs);
+      }
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#finish();
+  }
+
+  #begin(operation: OperationSpec): void {
+    const thread = operation.thread ?? this.#threads.free[0]!;
+    if (!this.#threads.claim(thread))
+      throw harnessError(
+        `the generator chose thread ${thread} for ${operation.f}, which is not free`,
+      );
+    this.#operationsThisTurn += 1;
+    const performer = this.#performers.get(thread)!;
+    if (performer.endsProcess?.() === true) this.#threads.retire(thread);
+    const process = this.#threads.processOf(thread);
+    const { value } = operation;
+    this.#record(process, operation, 'invoke', { value, error: undefined, node: performer.node });
+    const beganNs = this.#recorder.nowNs();
+    this.#calls.begin({ thread, process, operation, performer, beganNs });
+  }
+
+  #ended(call: Call, outcome: RecordedCompletion): void {
+    const { thread, process, operation, performer, beganNs } = call;
+    try {
+      const restNs = performer.ended(outcome, this.#recorder.nowNs() - beganNs);
+      if (restNs === 0 && performer.isReady?.() !== false) this.#threads.release(thread);
+      else this.#rest(thread, restNs);
+      this.#record(process, operation, outcome.type, outcome);
+      if (outcome.type === 'info') this.#threads.retire(thread);
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#ask();
+  }
+
+  #record(
+    process: ProcessId,
+    operation: OperationSpec,
+    type: EntryType,
+    rest: Pick<RecordedCompletion, 'value' | 'error' | 'node' | 'requests'>,
+  ): void {
+    const entry = this.#recorder.record(process, operation, type, rest);
+    const run = this.#run!;
+    run.generator = run.generator.update(this.#threads.context(entry.timeNs), entry);
+  }
+
+  #wait(nowNs: number, untilNs: number | undefined): void {
+    if (untilNs !== undefined && untilNs > nowNs) this.#wake.at(this.#options.originNs + untilNs);
+    else if (this.#calls.size === 0 && this.#resting === 0)
+      throw harnessError('the generator waits for a completion while no operation is open');
+  }
+
+  #rest(thread: ThreadId, restNs: number): void {
+    this.#resting += 1;
+    this.#options.clock.after(restNs, () => {
+      this.#resting -= 1;
+      if (!this.#disposed && this.#performers.get(thread)!.isReady?.() === false)
+        return this.#rest(thread, readyPollNs);
+      this.#threads.release(thread);
+      this.#ask();
+    });
+  }
+
+  #yield(): void {
+    const atNs = this.#recorder.nowNs();
+    this.#lastTurn = { atNs, count: atNs === this.#lastTurn.atNs ? this.#lastTurn.count + 1 : 1 };
+    if (this.#lastTurn.count > this.#limits.turnsPerMomentMax)
+      throw harnessError(
+        'operations end and begin without end while the clock stands still',
+        'a client that returns at once, without its node, must wait briefly between operations',
+      );
+    this.#yielding = true;
+    this.#options.clock.after(0, () => {
+      this.#yielding = false;
+      this.#operationsThisTurn = 0;
+      this.#ask();
+    });
+  }
+
+  #interrupt(): void {
+    const run = this.#run;
+    if (run === undefined || run.ending === 'interrupted') return;
+    run.ending = 'interrupted';
+    const graceNs = this.#limits.interruptGraceMs * nsPerMs;
+    if (this.#calls.size > 0)
+      this.#cancelGrace = this.#options.clock.after(graceNs, () =>
+        this.#calls.abandonAll('interrupted'),
+      );
+    this.#finish();
+  }
+
+  #finish(): void {
+    const run = this.#run;
+    if (run?.ending === undefined || this.#calls.size > 0) return;
+    this.#leave();
+    run.resolve({ ended: run.ending });
+  }
+
+  #fail(error: unknown): void {
+    this.#defect ??= { error };
+    const run = this.#run;
+    this.#leave();
+    run?.reject(error);
+  }
+
+  #leave(): void {
+    this.#run?.cleanUp();
+    this.#run = undefined;
+    this.#cancelGrace?.();
+    this.#wake.cancel();
+    this.#calls.drop();
+  }
+}
+
+function performersOf(
+  options: InterpreterOptions,
+  limits: InterpreterLimits,
+): ReadonlyMap<ThreadId, Performer> {
+  const { clientThreads, nemeses, operationTimeoutMs, applyNemesis } = options;
+  const performers = new Map<ThreadId, Performer>();
+  for (let thread = 0; thread < clientThreads; thread++)
+    performers.set(thread, new ClientThread(thread, operationTimeoutMs * nsPerMs, options, limits));
+  for (const family of nemeses)
+    performers.set(
+      `nemesis:${family}`,
+      new NemesisThread(family, limits.nemesisTimeoutMs * nsPerMs, applyNemesis),
+    );
+  return performers;
+}

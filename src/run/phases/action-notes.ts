@@ -1,0 +1,52 @@
+/** Writes the marks of a workload of actions into the history, and keeps repeats of them few. */
+import type { ActionMarks, NoteMark } from '../../core/model/action-marks.ts';
+import type { Violation } from '../../judge/live/messages.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+
+export interface ActionNotes {
+  readonly note: NoteMark;
+  /** Whether the workload's code has thrown, or one of its assertions has failed. */
+  readonly hasProblem: () => boolean;
+}
+
+const errorsMax = 5;
+/** For each action, so that a frequent failure cannot hide a rare one. */
+const assertionsMax = 20;
+
+/** `onViolation` gets each kind of violation once, as soon as it is certain. */
+export function actionNotes(
+  interpreter: () => Pick<Interpreter, 'note'>,
+  onViolation: (violation: Violation) => void,
+): ActionNotes {
+  const errors = new Set<string>();
+  const assertions = new Map<string, number>();
+  /** Each returns whether the mark is written. */
+  const admit: { readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean } = {
+    once: () => true,
+    invariant({ name: title, failure, underLoad }) {
+      const summary = `the invariant "${title}" is broken: ${failure?.message}`;
+      if (failure !== undefined && underLoad)
+        onViolation({ checker: 'service-invariants', type: 'invariant-broken', title, summary });
+      return true;
+    },
+    'assertion-failed'({ action, id, message }) {
+      const count = assertions.get(action) ?? 0;
+      assertions.set(action, count + 1);
+      const summary = `${action} ${id} failed an assertion: ${message}`;
+      if (count === 0)
+        onViolation({ checker: 'actions', type: 'assertion-failed', title: action, summary });
+      return count < assertionsMax;
+    },
+    'workload-error'({ message }) {
+      if (errors.has(message) || errors.size >= errorsMax) return false;
+      errors.add(message);
+      return true;
+    },
+  };
+  return {
+    note(name, value) {
+      if (admit[name](value)) interpreter().note(name, value);
+    },
+    hasProblem: () => errors.size + assertions.size > 0,
+  };
+}

@@ -1,0 +1,61 @@
+/** Records the nodes' assertions: each violation when it is seen, and the rest once at the end. */
+import { assertionFinding } from '../../../checkers/assertions.ts';
+import {
+  assertionFailed,
+  assertionKey,
+  type AssertionReport,
+  assertionTotals,
+  type AssertionTotals,
+  type Goal,
+} from '../../core/model/assertions.ts';
+import { present } from '../../core/data/present.ts';
+import type { Assertions } from '../../core/seams/assertions.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import type { LoadWatch } from './load-watch.ts';
+
+/** For each list. Messages that contain values would make the history grow without end. */
+const [goalsMax, violationsMax] = [2000, 200];
+
+/** Disposal ends the recording; it may be repeated. */
+export function recordAssertions(
+  assertions: Assertions | undefined,
+  interpreter: Pick<Interpreter, 'note'>,
+  loadWatch?: Pick<LoadWatch, 'report'>,
+): Disposable | undefined {
+  if (assertions === undefined) return undefined;
+  const [evaluated, violated] = [new Set<string>(), new Set<string>()];
+  const goals = new Map<string, Goal>();
+  let isOver = false;
+  assertions.listen((report) => {
+    const { condition, isGoal, ...failed } = report;
+    const { kind, message, place } = report;
+    const key = assertionKey(report);
+    if (isOver) return;
+    if (kind === 'always' && condition !== undefined) evaluated.add(key);
+    if (isGoal && goals.get(key)?.isMet !== true && (goals.has(key) || goals.size < goalsMax)) {
+      const isMet = kind === 'sometimes' ? condition === true : condition !== undefined;
+      goals.set(key, { kind, message, ...present({ place }), isMet });
+    }
+    if (!isViolation(report) || violated.has(key) || violated.size >= violationsMax) return;
+    violated.add(key);
+    interpreter.note(assertionFailed, failed);
+    const { type, title = '', summary } = assertionFinding(failed, []);
+    loadWatch?.report({ checker: 'assertions', type, title, summary });
+  });
+  const end = (): void => {
+    if (isOver) return;
+    const damaged = assertions.flush();
+    isOver = true;
+    if (evaluated.size + goals.size === 0 && damaged === undefined) return;
+    const totals: AssertionTotals = {
+      evaluated: evaluated.size,
+      goals: [...goals.values()],
+      ...present({ damaged }),
+    };
+    interpreter.note(assertionTotals, totals);
+  };
+  return { [Symbol.dispose]: end };
+}
+
+const isViolation = ({ kind, condition }: AssertionReport): boolean =>
+  kind === 'always' ? condition === false : kind === 'unreachable' && condition !== undefined;

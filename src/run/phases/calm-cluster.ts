@@ -1,0 +1,48 @@
+/** Takes the measurements that a system's bounds for a calm cluster need: see `checkers/calm`. */
+import {
+  type CalmBounds,
+  type CalmLoad,
+  idleTraffic,
+  type IdleTraffic,
+} from '../../core/model/calm.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { present } from '../../core/data/present.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import { nsPerSecond, sleep } from '../../core/time.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+
+export const calmBoundsOf = (plan: Plan, system: System, isVirtual: boolean): CalmBounds =>
+  (rulesOf(plan) >= 5 && system.calm?.({ ...plan, isVirtual })) || {};
+
+/** For the mark of the load. */
+export function calmLoad(
+  { responseMsMax, failureShareMax }: CalmBounds,
+  { hasHarshConditions }: Cluster,
+): { readonly calm?: CalmLoad } {
+  if ((responseMsMax ?? failureShareMax) === undefined) return {};
+  const isHarsh = hasHarshConditions === true || undefined;
+  return { calm: present({ responseMsMax, failureShareMax, isHarsh }) };
+}
+
+/** A backlog may still be worked off, so one quiet second within `secondsMax` is enough. */
+export async function noteIdleTraffic(
+  { idleMessagesPerSecondMax: max }: CalmBounds,
+  { links, clock }: Cluster,
+  interpreter: Pick<Interpreter, 'note'>,
+  secondsMax: number,
+  signal: AbortSignal,
+): Promise<void> {
+  if (max === undefined) return;
+  let [perSecond, seconds] = [Infinity, 0];
+  while (perSecond > max && (seconds === 0 || seconds < secondsMax)) {
+    const [fromNs, before] = [clock.now(), await links.connections!.messageCount()];
+    await sleep(clock, nsPerSecond);
+    if (signal.aborted) return;
+    const sent = (await links.connections!.messageCount()) - before;
+    perSecond = Math.min(perSecond, Math.round((sent * nsPerSecond) / (clock.now() - fromNs)));
+    seconds += 1;
+  }
+  interpreter.note(idleTraffic, { perSecond, seconds, max } satisfies IdleTraffic);
+}

@@ -1,0 +1,132 @@
+/**
+ * The operations of each phase of a run: the generators of the workload and the nemeses, combined
+ * as the plan says.
+ */
+import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
+import type { Key } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { seededRandom } from '../../core/random.ts';
+import { readyMadeRoles } from '../../core/model/roles.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import type { Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
+import type { WorkloadContext } from '../../core/seams/workload.ts';
+import { topologyOf, faultNodes } from '../../core/model/topology.ts';
+import { any } from '../../core/generator/any.ts';
+import { onClients, onNemesis, onThreads } from '../../core/generator/on-threads.ts';
+import { once } from '../../core/generator/operations.ts';
+import { ownWork } from '../../core/generator/own-work.ts';
+import { delay, stagger } from '../../core/generator/pace.ts';
+import { withReadOnlyPhases } from '../../core/generator/read-only-phases.ts';
+import { scheduled } from '../../core/generator/scheduled.ts';
+import { nothing } from '../../core/generator/step.ts';
+import { timeLimit } from '../../core/generator/time-limit.ts';
+import { untilOk } from '../../core/generator/until.ts';
+import { readOnlyPhases } from '../plan/load-options.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+
+/** Pause between a client's attempts while it waits for the system to recover. */
+const recoveryIntervalSeconds = 0.1;
+const finalReadsSecondsMax = 60;
+/** The same for the first operation, before the load. */
+const firstIntervalSeconds = 0.2;
+/** A number that no thread has and that no thread's recovery attempts use. */
+const firstThread = 1_005_000;
+
+/**
+ * The plan's schedule, or clients at the plan's rate and each nemesis at its own intervals. Ends at
+ * the time limit.
+ */
+export function loadGenerator(plan: Plan, cast: ResolvedPlan): Generator {
+  const load =
+    plan.schedule === undefined ? drawnLoad(plan, cast) : scheduled(plan.schedule.operations);
+  return timeLimit(plan.timeLimitSeconds, load);
+}
+
+function drawnLoad(plan: Plan, cast: ResolvedPlan): Generator {
+  const random = seededRandom(plan.seed);
+  const all = cast.workload.generator(workloadContext(plan, cast, 'load'));
+  const operations =
+    plan.options[readOnlyPhases] === 'true'
+      ? withReadOnlyPhases(random.fork('read-only'), (each) => isRead(kindOf(each)), all)
+      : all;
+  const paced =
+    plan.rateOpsPerSec === 0
+      ? operations
+      : stagger(random.fork('pace'), plan.rateOpsPerSec, operations);
+  const faults = cast.nemeses.map((nemesis) =>
+    onNemesis(
+      nemesis.family,
+      nemesis.generator({
+        ...faultTargets(plan),
+        readyMade: readyMadeRoles(cast.system),
+        random: random.fork(`nemesis/${nemesis.family}`),
+        stability: plan.stability,
+        options: plan.options,
+        leaderFirst: plan.leaderFirst === true,
+      }),
+    ),
+  );
+  return any(onClients(paced), ...faults);
+}
+
+/** What the generator of a nemesis knows about the cluster. */
+export function faultTargets(plan: Plan): Pick<NemesisContext, 'nodes' | 'topology'> {
+  const topology = topologyOf(plan);
+  return { nodes: faultNodes(topology), ...(plan.roles && { topology }) };
+}
+
+/** One `heal` operation for every nemesis. */
+export const healGenerator = (nemeses: readonly Nemesis[]): Generator =>
+  any(...nemeses.map(({ family }) => onNemesis(family, once({ f: 'stop', value: null }))));
+
+/** Rules 1: each client until its first `ok`, within the bound. */
+export function recoveryGenerator(plan: Plan, cast: ResolvedPlan): Generator {
+  const context = workloadContext(plan, cast, 'recover');
+  const attempts = ownWork({
+    begin: (thread) =>
+      typeof thread === 'number'
+        ? untilOk(delay(recoveryIntervalSeconds, cast.workload.recovery(context, thread)))
+        : nothing,
+    first: 'next-in-turn',
+  });
+  return timeLimit(plan.recoveryBoundSeconds, attempts);
+}
+
+/**
+ * One client until its first `ok`, within the given time. It makes the same operations as
+ * recovering clients, but writes none of their values, because values are derived from the thread's
+ * number.
+ */
+export const firstGenerator = (plan: Plan, cast: ResolvedPlan, seconds: number): Generator =>
+  timeLimit(
+    seconds,
+    onThreads(
+      (id) => id === 0,
+      untilOk(
+        delay(
+          firstIntervalSeconds,
+          cast.workload.recovery(workloadContext(plan, cast, 'first'), firstThread),
+        ),
+      ),
+      'client',
+    ),
+  );
+
+/** The workload's final reads of these keys. */
+export const finalGenerator = (plan: Plan, cast: ResolvedPlan, keys: readonly Key[]): Generator =>
+  timeLimit(
+    finalReadsSecondsMax,
+    onClients(cast.workload.finalReads(workloadContext(plan, cast, 'final'), keys)),
+  );
+
+export const workloadContext = (
+  plan: Plan,
+  { system, workload }: ResolvedPlan,
+  phase: string,
+): WorkloadContext => ({
+  random: seededRandom(plan.seed).fork(`workload/${phase}`),
+  concurrency: plan.concurrency,
+  options: { ...system.promises?.(plan.options), ...plan.options },
+  lacks: Object.keys(workload.calls).filter((call) => !system.offers.includes(call)),
+  rules: plan.rules,
+});

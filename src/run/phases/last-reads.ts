@@ -1,0 +1,124 @@
+/**
+ * The phase of the final reads: which clients read, at which nodes, on which sessions.
+ *
+ * An old session may know only the node that it was opened with. If every client still uses the
+ * primary that it started with, a second primary goes unnoticed. Only a client that connects anew,
+ * as a service does after a restart, finds it. So servers are also read on new sessions, at every
+ * node. dsp's own nodes forward requests to their leader from any session.
+ */
+import { type CalmBounds, firstReadsDone } from '../../core/model/calm.ts';
+import type { Entry, Key } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { present } from '../../core/data/present.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import { nsPerSecond, sleep } from '../../core/time.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import { untilCompletion } from '../../core/generator/until.ts';
+import type { Clients } from '../clients/clients.ts';
+import { readAtEveryNode, readEverywhere, type ReadAtNodes } from './final-reads.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { specsOf } from '../verdict/judgements.ts';
+import type { Observations } from './observations.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+
+export interface LastReads {
+  readonly plan: Plan;
+  readonly cast: ResolvedPlan;
+  readonly cluster: Cluster;
+  readonly calm: CalmBounds;
+  readonly interpreter: Interpreter;
+  readonly clients: Clients;
+  readonly seen: Observations;
+  /** The workload's final reads of these keys. */
+  readonly finalReads: (keys: readonly Key[]) => Generator;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Any clients read first, then every node is read on new sessions. For a run that is judged by
+ * convergence, clients instead read every node until the nodes agree.
+ */
+export async function runFinalReads(reads: LastReads): Promise<void> {
+  const { plan, cast, cluster, interpreter, clients, seen, finalReads, signal } = reads;
+  const { pooled } = cast.system.sessions;
+  const renew = () => {
+    clients.renew();
+    interpreter.renewProcesses();
+  };
+  const atNodes: ReadAtNodes = {
+    nodes: clientNodes(cluster.topology).length,
+    threads: plan.concurrency,
+    finalReads,
+    async run(generator, offset) {
+      const entries: Entry[] = [];
+      clients.keepTo(offset);
+      seen.keepIn(entries);
+      await interpreter.interpret(generator, signal);
+      return entries;
+    },
+    signal,
+  };
+  const leader = cluster.nodes.lastKnownLeader();
+  const leadership = leader === undefined ? {} : { leader };
+  const converged = specsOf(plan).find(({ checker }) => checker === 'converged');
+  if (converged !== undefined) {
+    const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
+    return readUntilAgreed(reads, atNodes, { leadership, anyOrder, renew });
+  }
+  interpreter.markPhase('final-reads', leadership);
+  seen.phaseBegins();
+  const keys = seen.keys();
+  await interpreter.interpret(finalReads(keys), signal);
+  if (!pooled) return;
+  renew();
+  // The newest keys come first, because the time is limited. A node that refuses a read is not read
+  // again.
+  const untilRefused = (asked: readonly Key[]) =>
+    untilCompletion(({ type }) => type !== 'ok', finalReads(asked));
+  await readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
+}
+
+interface Comparing {
+  readonly leadership: object;
+  readonly anyOrder: boolean | undefined;
+  readonly renew: () => void;
+}
+
+async function readUntilAgreed(
+  { plan, cast, cluster, calm, interpreter, seen, signal }: LastReads,
+  atNodes: ReadAtNodes,
+  { leadership, anyOrder, renew }: Comparing,
+): Promise<void> {
+  const boundSeconds = plan.recoveryBoundSeconds;
+  const { withoutClients } = cast.system;
+  const afterSeconds = calm.agreeWithinSeconds;
+  // The quiet period has passed without any client.
+  if (afterSeconds !== undefined && afterSeconds > plan.quietSeconds)
+    await sleep(cluster.clock, (afterSeconds - plan.quietSeconds) * nsPerSecond, signal).catch(
+      () => {},
+    );
+  interpreter.markPhase('final-reads', {
+    agreeWithinSeconds: boundSeconds,
+    ...(withoutClients === undefined ? {} : { withoutClients }),
+    ...leadership,
+  });
+  if (cast.system.sessions.pooled) renew();
+  const { clock } = cluster;
+  const onFirstRound = (): void => {
+    if (afterSeconds === undefined || signal.aborted) return;
+    interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
+  };
+  const keys = seen.keys();
+  const retriesSilent = rulesOf(plan) >= 5 && withoutClients === undefined;
+  return readEverywhere({
+    ...atNodes,
+    clock,
+    boundSeconds,
+    anyOrder,
+    keys,
+    retriesSilent,
+    onFirstRound,
+  });
+}

@@ -1,0 +1,87 @@
+/**
+ * Reports violations while the load lasts, and ends it at the first one if that is wanted. A run
+ * whose load ended early is healed and judged as any other, and its plan stays the same.
+ */
+import type { Plan } from '../../core/model/plan.ts';
+import { type Clock, nsPerSecond } from '../../core/time.ts';
+import { type LiveJudge, openLiveJudge } from '../../judge/live/live-judge.ts';
+import type { Violation } from '../../judge/live/messages.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { specsOf } from '../verdict/judgements.ts';
+
+export interface LoadWatchOptions {
+  /** Called within a second or two after a violation has happened. */
+  readonly onViolation?: (violation: SeenViolation) => void;
+  /** End the load at the first violation. */
+  readonly stopOnViolation?: boolean;
+  /** The load goes on after a violation that this accepts. */
+  readonly isExcused?: ((violation: Violation) => boolean) | undefined;
+}
+
+export interface SeenViolation extends Violation {
+  /** Since the run's origin. */
+  readonly seconds: number;
+  readonly isExcused: boolean;
+  readonly endsLoad: boolean;
+}
+
+export interface LoadWatch extends AsyncDisposable {
+  /** Called when the nodes are up: its process starts while they elect a leader. */
+  prepare(): void;
+  /** Called when the load begins. The signal aborts to end it. */
+  begin(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): AbortSignal;
+  /** Reports a violation that the run has seen itself. Ignored outside of the load. */
+  report(violation: Violation): void;
+  /** Called when the load has ended. */
+  end(): Promise<void>;
+}
+
+/** The mark of a reported violation in the history. */
+const violationSeen = 'violation-seen';
+
+/** The verdict on a shorter load comes soon enough, and judging it early would only cost time. */
+const loadSecondsMin = 10;
+
+/** Undefined if nothing is to be reported. */
+export function watchLoad(
+  plan: Plan,
+  folder: string,
+  { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
+): LoadWatch | undefined {
+  const isShort = plan.timeLimitSeconds < loadSecondsMin;
+  if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
+  let judge: LiveJudge | undefined;
+  const started = () => (judge ??= openLiveJudge());
+  let report: LoadWatch['report'] | undefined;
+  const end = async () => {
+    report = undefined;
+    await judge?.[Symbol.asyncDispose]();
+  };
+  return {
+    prepare: () => void started(),
+    begin(interpreter, clock, originNs) {
+      const ending = new AbortController();
+      const request = {
+        folder,
+        nodes: plan.nodes,
+        roles: plan.roles,
+        checks: specsOf(plan),
+        everyKind: stopOnViolation && isExcused !== undefined,
+      };
+      report = (violation) => {
+        if (ending.signal.aborted) return;
+        interpreter.note(violationSeen, violation);
+        const seconds = (clock.now() - originNs) / nsPerSecond;
+        const excused = isExcused?.(violation) === true;
+        const endsLoad = stopOnViolation && !excused;
+        onViolation?.({ ...violation, seconds, isExcused: excused, endsLoad });
+        if (endsLoad) ending.abort();
+      };
+      started().follow(request, report);
+      return ending.signal;
+    },
+    report: (violation) => report?.(violation),
+    end,
+    [Symbol.asyncDispose]: end,
+  };
+}

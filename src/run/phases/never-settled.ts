@@ -1,0 +1,60 @@
+/**
+ * Distinguishes a mistake in a user's file from a cluster that does not settle. Only the latter is
+ * a result about the system.
+ */
+import { environmentError, rootCauseOf } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { originOfMistake } from '../../runtimes/failed-start.ts';
+import { isServed, type FirstOperation } from './first-operation.ts';
+import type { Unsettled } from './settle.ts';
+
+export interface NeverSettled extends Unsettled {
+  readonly boundSeconds: number;
+}
+
+const hint = 'status, ready and settled of the system: docs/readiness.md';
+
+/**
+ * Throws an environment error if the result can only be caused by the user's code that requests the
+ * statuses, not by the nodes. `unanswered` has the error of the last request to each node.
+ */
+export async function refuseMistakes(
+  run: FirstOperation,
+  { leaders, silent, boundSeconds }: NeverSettled,
+  unanswered: ReadonlyMap<NodeId, unknown>,
+): Promise<void> {
+  const { system } = run.cast;
+  const { name } = system;
+  const nodes = Object.keys(leaders);
+  for (const node of silent) {
+    const reason = unanswered.get(node);
+    const origin = originOfMistake(reason);
+    if (origin !== undefined)
+      throw environmentError(
+        `${rootCauseOf(reason)}: ready or status of ${name} threw this for node ${node}`,
+        `thrown at ${origin}`,
+      );
+    // Only a system with a `setUp` gets this far before its nodes have answered.
+    if (system.setUp !== undefined && reason !== undefined)
+      throw environmentError(
+        `${rootCauseOf(reason)}: node ${node} gave no status within ${boundSeconds} s of its set-up`,
+        hint,
+      );
+  }
+  if (silent.length > 0) return;
+  for (const [node, leader] of Object.entries(leaders))
+    if (leader !== null && !nodes.includes(leader))
+      throw environmentError(
+        `status of ${name} says that ${node} follows "${leader}", and the nodes of this run are ${nodes.join(', ')}`,
+        hint,
+      );
+  const named = new Set(Object.values(leaders));
+  if (named.size > 1 || !(await isServed(run))) return;
+  const [leader] = named;
+  throw environmentError(
+    leader === null
+      ? `status of ${name} named no leader for ${boundSeconds} s, though clients are served`
+      : `settled of ${name} was false for ${boundSeconds} s, though all nodes follow ${leader} and clients are served`,
+    hint,
+  );
+}

@@ -1,0 +1,46 @@
+/**
+ * What later phases of a run need to know about clients' earlier operations. Its size is bounded by
+ * the number of keys and threads.
+ */
+import { Baseline } from '../../../checkers/availability/baseline.ts';
+import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
+import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+
+export interface Observations {
+  note(entry: Entry): void;
+  /** Resets the set of threads that have had an `ok`. */
+  phaseBegins(): void;
+  readonly keys: () => readonly Key[];
+  /** The client threads that have had an `ok` in this phase. */
+  threadsWithOk(threads: number): ReadonlySet<number>;
+  /** Adds all later entries of clients to the list, or to none. */
+  keepIn(entries: Entry[] | undefined): void;
+  /** Compares all later operations with those until now. */
+  recoveryBegins(threads: number): RecoveryProgress;
+}
+
+export function observations(workload: Workload): Observations {
+  const keys = new Set<Key>();
+  let processesWithOk = new Set<number>();
+  let kept: Entry[] | undefined;
+  const baseline = new Baseline();
+  let recovery: RecoveryProgress | undefined;
+  return {
+    note(entry) {
+      (recovery ?? baseline).note(entry);
+      const { process, type, key } = entry;
+      if (!isClient(process)) return;
+      if (key !== undefined) keys.add(key);
+      else if (type === 'invoke') for (const each of workload.keysOf?.(entry) ?? []) keys.add(each);
+      if (type === 'ok') processesWithOk.add(process);
+      kept?.push(entry);
+    },
+    phaseBegins: () => void (processesWithOk = new Set()),
+    keys: () => [...keys],
+    // Thread t runs as process t, then t + n, t + 2n …
+    threadsWithOk: (threads) => new Set([...processesWithOk].map((each) => each % threads)),
+    keepIn: (entries) => void (kept = entries),
+    recoveryBegins: (threads) => (recovery = new RecoveryProgress(baseline, threads)),
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * Verifies, once a cluster has settled, that faults of its links will have an effect that can be
+ * proved.
+ *
+ * A fault is proved by probes that fail to get through. That is evidence only on links where probes
+ * succeeded before the fault: a server that does not understand the probe, or listens at other
+ * ports, never answers, and a fault without any effect would seem to be in force.
+ */
+import { environmentError } from '../../core/errors.ts';
+import { clientsHost, linkName, type Link, type HostId } from '../../core/model/ids.ts';
+import type { Cluster, Links } from '../../core/seams/runtime.ts';
+import { nsPerMs, sleep } from '../../core/time.ts';
+import { soleRole, type RoleNodes } from '../../core/model/topology.ts';
+
+const answerMsMax = 1000;
+const pollMs = 50;
+const namedMax = 3;
+
+/**
+ * Resolves when every link answers a probe and nodes listen at all ports that links lead to. Throws
+ * an environment error when that takes longer than `timeoutMs`, and when nodes have connections
+ * that bypass their links.
+ */
+export async function linksOpen(
+  cluster: Cluster,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const { clock, links } = cluster;
+  const deadline = clock.now() + timeoutMs * nsPerMs;
+  for (const findProblem of [silentLinks(links, timeoutMs), () => closedPorts(cluster)]) {
+    for (;;) {
+      const problem = await findProblem();
+      if (problem === undefined) break;
+      if (clock.now() > deadline) throw problem;
+      await sleep(clock, pollMs * nsPerMs, signal);
+    }
+  }
+  const [pair] = (await cluster.directlyConnected?.()) ?? [];
+  if (pair !== undefined)
+    throw environmentError(
+      `${pair.join(' and ')} are connected directly, bypassing their links, so no partition would separate them`,
+      'a server must tell its peers its name (id), not its address: docs/networks.md',
+    );
+}
+
+/** Reports a problem while some links have never answered. Each link is probed until it answers. */
+function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | undefined> {
+  let silent = links.all;
+  return async () => {
+    const probes = await Promise.all(silent.map((link) => links.probe(link, answerMsMax)));
+    silent = probes.filter(({ forward }) => forward !== 'open').map(({ link }) => link);
+    if (silent.length === 0) return undefined;
+    const more = silent.length > namedMax ? ` and ${silent.length - namedMax} more` : '';
+    return environmentError(
+      `no probe of ${silent.slice(0, namedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
+      'probe and ports.peers of the system say what makes a node speak, and where: docs/probes.md',
+    );
+  };
+}
+
+/** Reports a problem while no node listens at some port. */
+async function closedPorts({ links, topology }: Cluster): Promise<Error | undefined> {
+  for (const role of topology.roles) {
+    const problem = await closedPortsOf(role, links);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<Error | undefined> {
+  const from = (senders: readonly HostId[]) =>
+    links.all.filter((link) => senders.includes(link.from) && nodes.includes(link.to));
+  const node = name === soleRole ? 'node' : `node of ${name}`;
+  const ofPeers = await closedEverywhere(links, from(nodes));
+  if (ofPeers !== undefined)
+    return environmentError(
+      `no ${node} listens at port ${ofPeers}, which is one of ports.peers: a partition would cut nothing there`,
+      'ports.peers names the ports at which members reach each other: docs/networks.md',
+    );
+  const ofClients = await closedEverywhere(links, from([clientsHost]));
+  if (ofClients === undefined) return undefined;
+  return environmentError(
+    `no ${node} listens at port ${ofClients}, which is one of ports.others`,
+    'ports.others names more ports that clients use: docs/clients.md',
+  );
+}
+
+/**
+ * A port that all these links lead to and that is closed on every node. A port may be open on the
+ * leader only.
+ */
+async function closedEverywhere(links: Links, these: readonly Link[]): Promise<number | undefined> {
+  const closed = await Promise.all(these.map((link) => links.closedPorts(link, answerMsMax)));
+  return closed[0]?.find((port) => closed.every((ports) => ports.includes(port)));
+}

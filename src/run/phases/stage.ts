@@ -1,0 +1,43 @@
+/** What the phases of a run work with. */
+import type { CalmBounds } from '../../core/model/calm.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { LineCounts } from '../../store/node-logs.ts';
+import type { RunningProgram } from '../clients/client-program.ts';
+import type { HostWatch } from './host-lateness.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import type { LoadWatch } from './load-watch.ts';
+import type { NeverSettled } from './never-settled.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import type { UserCode } from '../clients/user-system.ts';
+
+export interface Stage {
+  readonly plan: Plan;
+  readonly cast: ResolvedPlan;
+  readonly cluster: Cluster;
+  readonly calm: CalmBounds;
+  /** The nodes' last statuses in the set-up, if they had not settled within the bound. */
+  readonly neverSettled?: NeverSettled;
+  /** The clock's time at the run's origin. */
+  readonly originNs: number;
+  readonly record: (entry: Entry) => void;
+  /** Ends the load; only healing follows. */
+  readonly signal: AbortSignal;
+  /** Ends everything at once. */
+  readonly stopNow: AbortSignal;
+  /** Whether nodes and time are simulated. */
+  readonly isVirtual: boolean;
+  /** Runs a user's own code; absent where all code is dsp's. */
+  readonly ofUser?: UserCode;
+  /** Measures whether the host is overloaded; absent in a simulation. */
+  readonly host?: HostWatch;
+  /** The length of the nodes' logs when they were ready; absent for simulated nodes. */
+  readonly logLines?: LineCounts;
+  /** Watches for violations while the load lasts. */
+  readonly loadWatch?: LoadWatch | undefined;
+  /** Serves the sessions, where `connect` is a program. */
+  readonly program?: RunningProgram | undefined;
+  /** Receives the interpreter as soon as it exists, to read its progress. */
+  readonly onStart: (interpreter: Interpreter) => void;
+}

@@ -1,0 +1,67 @@
+/**
+ * Trials before the load, at one node after the other, until writes work. Many servers accept
+ * connections and reads some seconds before they accept writes, and faults in that time test
+ * nothing.
+ *
+ * The trials are recorded like any operation, so checkers know what they changed. Each runs on the
+ * session that its thread goes on to use under load, which can then release what the trial took.
+ */
+import { isRefusal, isTimeout } from '../../../checkers/availability/answers.ts';
+import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { type Clock, nsPerSecond, sleep } from '../../core/time.ts';
+import { topologyOf, clientNodes } from '../../core/model/topology.ts';
+import { onThreads } from '../../core/generator/on-threads.ts';
+import { untilCompletion } from '../../core/generator/until.ts';
+import { type FirstOperation, firstOperationSeconds } from './first-operation.ts';
+import type { Trials } from './trials.ts';
+
+const pauseSeconds = 0.2;
+
+/**
+ * Resolves to whether any operation succeeded. If some do and writes do not, it gives up at the
+ * recovery bound or the ready timeout, whichever is longer: the load may still find writes working,
+ * and the availability checker judges whether enough did.
+ */
+export async function warmUp(
+  run: FirstOperation & { readonly trials: Trials },
+  clock: Clock,
+  isHopeless: () => boolean = () => false,
+): Promise<boolean> {
+  const { plan, trials, interpreter, seen, signal } = run;
+  const entries: Entry[] = [];
+  seen.keepIn(entries);
+  const beganNs = clock.now();
+  const patienceSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
+  for (let round = 0; ; round++) {
+    const thread = round % Math.min(plan.concurrency, clientNodes(topologyOf(plan)).length);
+    const trial = untilCompletion(isTimeout, trials('warm-up'));
+    await interpreter.interpret(
+      onThreads((id) => id === thread, trial, 'client'),
+      signal,
+    );
+    const results = entries.filter(({ type }) => type !== 'invoke');
+    const isServed = results.some(({ type }) => type === 'ok');
+    const limitSeconds = isServed ? patienceSeconds : firstOperationSeconds(plan);
+    const isLate = clock.now() - beganNs >= limitSeconds * nsPerSecond;
+    if (signal.aborted || isLate || isHopeless() || isWarm(results)) {
+      seen.keepIn(undefined);
+      return isServed;
+    }
+    await sleep(clock, pauseSeconds * nsPerSecond);
+  }
+}
+
+/**
+ * Every kind has had an answer, and a write has succeeded, or a read in a workload without writes.
+ * A refusal is enough for the other kinds, because a conditional write may rightly fail every time.
+ */
+function isWarm(results: readonly Entry[]): boolean {
+  const kinds = [...Map.groupBy(results, kindOf)];
+  const writes = kinds.filter(([kind]) => !isRead(kind));
+  const succeeded = ([, own]: (typeof kinds)[number]) => own.some(({ type }) => type === 'ok');
+  return (
+    kinds.every((kind) => succeeded(kind) || kind[1].some(isRefusal)) &&
+    (writes.length > 0 ? writes : kinds).some(succeeded)
+  );
+}

@@ -1,0 +1,105 @@
+/** What a plan may name: built in, or defined by a configuration file. */
+import { nemeses } from '../../../nemeses/registry.ts';
+import { systems } from '../../../nodes/systems.ts';
+import { workloads } from '../../../workloads/registry.ts';
+import { loadConfig, type LoadedConfig } from '../../config/load.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Runtime } from '../../core/seams/runtime.ts';
+import type { Surroundings } from '../../core/seams/surroundings.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { nemesesIn, systemsIn, workloadsIn } from '../../config/definitions/definitions.ts';
+import { maelstrom } from '../../config/maelstrom/system.ts';
+import { maelstromWorkloads } from '../../config/maelstrom/workloads/registry.ts';
+import { customNemesis } from '../external/custom-nemesis.ts';
+
+export interface Definitions {
+  readonly systems: Readonly<Record<string, System>>;
+  readonly workloads: Readonly<Record<string, Workload>>;
+  /** Only those of the configuration file; see `allNemesesOf`. */
+  readonly nemeses?: Readonly<Record<string, Nemesis>>;
+  /** The path of the configuration file, if there is one. */
+  readonly file?: string;
+  /** The names that it adds to the secret ones. */
+  readonly redact?: readonly string[] | undefined;
+}
+
+/** The definitions without a configuration file. */
+export const builtIn: Definitions = {
+  systems: { ...systems, maelstrom },
+  workloads: { ...workloads, ...maelstromWorkloads },
+};
+
+/** Names that `--image` accepts besides those of systems. */
+export const imagesBeside = ['base', 'toxiproxy'];
+
+/** Names that a user's system must not have. */
+export const systemNamesTaken: readonly string[] = [...Object.keys(systems), ...imagesBeside];
+
+/** Throws a usage error for a definition that is invalid or whose name is taken. */
+export const definitionsWith = (
+  file: LoadedConfig | undefined,
+  surroundings?: Surroundings,
+): Definitions =>
+  file === undefined
+    ? builtIn
+    : {
+        systems: { ...builtIn.systems, ...systemsIn(file, systemNamesTaken, surroundings) },
+        workloads: {
+          ...builtIn.workloads,
+          ...workloadsIn(file, Object.keys(workloads), surroundings),
+        },
+        nemeses: customNemesesIn(file),
+        file: file.path,
+        redact: file.redact,
+      };
+
+const customNemesesIn = (file: LoadedConfig): Readonly<Record<string, Nemesis>> =>
+  Object.fromEntries(
+    Object.values(nemesesIn(file, [...Object.keys(nemeses), 'none', 'all'])).map((defined) => [
+      defined.name,
+      customNemesis(defined),
+    ]),
+  );
+
+export const allNemesesOf = (definitions: Definitions): Readonly<Record<string, Nemesis>> => ({
+  ...nemeses,
+  ...definitions.nemeses,
+});
+
+/** Whether the plan's system and workload are dsp's own. */
+export const hasBuiltInClients = ({ system, workload }: Plan): boolean =>
+  (Object.hasOwn(systems, system) && Object.hasOwn(workloads, workload)) ||
+  isOfMaelstrom({ system, workload });
+
+/** By both names, because a configuration file may have a system of its own called `maelstrom`. */
+export const isOfMaelstrom = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
+  system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
+
+export const hasCustomNemeses = (plan: Plan): boolean =>
+  plan.nemeses.some((family) => family !== 'none' && !Object.hasOwn(nemeses, family));
+
+/** Whether the plan works without a configuration file. */
+export const isBuiltIn = (plan: Plan): boolean =>
+  hasBuiltInClients(plan) && !hasCustomNemeses(plan);
+
+/** Reads the configuration only if the plan needs it, from the path in the plan's `--config`. */
+export const definitionsFor = async (plan: Plan, folder: string): Promise<Definitions> =>
+  isBuiltIn(plan) ? builtIn : definitionsWith(await loadConfig(plan.given?.config, folder));
+
+/**
+ * The definitions for a run under this runtime. A simulation loads the configuration again, so that
+ * the user's own clients live in its virtual time and network.
+ */
+export async function definitionsIn(
+  runtime: Runtime,
+  plan: Plan,
+  definitions: Definitions,
+): Promise<Definitions> {
+  const { file } = definitions;
+  if (runtime.simulated === undefined || file === undefined || isBuiltIn(plan)) return definitions;
+  const simulated = await runtime.simulated();
+  const loaded = await loadConfig(file, '.', (path) => simulated.load(path));
+  return definitionsWith(loaded, simulated.surroundings);
+}

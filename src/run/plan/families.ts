@@ -1,0 +1,66 @@
+/** Which fault families a runtime supports. */
+import { nemeses } from '../../../nemeses/registry.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import type { PlannedRole } from '../../core/model/topology.ts';
+import {
+  hasHostFaults,
+  runtimeTraits,
+  missingCapabilities,
+  type NodeKind,
+} from '../../runtimes/capabilities.ts';
+import { unreachable } from '../external/reach.ts';
+
+/**
+ * The fault families that the runtime supports for nodes of this kind and, if a system is given,
+ * that can affect it. Empty for an unknown runtime. Faults of the clocks and disks of real servers
+ * are left out, because some hosts and some servers do not allow them. `custom` are a user's
+ * nemeses, which need real nodes.
+ */
+export function familiesOf(
+  runtime: string,
+  kind: NodeKind,
+  system?: System,
+  workload?: Workload,
+  custom: readonly Nemesis[] = [],
+): string[] {
+  const entry = Object.hasOwn(runtimeTraits, runtime)
+    ? runtimeTraits[runtime as keyof typeof runtimeTraits]
+    : undefined;
+  return [...Object.values<Nemesis>(nemeses), ...(entry?.isVirtual ? [] : custom)]
+    .filter(
+      (nemesis) =>
+        entry !== undefined &&
+        missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0 &&
+        (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
+        (kind === 'server' || nemesis.isForServers !== true) &&
+        suitsWorkload(nemesis, workload) &&
+        (nemesis.needsFailpoints !== true || system === undefined || system.failpoints === true) &&
+        (system === undefined ||
+          (unreachable(nemesis, system) ?? whyUseless(nemesis, system)) === undefined),
+    )
+    .map(({ family }) => family);
+}
+
+export const suitsWorkload = (nemesis: Nemesis, workload: Workload | undefined): boolean =>
+  nemesis.needsIdempotentActions !== true || (workload?.idempotent ?? []).length > 0;
+
+/** Why the nemesis cannot affect the system; undefined if it can. */
+export function whyUseless(
+  { family, needsLeader, needsNextVersion, needsCalls = [] }: Nemesis,
+  { name, leaderless, offers, roles, plannedRoles }: System,
+): string | undefined {
+  if (needsNextVersion && Object.values(roles).every(({ next }) => next === undefined))
+    return `${family} needs a second version, and ${name} has none`;
+  if (needsLeader && leaderless) return `${family} strikes leaders, and ${name} has none`;
+  if (needsLeader && plannedRoles?.some(mayElect) === false)
+    return `${family} strikes leaders, and ${name} has no replicated role that allows faults`;
+  const missing = needsCalls.filter((call) => !offers.includes(call));
+  return missing.length === 0
+    ? undefined
+    : `${family} needs ${missing.join(', ')}, which ${name} does not offer`;
+}
+
+const mayElect = ({ replicated, external, faults, count }: PlannedRole): boolean =>
+  replicated === true && external !== true && faults && count !== 1;

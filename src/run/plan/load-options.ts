@@ -1,0 +1,35 @@
+/** Options that change the load of any workload that allows it. */
+import { usageError } from '../../core/errors.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { fitOf } from '../clients/session-calls.ts';
+
+export const [valueBytes, readOnlyPhases] = ['load.value-bytes', 'load.read-only-phases'];
+
+/** Those that have an effect if the workload makes these calls, with their descriptions. */
+export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<string, string> => ({
+  ...(storesOnly(Object.keys(calls)) && {
+    [valueBytes]: 'pads what put and compare-and-set store to a string of this length',
+  }),
+  ...(workload.mayOmitWrites && {
+    [readOnlyPhases]: 'true: the load has phases of 2 to 5 s without writes [false]',
+  }),
+});
+
+export const loadOptionNames = (workload: Workload, system: System): readonly string[] =>
+  Object.keys(loadOptionsOf(workload, fitOf(workload, system)?.calls));
+
+/** Any other call, such as a scan, would return the padding. */
+const storesOnly = (calls: readonly string[]): boolean =>
+  calls.includes('put') && calls.every((call) => ['get', 'put', 'compare-and-set'].includes(call));
+
+const valueBytesLimit = 2 ** 24;
+
+export function checkLoadOptions(options: Readonly<Record<string, string>>, system: System): void {
+  const { [valueBytes]: bytes = '1', [readOnlyPhases]: phases = 'false' } = options;
+  const max = system.valueBytesMax ?? valueBytesLimit;
+  if (!/^[1-9]\d*$/.test(bytes) || Number(bytes) > max)
+    throw usageError(`--option ${valueBytes} is "${bytes}", not a whole number from 1 to ${max}`);
+  if (phases !== 'true' && phases !== 'false')
+    throw usageError(`--option ${readOnlyPhases} is "${phases}", not true or false`);
+}

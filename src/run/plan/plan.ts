@@ -1,0 +1,288 @@
+/**
+ * Makes the plan of a run from settings. Every name must exist and all settings must be compatible;
+ * otherwise a usage error names the problem and a valid alternative. Nothing has been started when
+ * a plan is rejected.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { makeChecker } from '../../../checkers/registry.ts';
+import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
+import type { Settings } from '../../config/settings.ts';
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { present } from '../../core/data/present.ts';
+import { seededRandom } from '../../core/random.ts';
+import { nameOfRole } from '../../core/model/roles.ts';
+import { currentRules, rulesOf } from '../../core/model/rules.ts';
+import type { CallTable } from '../../core/seams/calls.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { soleRole } from '../../core/model/topology.ts';
+import { needsConfig } from '../../config/definitions/own-check.ts';
+import { missingCapabilities } from '../../runtimes/capabilities.ts';
+import { type RuntimeEntry, runtimes } from './runtimes.ts';
+import { allNemesesOf, type Definitions, imagesBeside } from './definitions.ts';
+import { withinReach } from '../external/reach.ts';
+import { refuseForExternal } from '../external/refusals.ts';
+import { suitsWorkload, whyUseless } from './families.ts';
+import { faultTargets } from '../phases/generators.ts';
+import { checkLoadOptions, loadOptionNames } from './load-options.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
+import { fitOf, missingIn } from '../clients/session-calls.ts';
+
+/** The validated plan; throws a usage error for invalid settings. */
+export function makePlan(settings: Settings, definitions: Definitions): Plan {
+  const named = resolvePlan(settings, definitions).system;
+  const plan: Plan = {
+    format: 'dsp-plan',
+    version: 1,
+    ...settings,
+    ...present({ roles: named.plannedRoles }),
+    ...(named.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
+    rules: currentRules,
+  };
+  const { system, workload } = checkPlan(plan, definitions);
+  return {
+    ...plan,
+    leaderFirst: system.leaderless !== true,
+    invariants: invariantNamesOf(system.patterns),
+    checks: workload.checks({ ...system.promises?.(plan.options), ...plan.options }),
+  };
+}
+
+/**
+ * Looks up all names of a plan, which may come from another machine or version; throws like
+ * `makePlan` if it cannot run here.
+ */
+export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
+  const cast = resolvePlan(plan, definitions);
+  refuseNewerRules(plan);
+  refuseOtherRoles(plan, cast.system);
+  refuseTooFewNodes(plan, cast.system);
+  refuseMissingPorts(plan, cast.system);
+  refuseForeignImages(plan, definitions);
+  refuseForeignBugs(plan, cast.system, definitions);
+  refuseMissingCalls(cast, definitions);
+  refuseForExternal(plan, cast);
+  refuseUselessNemeses(cast);
+  refuseMissingCapabilities(plan, cast);
+  refuseBadOptions(plan, cast, definitions);
+  const why = cast.runtime.refuses(cast.system, plan);
+  if (why !== undefined) throw usageError(`--runtime ${plan.runtime}: ${why}`);
+  return cast;
+}
+
+type Named = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
+
+/** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
+export function resolvePlan(plan: Named, definitions: Definitions): ResolvedPlan {
+  const system = lookUp('--system', plan.system, definitions.systems);
+  return {
+    system,
+    workload: lookUp('--workload', plan.workload, definitions.workloads),
+    nemeses: [...new Set(plan.nemeses)]
+      .filter((family) => family !== 'none')
+      .map((family) => withinReach(nemesisOf(family, ['none'], definitions), system)),
+    runtime: lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes),
+  };
+}
+
+/** The plan's options, and the usual values of those that the run reads and that were not given. */
+export function withUsualOptions(
+  plan: Named & Pick<Plan, 'options'>,
+  usual: Plan['options'],
+  definitions: Definitions,
+): Record<string, string> {
+  const known = optionNames(resolvePlan(plan, definitions));
+  const read = Object.entries(usual).filter(([name]) => known.includes(name));
+  return { ...Object.fromEntries(read), ...plan.options };
+}
+
+const optionNames = ({ system, workload, nemeses, runtime }: ResolvedPlan): readonly string[] =>
+  [system, workload, ...nemeses, runtime]
+    .flatMap(({ options }) => Object.keys(options))
+    .concat(loadOptionNames(workload, system));
+
+/** `alsoValid`: words that are accepted in place of a family, for the error's hint. */
+export const nemesisOf = (
+  family: string,
+  alsoValid: readonly string[],
+  definitions: Definitions,
+): Nemesis => lookUp('--nemesis', family, allNemesesOf(definitions), alsoValid);
+
+function lookUp<T>(
+  flag: string,
+  name: string,
+  registry: Readonly<Record<string, T>>,
+  alsoValid: readonly string[] = [],
+): T {
+  const found = Object.hasOwn(registry, name) ? registry[name] : undefined;
+  if (found !== undefined) return found;
+  throw usageError(
+    `${flag}: ${name} is not known`,
+    nearestHint(name, [...Object.keys(registry), ...alsoValid]),
+  );
+}
+
+function refuseNewerRules(plan: Plan): void {
+  if (rulesOf(plan) > currentRules)
+    throw usageError(
+      `the plan has rules ${rulesOf(plan)}, and this version of dsp runs up to ${currentRules}`,
+      'upgrade dsp',
+    );
+}
+
+/** A recorded plan names nodes and roles, which the configuration may no longer have. */
+function refuseOtherRoles(plan: Plan, { name, plannedRoles }: System): void {
+  if (!isDeepStrictEqual(plan.roles, plannedRoles))
+    throw usageError(
+      `the roles of ${name} have changed since this plan was made`,
+      'restore its configuration, or run dsp test again with the same seed',
+    );
+}
+
+function refuseTooFewNodes(plan: Plan, system: System): void {
+  if (plan.nodes < system.nodesMin) {
+    throw usageError(
+      `--nodes is ${plan.nodes}; ${system.name} needs at least ${system.nodesMin}`,
+      `the nearest valid value is ${system.nodesMin}`,
+    );
+  }
+}
+
+function refuseMissingPorts(plan: Plan, { name, roles, plannedRoles }: System): void {
+  if (!plannedRoles && plan.nodes > 1 && roles[soleRole]!.ports!.peers.length === 0) {
+    throw usageError(
+      `--nodes is ${plan.nodes}; ${name} names no port at which its nodes reach each other`,
+      'ports: { client, peers: [...] } of the system, or --nodes 1',
+    );
+  }
+}
+
+function refuseForeignImages(plan: Plan, definitions: Definitions): void {
+  const known = [
+    ...imagesBeside,
+    ...Object.values(definitions.systems).flatMap((system) =>
+      Object.keys(system.roles).map((role) => nameOfRole(system, role)),
+    ),
+  ];
+  const unknownName = Object.keys(plan.images).find((name) => !known.includes(name));
+  if (unknownName === undefined) return;
+  throw usageError(
+    `--image: ${unknownName} is not an image of this dsp`,
+    nearestHint(unknownName, known),
+  );
+}
+
+function refuseForeignBugs(plan: Plan, system: System, definitions: Definitions): void {
+  const own = system.bugs.map((bug) => bug.id);
+  for (const bug of plan.bugs) {
+    if (own.includes(bug)) continue;
+    const owner = Object.values(definitions.systems).find((each) =>
+      each.bugs.some(({ id }) => id === bug),
+    );
+    if (owner !== undefined)
+      throw usageError(
+        `--bug: ${bug} can be planted in ${owner.name}, not in ${system.name}`,
+        `--system ${owner.name}`,
+      );
+    if (own.length === 0)
+      throw usageError(`--bug: ${system.name} has no planted bugs`, 'leave --bug out');
+    throw usageError(`--bug: ${bug} is not known`, nearestHint(bug, own));
+  }
+}
+
+function refuseMissingCalls({ system, workload }: ResolvedPlan, { workloads }: Definitions): void {
+  if (workload.system !== undefined && workload.system !== system.name)
+    throw usageError(
+      `--workload: ${workload.name} is for the system ${workload.system}, not for ${system.name}`,
+      `--system ${workload.system}`,
+    );
+  if (fitOf(workload, system) !== undefined) return;
+  const possible = Object.values(workloads).filter(
+    (each) => (each.system ?? system.name) === system.name && fitOf(each, system) !== undefined,
+  );
+  throw usageError(
+    `--workload: ${workload.name} needs ${missingCalls(workload, system)}, which ${system.name} does not offer`,
+    possible.length === 0
+      ? 'offers: [...] of the system names the calls that its sessions have'
+      : `workloads for ${system.name}: ${possible.map((each) => each.name).join(', ')}`,
+  );
+}
+
+/** The missing calls, as in `enqueue, dequeue (or get, compare-and-set)`. */
+function missingCalls({ calls, substitute }: Workload, { offers }: System): string {
+  const missing = (table: CallTable<object>) => missingIn(table, offers).join(', ');
+  return substitute === undefined
+    ? missing(calls)
+    : `${missing(calls)} (or ${missing(substitute.calls)})`;
+}
+
+function refuseUselessNemeses({ system, workload, nemeses }: ResolvedPlan): void {
+  for (const nemesis of nemeses) {
+    if (!suitsWorkload(nemesis, workload))
+      throw usageError(
+        `--nemesis: ${nemesis.family} repeats only idempotent actions, and ${workload.name} has none`,
+        "idempotent: ['deposit'] in a workload of actions says which may be sent twice",
+      );
+    const why = whyUseless(nemesis, system);
+    if (why !== undefined) throw usageError(`--nemesis: ${why}`, '--nemesis partition');
+  }
+}
+
+function refuseMissingCapabilities(plan: Plan, cast: ResolvedPlan): void {
+  for (const nemesis of cast.nemeses) {
+    const missing = missingCapabilities(cast.runtime, cast.system, nemesis.needs);
+    if (missing.length === 0) continue;
+    throw usageError(
+      `--nemesis: ${nemesis.family} needs ${missing.join(', ')}, which the runtime ${plan.runtime} cannot do to ${cast.system.name}`,
+      hintOfRuntimesFor(nemesis, cast.system, plan),
+    );
+  }
+}
+
+function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): string {
+  const able = Object.entries<RuntimeEntry>(runtimes)
+    .filter(([, runtime]) => missingCapabilities(runtime, system, needs).length === 0)
+    .filter(([, runtime]) => runtime.refuses(system, plan) === undefined)
+    .map(([name]) => `--runtime ${name}`);
+  return `${able.join(' or ') || 'no runtime can'}; dsp doctor says what each can do`;
+}
+
+/**
+ * An option that no part of the run reads is a mistake, unless it comes from a configuration file,
+ * which also serves runs with other nemeses and workloads. The system and each nemesis check the
+ * values.
+ */
+function refuseBadOptions(plan: Plan, cast: ResolvedPlan, definitions: Definitions): void {
+  const { system, workload, nemeses } = cast;
+  const { settings = [], options: standing = Object.keys(plan.options) } = plan.given ?? {};
+  const ofOthers = [definitions.workloads, allNemesesOf(definitions)]
+    .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
+    .flatMap(({ options }) => Object.keys(options))
+    .filter((name) => settings.includes('option') && standing.includes(name));
+  const known = [...new Set([...optionNames(cast), ...ofOthers])];
+  const unknownName = Object.keys(plan.options).find((name) => !known.includes(name));
+  if (unknownName !== undefined) {
+    throw usageError(
+      `--option: ${unknownName} is not an option of this run`,
+      nearestHint(unknownName, known),
+    );
+  }
+  const random = seededRandom(plan.seed);
+  const { stability, options } = plan;
+  system.checkOptions?.(options, plan.nodes);
+  checkLoadOptions(options, system);
+  for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
+  for (const nemesis of nemeses)
+    nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });
+  for (const [name, [min, max]] of Object.entries(stability)) {
+    if (min > max) {
+      throw usageError(
+        `${name} is ${min} to ${max}; the first must not be larger`,
+        `${max} to ${min}`,
+      );
+    }
+  }
+}

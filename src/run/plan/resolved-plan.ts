@@ -1,0 +1,13 @@
+/** A plan names its system, workload, nemeses and runtime; a run needs their definitions. */
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import type { RuntimeEntry } from './runtimes.ts';
+
+/** The definitions that a plan's names refer to. */
+export interface ResolvedPlan {
+  readonly system: System;
+  readonly workload: Workload;
+  readonly nemeses: readonly Nemesis[];
+  readonly runtime: RuntimeEntry;
+}

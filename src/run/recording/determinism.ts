@@ -1,0 +1,35 @@
+/**
+ * Checks that a simulated run is deterministic: repeated from its plan, it must give the history
+ * and traces in its folder, byte for byte. Otherwise the earliest difference shows where to look;
+ * calls that bypass Env are the likely cause.
+ */
+import type { Plan } from '../../core/model/plan.ts';
+import { watchForEnvBypass, type EnvBypass } from '../../simulator/process/env-bypass.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import { compareRuns, linesInFolder, linesOf, type Difference } from './same-run.ts';
+import { simulate } from '../simulate.ts';
+
+/** Repeats the run. Returns a sentence for each problem, none for a deterministic run. */
+export async function differences(
+  folder: string,
+  plan: Plan,
+  definitions: Definitions,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const bypasses = new Map<string, EnvBypass>();
+  using _ = watchForEnvBypass((each) => bypasses.set(`${each.call} ${each.place}`, each));
+  const again = await simulate(plan, definitions, { signal });
+  const comparison = compareRuns(linesInFolder(folder), linesOf(again));
+  return [
+    ...(comparison.same ? [] : [sentence(comparison.difference)]),
+    ...[...bypasses.values()].map(({ call, place }) => `${place} calls ${call}, bypassing Env`),
+  ];
+}
+
+const sentence = ({ file, line, recorded, replayed }: Difference): string =>
+  `${file}:${line} was ${shown(recorded)} and is ${shown(replayed)} the second time`;
+
+const shownMax = 160;
+
+const shown = (line: string | undefined): string =>
+  line === undefined ? 'nothing' : line.length > shownMax ? `${line.slice(0, shownMax)}…` : line;

@@ -1,0 +1,63 @@
+/**
+ * Records the calls of the actions that the findings of a simulated run are about. Following async
+ * contexts and reading stacks is slow, so the run is repeated for it, and only after it has failed.
+ */
+import { eachEntry } from '../../core/history/entry-columns.ts';
+import { actionsIn } from '../../core/history/performed-actions.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasSteppedRoles } from '../../core/model/roles.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { actionTeller } from '../../judge/stories/actions/action-story.ts';
+import { actionsOf, candidatesOf } from '../../judge/stories/actions/action.ts';
+import { neighboursOf } from '../../judge/stories/actions/neighbours.ts';
+import { loadSource } from '../../judge/load-source.ts';
+import { traceCalls } from '../../simulator/nodejs/calls/trace-calls.ts';
+import { writeCalls, writeStatements } from '../../store/simulated-record.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import { budgetOf } from '../verdict/judgements.ts';
+import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
+import { simulate } from '../simulate.ts';
+
+/** The judge has given these a picture. */
+const isAboutActions = ({ sequence }: Finding): boolean => sequence !== undefined;
+
+const findingsMax = 20;
+const callsMax = 5000;
+
+/**
+ * Writes `calls.json` and `statements.json`, and returns the verdict with the stories that they
+ * tell. If the run does not repeat, they are those of another run, and nothing changes.
+ */
+export async function withCalls(
+  verdict: VerdictFile,
+  folder: string,
+  plan: Plan,
+  { definitions, signal }: { readonly definitions: Definitions; readonly signal: AbortSignal },
+): Promise<VerdictFile> {
+  const findings = verdict.findings.filter(isAboutActions).slice(0, findingsMax);
+  if (findings.length === 0) return verdict;
+  const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
+  const performed = actionsIn(eachEntry(input.history));
+  const hasDatabases = hasSteppedRoles(definitions.systems[plan.system]!);
+  const ids = findings.flatMap((finding) => {
+    const actions = (hasDatabases ? candidatesOf : actionsOf)(finding, input.history);
+    return actions.map(({ id }) => id).concat(neighboursOf(finding, actions, performed));
+  });
+  const traced = await traceCalls(ids, (useClock) =>
+    simulate(plan, definitions, { signal, useClock }),
+  );
+  if (!compareRuns(linesInFolder(folder), linesOf(traced.result)).same) return verdict;
+  const calls = traced.calls.slice(0, callsMax);
+  writeCalls(folder, calls);
+  const statements = traced.statements.slice(0, callsMax);
+  writeStatements(folder, statements);
+  const tell = actionTeller({ ...input, calls, statements });
+  const retold = (finding: Finding): Finding =>
+    (isAboutActions(finding) ? tell(finding) : undefined) ?? finding;
+  return {
+    ...verdict,
+    findings: verdict.findings.map(retold),
+    checks: verdict.checks.map((check) => ({ ...check, findings: check.findings.map(retold) })),
+  };
+}

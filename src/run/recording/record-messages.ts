@@ -1,0 +1,136 @@
+/**
+ * Records the messages around a run's findings, where dsp sees them. All messages would take far
+ * more space than the history, and the relevant moments are only known after the run is judged. So
+ * they are kept in memory until then. A simulated run with too many is repeated, which gives the
+ * same messages; any other keeps its first and its last ones.
+ */
+import type { ProcessId, RecordedHistory } from '../../core/history/entry.ts';
+import type { HostId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { redactRecord } from '../../core/redaction/records.ts';
+import { nsPerMs } from '../../core/time.ts';
+import { roleOf, topologyOf } from '../../core/model/topology.ts';
+import type { Traced } from '../../core/model/trace.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { describeFrame } from '../../simulator/network/describe-frame.ts';
+import type { Delivery } from '../../runtimes/delivery.ts';
+import { writeMessages, type Message } from '../../store/messages.ts';
+import { readHistory } from '../../store/read-history.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import { mayHaveSecrets } from './redaction.ts';
+import { simulate } from '../simulate.ts';
+
+/** The time covered before and after each piece of evidence. */
+const airNs = 300 * nsPerMs;
+const messagesMax = 50_000;
+
+/** About 50 megabytes: a minute of an ordinary run. */
+const deliveriesMax = 100_000;
+
+export interface KeptDeliveries {
+  readonly keep: (delivery: Delivery) => void;
+  /** Undefined if there were too many. */
+  readonly all: () => readonly Delivery[] | undefined;
+}
+
+export function keepDeliveries(isRepeatable: boolean): KeptDeliveries {
+  let kept: Delivery[] | undefined = [];
+  return {
+    keep(delivery) {
+      if (kept?.push(delivery) !== deliveriesMax) return;
+      kept = isRepeatable ? undefined : kept.toSpliced(deliveriesMax / 2, deliveriesMax / 4);
+    },
+    all: () => kept,
+  };
+}
+
+/** Writes `messages.jsonl` into the run's folder, or nothing if the findings refer to no moment. */
+export async function recordMessages(
+  folder: string,
+  plan: Plan,
+  definitions: Definitions,
+  findings: readonly Finding[],
+  kept: readonly Delivery[] | undefined,
+): Promise<void> {
+  if (
+    findings.every(({ kind }) => kind === 'note') ||
+    (plan.runtime !== 'sim' && kept?.length === 0)
+  )
+    return;
+  const history = readHistory(folder);
+  const originMs = history.header.originNs / nsPerMs;
+  const moments = momentsOf(findings, history);
+  if (moments.length === 0) return;
+  const periods = periodsAround(moments);
+  const messages: Message[] = [];
+  const [{ roles }, topology] = [definitions.systems[plan.system]!, topologyOf(plan)];
+  const isDatabase = (host: string): boolean =>
+    roles[roleOf(topology, host as HostId)?.name ?? '']?.stepped !== undefined;
+  const record = ({ sentMs, arrivedMs, ...rest }: Delivery): void => {
+    const delivery = {
+      ...rest,
+      sentMs: sentMs - originMs,
+      arrivedMs: arrivedMs === undefined ? undefined : arrivedMs - originMs,
+    };
+    if (isOfInterest(delivery, periods) && messages.length < messagesMax)
+      messages.push(messageOf(delivery, isDatabase(delivery.from) || isDatabase(delivery.to)));
+  };
+  if (kept === undefined) await simulate(plan, definitions, { onDelivery: record });
+  else kept.forEach(record);
+  const sorted = messages.toSorted((a, b) => a.sentNs - b.sentNs);
+  writeMessages(folder, mayHaveSecrets(plan) ? redactRecord(sorted) : sorted);
+}
+
+/**
+ * The times of the entries that the findings refer to, and for an invocation also of its
+ * completion, measured from the run's origin. Notes are not evidence.
+ */
+function momentsOf(findings: readonly Finding[], { header, entries }: RecordedHistory): number[] {
+  const evidence = findings.filter(({ kind }) => kind !== 'note');
+  const named = new Set(evidence.flatMap((finding) => finding.entries));
+  const moments = evidence
+    .flatMap(({ details }) => (details as { events?: readonly Traced[] } | null)?.events ?? [])
+    .map(({ timeNs }) => timeNs - header.originNs);
+  const awaited = new Set<ProcessId>();
+  for (const { index, process, type, timeNs } of entries) {
+    const isAwaited = awaited.delete(process);
+    if (!isAwaited && !named.has(index)) continue;
+    moments.push(timeNs);
+    if (type === 'invoke') awaited.add(process);
+  }
+  return moments;
+}
+
+/** The controller's own requests and their answers are left out. */
+function isOfInterest({ from, to, sentMs }: Delivery, periods: readonly Period[]): boolean {
+  if (from === 'controller' || to === 'controller') return false;
+  const sentNs = sentMs * nsPerMs;
+  return periods.some(({ fromNs, toNs }) => fromNs <= sentNs && sentNs <= toNs);
+}
+
+interface Period {
+  readonly fromNs: number;
+  toNs: number;
+}
+
+/** The time around the moments, as few periods: there may be thousands of moments. */
+function periodsAround(moments: readonly number[]): Period[] {
+  const periods: Period[] = [];
+  for (const moment of moments.toSorted((a, b) => a - b)) {
+    const last = periods.at(-1);
+    if (last !== undefined && moment - airNs <= last.toNs) last.toNs = moment + airNs;
+    else periods.push({ fromNs: moment - airNs, toNs: moment + airNs });
+  }
+  return periods;
+}
+
+const messageOf = (
+  { from, to, sentMs, arrivedMs, frame }: Delivery,
+  isPrivate: boolean,
+): Message => ({
+  sentNs: Math.round(sentMs * nsPerMs),
+  arrivedNs: arrivedMs === undefined ? null : Math.round(arrivedMs * nsPerMs),
+  from: from as HostId,
+  to: to as HostId,
+  ...describeFrame(frame, isPrivate),
+});

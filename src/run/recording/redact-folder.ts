@@ -1,0 +1,85 @@
+/**
+ * Redacts what the checkers had to see unchanged. If a verdict could depend on it, the folder is
+ * judged again, and the originals are restored unless the outcome is the same. So `dsp check`
+ * agrees with the run, and a secret that has to stay is reported.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { encodeEntry } from '../../core/history/codec.ts';
+import { type Entry, isClient } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { redactLogs } from '../../store/redact-logs.ts';
+import { rewriteLines, type Rewritten } from '../../store/rewrite-lines.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import {
+  isSameOutcome,
+  judgesUserValues,
+  mayHaveSecrets,
+  quotesLogs,
+  redactOperation,
+  secretOptionWarnings,
+} from './redaction.ts';
+
+export interface FolderRedaction {
+  readonly folder: string;
+  readonly plan: Plan;
+  readonly definitions: Definitions;
+  /** Gets a sentence for each kind of secret that stays in the folder. */
+  readonly warn: (line: string) => void;
+}
+
+/** Calls `judge` once or twice. If it rejects, the logs are redacted all the same. */
+export async function judgeAndRedact(
+  { folder, plan, definitions, warn }: FolderRedaction,
+  judge: (isFirst: boolean) => Promise<VerdictFile>,
+): Promise<VerdictFile> {
+  if (!mayHaveSecrets(plan)) return judge(true);
+  secretOptionWarnings(plan.options).forEach((line) => warn(line));
+  const original = await judge(true).catch((error: unknown) => {
+    for (const file of redactLogs(folder)) file.commit();
+    throw error;
+  });
+  const isJudged = judgesUserValues(plan, definitions);
+  let verdict = original;
+  const keepIfSame = async (what: string, files: readonly Rewritten[]): Promise<void> => {
+    let isSame = files.length === 0 || !(isJudged || quotesLogs(original));
+    try {
+      if (isSame) return;
+      const again = await judge(false);
+      isSame = isSameOutcome(original, again);
+      if (isSame) verdict = again;
+      else warn(`secrets stay in ${what}, because the verdict depends on them`);
+    } finally {
+      for (const file of files) file[isSame ? 'commit' : 'undo']();
+    }
+  };
+  if (isJudged) await keepIfSame(runFiles.history, redactResults(folder, warn));
+  await keepIfSame("the nodes' logs", [...redactLogs(folder)]);
+  return verdict;
+}
+
+function redactResults(folder: string, warn: FolderRedaction['warn']): Rewritten[] {
+  const path = join(folder, runFiles.history);
+  if (!existsSync(path)) return [];
+  const withSecretArguments = new Set<string>();
+  const rewritten = rewriteLines(path, (line) => {
+    if (!line.startsWith('{"index"') || !line.endsWith('\n') || isNumeric(line)) return line;
+    const entry = JSON.parse(line) as Entry;
+    const redacted = isClient(entry.process) ? encodeEntry(redactOperation(entry)) : line;
+    if (redacted === line) return line;
+    if (entry.type !== 'invoke') return redacted;
+    withSecretArguments.add(entry.f);
+    return line;
+  });
+  for (const name of withSecretArguments)
+    warn(
+      `the arguments of ${name} look secret, and histories and regression tests store arguments unredacted: add secrets in the client`,
+    );
+  return rewritten === undefined ? [] : [rewritten];
+}
+
+/** Most entries have only numbers, and need not be parsed. */
+const isNumeric = (line: string): boolean =>
+  /^[^{]*\{[^{]*"value":[^"]*(?:"node":"[^"]*"\})?\n$/.test(line);

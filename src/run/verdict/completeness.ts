@@ -1,0 +1,53 @@
+/**
+ * Decides by the marks of its phases whether a run is complete, and limits the verdict if not.
+ *
+ * What interrupted the run may also have ended its nodes, and a system without time to recover has
+ * broken no promise. So an incomplete run is judged for safety alone. It is never valid, because
+ * the missing part of its history may contain a violation.
+ */
+import { fieldOf } from '../../../checkers/availability/marks.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { type CheckResult, unknown, valid } from '../../core/findings/verdict.ts';
+
+/**
+ * The checks of a run, and one that reports whether it is complete. `error` is the known failure of
+ * the run.
+ */
+export function withCompleteness(
+  checks: readonly CheckResult[],
+  phases: readonly Entry[],
+  error: string | undefined,
+): readonly CheckResult[] {
+  const problem = earlyEnd(phases, error);
+  const base = { checker: 'completeness', findings: [] };
+  if (problem === undefined)
+    return [...checks, { ...base, verdict: valid, summary: 'the history is whole' }];
+  const summary = `${problem}: only safety is judged`;
+  return [{ ...base, verdict: unknown('torn'), summary }, ...checks.map(safetyAlone)];
+}
+
+/** Also true for a history without an end mark, as after a kill of the controller. */
+export function isInterrupted(phases: readonly Entry[]): boolean {
+  const end = endOf(phases);
+  return end === undefined || fieldOf(end, 'interrupted') === true;
+}
+
+const endOf = (phases: readonly Entry[]): Entry | undefined => phases.find(({ f }) => f === 'done');
+
+function earlyEnd(phases: readonly Entry[], error: string | undefined): string | undefined {
+  if (error !== undefined) return `the run failed (${error})`;
+  if (endOf(phases) === undefined)
+    return `the run ended early, in its phase ${phases.at(-1)?.f ?? 'set-up'}`;
+  return isInterrupted(phases) ? 'the run was interrupted' : undefined;
+}
+
+const safetyAlone = (check: CheckResult): CheckResult => ({
+  ...check,
+  verdict:
+    check.verdict.verdict === 'invalid' && check.verdict.kind === 'liveness'
+      ? unknown('torn')
+      : check.verdict,
+  findings: check.findings.map((finding) =>
+    finding.kind === 'liveness' ? { ...finding, kind: 'note' } : finding,
+  ),
+});

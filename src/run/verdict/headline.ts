@@ -1,0 +1,82 @@
+/** The first sentence of a verdict: what is wrong, or how much was tested without a violation. */
+import { fields } from '../../core/data/fields.ts';
+import { grouped } from '../../core/text/numbers.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import {
+  type CheckResult,
+  describeVerdict,
+  type Finding,
+  type Verdict,
+} from '../../core/findings/verdict.ts';
+import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
+
+export interface Judged {
+  readonly plan: Pick<Plan, 'nemeses'>;
+  readonly verdict: Verdict;
+  /** The results that determine the verdict. */
+  readonly deciding: readonly CheckResult[];
+  /** The most severe first. */
+  readonly findings: readonly Finding[];
+  readonly counts: RunCounts;
+  /** The number of keys that clients used. */
+  readonly keys: number;
+}
+
+/** `199 of 1,033 acknowledged elements are lost, for example …` */
+export function headlineOf(judged: Judged): string {
+  const { verdict, deciding, findings } = judged;
+  const gravest = findings.find(({ kind }) => kind !== 'note');
+  if (gravest?.kind === 'safety')
+    return deciding.find((check) => check.findings.includes(gravest))?.summary ?? gravest.summary;
+  if (gravest !== undefined) return gravest.summary;
+  if (verdict.verdict === 'valid') return whatWasTried(judged);
+  const reasons = deciding
+    .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
+    .map(({ summary }) => summary);
+  return [...new Set(reasons)].slice(0, reasonsMax).join('; ');
+}
+
+const reasonsMax = 2;
+
+function whatWasTried({ plan, findings, counts, keys }: Judged): string {
+  const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
+  return [
+    keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
+    ...faultsOf(plan.nemeses, counts),
+    ...idleNemeses(findings),
+    ...Object.entries(caveats)
+      .filter(([type]) => findings.some((finding) => finding.type === type))
+      .map(([, caveat]) => caveat),
+  ].join(', ');
+}
+
+/** Notes that limit what a valid run has shown, by the type of their finding. */
+const caveats = {
+  'no-failover': 'no leader was replaced',
+  'wide-bounds': "the counter's bounds were too wide to show a duplicate",
+};
+
+/** `6 partitions`, `all took effect`. */
+function faultsOf(nemeses: readonly string[], counts: RunCounts): readonly string[] {
+  const all = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
+  if (all === 0) return ['no faults'];
+  const [family = ''] = nemeses;
+  const noun = nemeses.length === 1 && nouns.has(family) ? family : 'fault';
+  const effective = effectiveFaults(counts);
+  if (effective < all) return [quantity(all, noun), `${grouped(effective)} of them took effect`];
+  return [quantity(all, noun), all === 1 ? 'which took effect' : 'all took effect'];
+}
+
+/** `none from partition or disk-full`. */
+function idleNemeses(findings: readonly Finding[]): readonly string[] {
+  const idle = findings
+    .filter(({ type }) => type === 'no-effect')
+    .map(({ details }) => String(fields(details)['nemesis']));
+  return idle.length === 0 ? [] : [`none from ${idle.join(' or ')}`];
+}
+
+/** Nemeses whose name is also the noun for one of their faults. */
+const nouns = new Set(['partition', 'kill', 'pause']);
+
+const quantity = (count: number, noun: string): string =>
+  `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;

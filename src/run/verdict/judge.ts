@@ -1,0 +1,63 @@
+/**
+ * Judges a run from its folder alone: plan, history and traces in, verdict out. It needs no
+ * cluster, and the same folder always gives the same verdict, except for checks that a budget cut
+ * short.
+ */
+import { binFlagOf } from '../../core/text/bin-flag.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { present } from '../../core/data/present.ts';
+import { redactStored } from '../../core/redaction/records.ts';
+import { type Judge, openJudge } from '../../judge/judge.ts';
+import { readHistory } from '../../store/read-history.ts';
+import { readPlan, readVerdict } from '../../store/read-run.ts';
+import { hasVerdict } from '../../store/run-folder.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { budgetOf, specsOf } from './judgements.ts';
+import { recheckCommand, replayFolderCommand } from '../../store/run-commands.ts';
+import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
+import { canRepeatByFlags } from '../plan/replay.ts';
+import { verdictFrom } from './verdict-from.ts';
+
+/** The limits of each checker. */
+export type PlannedBudget = Pick<Plan, 'checkBudgetSeconds' | 'checkMemoryMegabytes'>;
+
+export interface JudgeRunOptions extends Partial<PlannedBudget> {
+  readonly config?: string | undefined;
+  /** The known failure of the run; by default the one in its verdict, if it has one. */
+  readonly error?: string | undefined;
+  /** A judge started in advance with the plan's budget; `judgeRun` disposes of it. */
+  readonly prepared?: Judge;
+}
+
+/**
+ * The content of `verdict.json` for the run in `folder`, judged within its plan's budget or
+ * another. User-defined checkers are loaded from the configuration file `config`. Throws a data
+ * error for a folder that cannot be read.
+ */
+export async function judgeRun(
+  folder: string,
+  { config, error = recordedError(folder), prepared, ...budget }: JudgeRunOptions = {},
+): Promise<VerdictFile> {
+  const plan: Plan = { ...readPlan(folder), ...budget };
+  const history = readHistory(folder);
+  const started = performance.now();
+  await using judge = prepared ?? openJudge(budgetOf(plan));
+  const { checks, outline } = await judge.judge({
+    source: { kind: 'run', folder },
+    checks: specsOf(plan),
+    budget: budgetOf(plan),
+    ...present({ config }),
+  });
+  const results = checks.map(({ result }) => result);
+  const checkSeconds = (performance.now() - started) / 1000;
+  const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
+  const hasFlags = canRepeatByFlags(plan) && secretOptionWarnings(plan.options).length === 0;
+  return {
+    ...(mayHaveSecrets(plan) ? redactStored(verdict) : verdict),
+    ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
+    recheck: recheckCommand(folder),
+  };
+}
+
+const recordedError = (folder: string): string | undefined =>
+  hasVerdict(folder) ? readVerdict(folder).error : undefined;

@@ -1,0 +1,74 @@
+import { describe, expect, test } from 'vitest';
+import type { Entry } from '../../core/history/entry.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import { type CheckResult, invalid, type InvalidKind } from '../../core/findings/verdict.ts';
+import { slowClientProgram } from '../clients/client-gate.ts';
+import { withOverload } from './overload.ts';
+
+const mark = (f: string, seconds: number, value: unknown = null): Entry => ({
+  index: seconds,
+  timeNs: seconds * nsPerSecond,
+  process: 'phase',
+  type: 'info',
+  f,
+  value,
+});
+const marks = [mark('load', 0), mark('recover', 20), mark('settle', 40), mark('done', 45)];
+const late = (fromSeconds: number, lateMs: number): Entry =>
+  mark('host-late', fromSeconds + 5, {
+    fromNs: fromSeconds * nsPerSecond,
+    toNs: (fromSeconds + 5) * nsPerSecond,
+    lateMs,
+    lateMsMax: 800,
+  });
+const violation = (
+  type: string,
+  kind: InvalidKind = 'liveness',
+  details?: object,
+): CheckResult => ({
+  checker: 'availability',
+  verdict: invalid(kind),
+  summary: '3 of 6 clients could not work again',
+  findings: [{ type, kind, summary: '', entries: [], details }],
+});
+const judged = (check: CheckResult, ...lateness: Entry[]): CheckResult =>
+  withOverload([check], marks, lateness)[0]!;
+
+describe('a system that did not get on in time', () => {
+  test('may not be at fault where the host was overloaded meanwhile', () => {
+    const check = judged(violation('not-recovered'), late(22, 3000), late(27, 2000));
+    expect(check.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
+    expect(check.findings).toMatchObject([{ kind: 'note' }]);
+    expect(check.summary).toMatch(
+      /^the host was overloaded.* late by 5\.0 s in 12 s, one by 0\.8 s; use fewer clients.*: 3 of 6/,
+    );
+  });
+
+  test('may not be at fault where clients waited for their program meanwhile', () => {
+    const checks = [violation('not-recovered')];
+    const [check] = withOverload(checks, marks, [late(22, 5000)], slowClientProgram);
+    expect(check!.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
+    expect(check!.summary).toMatch(/^clients waited 5\.0 s in 7 s for processes/);
+  });
+
+  test.each([
+    ['the host was quiet', []],
+    ['it was overloaded only before', [late(10, 4000)]],
+    ['its timers were hardly late', [late(22, 300), late(27, 300)]],
+  ])('is at fault where %s', (_, lateness) => {
+    const check = violation('not-recovered');
+    expect(judged(check, ...lateness)).toEqual(check);
+  });
+
+  test('is judged by the time of a stall, not by that of the whole load', () => {
+    const during = { fromNs: 5 * nsPerSecond, toNs: 15 * nsPerSecond };
+    const stall = violation('stall', 'liveness', during);
+    expect(judged(stall, late(6, 3000)).verdict.verdict).toBe('unknown');
+    expect(judged(stall, late(16, 3000))).toEqual(stall);
+  });
+});
+
+test('what does not depend on time stands on any host', () => {
+  for (const check of [violation('lost', 'safety'), violation('unexpected-exit')])
+    expect(judged(check, late(22, 4000))).toEqual(check);
+});

@@ -1,0 +1,129 @@
+/** Makes a run's verdict from its checkers' results and from its history. */
+import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
+import { totalsIn } from '../../core/model/assertions.ts';
+import { missedFaults } from '../../core/faults/fault-effect.ts';
+import {
+  type Entry,
+  isNemesis,
+  phaseProcess,
+  type RecordedHistory,
+} from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import { type CheckResult, combine, type Finding } from '../../core/findings/verdict.ts';
+import { causesFirst, withInsideStory } from '../../judge/stories/causes.ts';
+import { type Outline, outlineOf } from '../../judge/outline.ts';
+import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
+import { isInterrupted, withCompleteness } from './completeness.ts';
+import { headlineOf } from './headline.ts';
+import { clientsWaited, slowClientProgram } from '../clients/client-gate.ts';
+import { hostLate } from '../phases/host-lateness.ts';
+import { withOverload } from './overload.ts';
+import { replayCommand } from '../plan/replay.ts';
+import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
+import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
+import { decidingChecks } from './weigh.ts';
+
+/** The content of a verdict file, except for the run's location. */
+export type RunVerdict = Omit<VerdictFile, 'recheck'>;
+
+/** The verdict is the worst of the checks. `error` is the known failure of the run. */
+export function verdictFrom(
+  plan: Plan,
+  history: RecordedHistory | Outline,
+  judgements: readonly CheckResult[],
+  checkSeconds: number,
+  error?: string,
+): RunVerdict {
+  const outline = 'entries' in history ? outlineOf(history.entries) : history;
+  const { keys, lastNs } = outline;
+  const counts = countsOf(outline);
+  const marks = outline.marks.filter(({ process }) => process === phaseProcess);
+  const phases = marks.filter(({ f }) => phaseNames.has(f));
+  const late = marks.filter(({ f }) => f === hostLate);
+  const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
+  const waits = marks.filter(({ f }) => f === clientsWaited);
+  const onThisHost = withOverload(withInsideStory(judgements), phases, late);
+  const checks = withCompleteness(
+    [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
+    phases,
+    error,
+  );
+  const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
+  const { goals } = totalsIn(marks);
+  const verdict = combine(deciding.map((check) => check.verdict));
+  const findings = causesFirst(
+    [...checks.flatMap((check) => check.findings), ...notes].toSorted(graver),
+  );
+  return {
+    format: 'dsp-verdict',
+    version: 1,
+    ...verdict,
+    summary: headlineOf({ plan, verdict, deciding, findings, counts, keys }),
+    interrupted: isInterrupted(phases),
+    seed: plan.seed,
+    replay: replayCommand(plan),
+    checks,
+    findings,
+    counts,
+    ...(Array.isArray(goals) && goals.length > 0 && { goals }),
+    phases: phases.map(({ f, timeNs }) => ({ name: f, startNs: timeNs })),
+    versions: versionsOf(phases),
+    durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },
+  };
+}
+
+function okInWarmUp(phases: readonly Entry[]): number {
+  const load = phases.find(({ f }) => f === 'load');
+  return (load && wholeNumberIn(load, 'okInWarmUp')) ?? 0;
+}
+
+const gravity: readonly Finding['kind'][] = ['safety', 'liveness', 'note'];
+const graver = (a: Finding, b: Finding): number =>
+  gravity.indexOf(a.kind) - gravity.indexOf(b.kind);
+
+/** The marks in a history that begin a phase. */
+export const phaseNames = new Set([
+  'set-up',
+  'load',
+  'heal',
+  'recover',
+  'settle',
+  'final-reads',
+  'done',
+]);
+
+function countsOf({ clients, marks }: Outline): RunCounts {
+  const faults = { invoke: 0, ok: 0, fail: 0, info: 0 };
+  for (const { process, type, f } of marks)
+    if (isNemesis(process) && f === 'start') faults[type] += 1;
+  const missed = missedFaults(marks);
+  const idle = marks.filter(({ type, index }) => type === 'ok' && missed.has(index)).length;
+  return {
+    operations: clients.invoke,
+    ok: clients.ok,
+    fail: clients.fail,
+    info: clients.invoke - clients.ok - clients.fail,
+    faultsInstalled: faults.ok,
+    faultsSkipped: faults.fail,
+    faultsIndeterminate: faults.invoke - faults.ok - faults.fail,
+    ...(idle > 0 && { faultsWithoutEffect: idle }),
+  };
+}
+
+/** The mark of the set-up has the versions that made the run. */
+function versionsOf(phases: readonly Entry[]): VerdictFile['versions'] {
+  const said = phases.find(({ f }) => f === 'set-up')?.value as
+    | Partial<VerdictFile['versions']>
+    | undefined;
+  return {
+    dsp: said?.dsp ?? 'unknown',
+    node: said?.node ?? 'unknown',
+    toxiproxy: said?.toxiproxy ?? 'none',
+  };
+}
+
+function durationsOf(phases: readonly Entry[], lastNs: number): { setUp: number; run: number } {
+  const loadNs = phases.find(({ f }) => f === 'load')?.timeNs ?? 0;
+  return { setUp: loadNs / nsPerSecond, run: (lastNs - loadNs) / nsPerSecond };
+}

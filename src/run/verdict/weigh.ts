@@ -1,0 +1,36 @@
+/**
+ * Selects the checks that decide a run's verdict. A check that found nothing to judge makes the run
+ * unknown: a run in which nothing relevant happened must not pass. There are two exceptions.
+ */
+import type { Plan } from '../../core/model/plan.ts';
+import type { CheckResult } from '../../core/findings/verdict.ts';
+import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
+import { generalChecks } from './judgements.ts';
+
+export function decidingChecks(
+  plan: Plan,
+  checks: readonly CheckResult[],
+  counts: RunCounts,
+): readonly CheckResult[] {
+  if (plan.schedule !== undefined && tookEffect(counts))
+    return checks.filter((check) => !isVacuous(check));
+  const notTheWorkloads = new Set([...generalChecks(plan), ...judgeNoPromise]);
+  const isWorkloadJudged = checks.some(
+    (check) => !notTheWorkloads.has(check.checker) && !isVacuous(check),
+  );
+  return isWorkloadJudged ? checks.filter(({ notApplicable }) => notApplicable !== true) : checks;
+}
+
+const judgeNoPromise = ['completeness', 'stats', 'unhandled-errors'];
+
+/**
+ * A schedule may have been reduced on purpose, so a load that would be too small for a run drawn
+ * from a seed is enough here. It is vacuous only if none of it took effect.
+ */
+function tookEffect(counts: RunCounts): boolean {
+  const faults = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
+  return counts.ok > 0 && (faults === 0 || effectiveFaults(counts) > 0);
+}
+
+const isVacuous = ({ verdict }: CheckResult): boolean =>
+  verdict.verdict === 'unknown' && verdict.reason === 'vacuous';

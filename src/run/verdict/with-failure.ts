@@ -1,0 +1,27 @@
+/**
+ * Adds a failure of the harness or the environment to the verdict of the recorded history, without
+ * hiding a safety violation.
+ */
+import { asEnvironmentError, DspError, messageOf } from '../../core/errors.ts';
+import type { RunVerdict } from './verdict-from.ts';
+
+/**
+ * The verdict is `error`, unless the recorded history violates safety. A history without its end
+ * looks like an interrupted run; only the caller knows whether it was one.
+ */
+export function withFailure<Judged extends RunVerdict>(
+  judged: Judged,
+  thrown: unknown,
+  { interrupted }: Pick<RunVerdict, 'interrupted'>,
+): Judged {
+  const failure = asEnvironmentError(thrown);
+  const error = messageOf(failure);
+  const code = failure instanceof DspError ? failure.code : 'harness';
+  const errorCode = code === 'environment' || code === 'usage' ? code : 'harness';
+  const hint =
+    failure instanceof DspError && failure.hint !== undefined ? { errorHint: failure.hint } : {};
+  const said = { interrupted, error, errorCode, ...hint } as const;
+  if (judged.verdict === 'invalid' && judged.kind === 'safety') return { ...judged, ...said };
+  const { kind: _, reason: __, ...rest } = judged;
+  return { ...rest, ...said, verdict: 'error', summary: error } as Judged;
+}

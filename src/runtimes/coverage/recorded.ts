@@ -1,0 +1,61 @@
+/** Reads what `recorder.cjs` has written in the nodes of a real run, and removes it. */
+import { globSync, lstatSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { everyLineOf } from '../../store/lines.ts';
+import type { Script } from './origins.ts';
+import { recorderName } from './place-recorder.ts';
+import { hashOf } from './run-coverage.ts';
+import {
+  type FunctionCounts,
+  type ScriptCounter,
+  scriptCounter,
+  type SourceCounts,
+} from './script-counter.ts';
+import { lineStartsOf } from './syntax.ts';
+import { withoutBom } from './text-of.ts';
+import type { Wanted } from './wanted.ts';
+
+interface Recorded {
+  readonly url: string;
+  /** In the first line about this script. */
+  readonly script?: Pick<Script, 'path' | 'source' | 'map'> & { lineLengths?: number[] };
+  readonly functions: readonly FunctionCounts[];
+}
+
+const lineLengthMax = 2 ** 27;
+const counters = new Map<string, ScriptCounter>();
+
+export function* recordedCounts(runFolder: string, wanted: Wanted): Generator<SourceCounts> {
+  const pattern = `nodes/*/assertions/{coverage-*.jsonl,${recorderName}}`;
+  for (const name of globSync(pattern, { cwd: runFolder })) {
+    const path = join(runFolder, name);
+    const byUrl = new Map<string, ScriptCounter>();
+    if (name.endsWith('.jsonl') && lstatSync(path).isFile())
+      for (const line of everyLineOf(path, lineLengthMax)) yield* countsIn(line, byUrl, wanted);
+    rmSync(path, { force: true, recursive: true });
+  }
+}
+
+function countsIn(line: string, byUrl: Map<string, ScriptCounter>, wanted: Wanted): SourceCounts[] {
+  let recorded: Recorded;
+  try {
+    recorded = JSON.parse(line) as Recorded;
+  } catch {
+    // The node was killed while it wrote.
+    return [];
+  }
+  const { url, script, functions } = recorded;
+  if (script !== undefined) {
+    const key = hashOf(JSON.stringify([wanted.system, script]));
+    if (!counters.has(key)) counters.set(key, scriptCounter(scriptOf(script), wanted.has));
+    byUrl.set(url, counters.get(key)!);
+  }
+  return byUrl.get(url)?.(functions) ?? [];
+}
+
+function scriptOf({ lineLengths, ...script }: NonNullable<Recorded['script']>): Script {
+  let offset = 0;
+  const source = withoutBom(script.source) ?? '';
+  const lineStarts = lineLengths?.map((length) => (offset += length + 1) - length - 1);
+  return { ...script, source, lineStarts: lineStarts ?? lineStartsOf(source) };
+}

@@ -1,0 +1,46 @@
+/** The coverage of one run, as a worker reports it. */
+import { hash } from 'node:crypto';
+import { isAbsolute, relative } from 'node:path';
+import { pathInDsp } from '../../core/host/origin.ts';
+import { textOf } from './text-of.ts';
+import type { SourceCounts } from './script-counter.ts';
+
+export interface FileCoverage {
+  /** Relative to the working folder, or to dsp for a demo system. */
+  readonly path: string;
+  readonly hash: string;
+  /** For each point of the file (`points.ts`). */
+  readonly counts: readonly number[];
+  /** A worker sends it only now and then. */
+  readonly source?: string;
+}
+
+/** In case the row that had the sources was lost with its batch. */
+const sourceEvery = 20;
+
+const known = new Map<string, { source: string; path: string; hash: string; sent: number }>();
+
+/** Sums the counts of each file. */
+export function runCoverage(all: Iterable<SourceCounts>): FileCoverage[] {
+  return Array.from(Map.groupBy(all, ({ path }) => path).values(), (parts) => {
+    const { path, source, counts } = parts.at(-1)!;
+    const sums = counts.map(() => 0);
+    for (const part of parts)
+      if (part.source === source) part.counts.forEach((count, at) => void (sums[at]! += count));
+    if (known.get(path)?.source !== source)
+      known.set(path, { source, path: shownPath(path, source), hash: hashOf(source), sent: 0 });
+    const file = known.get(path)!;
+    const withSource = file.sent++ % sourceEvery === 0 && { source };
+    return { path: file.path, hash: file.hash, counts: sums, ...withSource };
+  });
+}
+
+export const hashOf = (source: string): string => hash('sha256', source).slice(0, 16);
+
+/** A file in a container is the project's file with the same text and the same end of its path. */
+function shownPath(path: string, source: string): string {
+  if (/\/nodes\//.test(path) && pathInDsp(path) !== undefined) return pathInDsp(path)!;
+  if (textOf(path) === source) return relative('.', path);
+  const ends = path.split('/').map((_, at, parts) => parts.slice(at).join('/'));
+  return ends.find((end) => !isAbsolute(end) && textOf(end) === source) ?? path;
+}

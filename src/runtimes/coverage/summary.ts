@@ -1,0 +1,103 @@
+/** What the runs of a campaign did not enter, and how their coverage grew. */
+import { shortened } from '../../core/text/visible-text.ts';
+import { textOf } from './text-of.ts';
+import { type Point, pointsOf } from './points.ts';
+import { hashOf } from './run-coverage.ts';
+import { countBelow, lineStartsOf, positionAt } from './syntax.ts';
+import type { CoverageTotals, FileTotals } from './totals.ts';
+
+export interface CoverageSummary {
+  /** The runs that were counted. */
+  readonly runs: number;
+  readonly files: number;
+  readonly statements: Share;
+  readonly branches: Share;
+  readonly functions: Share;
+  readonly handlers: Share;
+  /** Error handlers first. Code inside other code that was not entered is left out. */
+  readonly notEntered: readonly NotEntered[];
+  /** Statements and branches after so many runs; the last run that added any is the last item. */
+  readonly growth: readonly { readonly runs: number; readonly entered: number }[];
+}
+
+export interface Share {
+  readonly entered: number;
+  readonly of: number;
+}
+
+export interface NotEntered {
+  readonly kind: 'error handler' | 'branch' | 'function';
+  /** `server.js:12` */
+  readonly place: string;
+  readonly code: string;
+}
+
+export interface ParsedFile extends FileTotals {
+  readonly source: string;
+  readonly points: readonly Point[];
+  readonly lineStarts: readonly number[];
+}
+
+/** Without files whose text has not arrived and is not on disk either. */
+export const parsedFiles = ({ files }: CoverageTotals): ParsedFile[] =>
+  files.flatMap((file) => parsedFile(file) ?? []);
+
+function parsedFile(file: FileTotals): ParsedFile | undefined {
+  const source = file.source ?? textOf(file.path);
+  if (source === undefined || hashOf(source) !== file.hash) return undefined;
+  const points = pointsOf(file.path, source);
+  if (points.length === 0 || points.length !== file.counts.length) return undefined;
+  return { ...file, source, points, lineStarts: lineStartsOf(source) };
+}
+
+export function coverageSummary(files: readonly ParsedFile[], runs: number): CoverageSummary {
+  const shareOf = (isCounted: (point: Point) => boolean): Share => {
+    const counts = files.flatMap((file) =>
+      file.counts.filter((_, at) => isCounted(file.points[at]!)),
+    );
+    return { entered: counts.filter((count) => count > 0).length, of: counts.length };
+  };
+  const order = ['error handler', 'branch', 'function'];
+  return {
+    runs,
+    files: files.length,
+    statements: shareOf(({ kind }) => kind === 'statement'),
+    branches: shareOf(({ kind }) => kind === 'branch'),
+    functions: shareOf(({ kind }) => kind === 'function'),
+    handlers: shareOf(({ isHandler }) => isHandler === true),
+    notEntered: files
+      .flatMap(notEnteredIn)
+      .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind)),
+    growth: growthOf(files),
+  };
+}
+
+const notEnteredIn = ({ path, source, points, counts, lineStarts }: ParsedFile): NotEntered[] =>
+  points.flatMap(({ kind, isHandler, parent, instead, start }, at): NotEntered[] => {
+    const isInside = counts[parent] === 0 && isHandler !== true;
+    if (counts[at]! > 0 || kind === 'statement' || isInside) return [];
+    // Both branches of an `if` that was not reached would be listed.
+    if (instead !== undefined && counts[instead] === 0) return [];
+    const { line } = positionAt(lineStarts, start);
+    const text = source.slice(lineStarts[line - 1], lineStarts[line]).trim();
+    const code = shortened(instead === undefined ? text : `the else of: ${text}`, 100);
+    const what = isHandler ? 'error handler' : kind === 'function' ? kind : 'branch';
+    return [{ kind: what, place: `${path}:${line}`, code }];
+  });
+
+/** After 1, 3, 10, 30 … runs, in the order of the campaign's matrix. */
+function growthOf(files: readonly ParsedFile[]): CoverageSummary['growth'] {
+  const isCounted = ({ kind }: Point): boolean => kind === 'statement' || kind === 'branch';
+  const firsts = files
+    .flatMap(({ firstRuns, points }) =>
+      firstRuns.filter((run, at) => run >= 0 && isCounted(points[at]!)),
+    )
+    .toSorted((a, b) => a - b);
+  if (firsts.length === 0) return [];
+  const last = firsts.at(-1)! + 1;
+  const steps = Array.from({ length: 16 }, (_, at) => 10 ** (at >> 1) * (at % 2 === 0 ? 1 : 3));
+  return [...steps.filter((runs) => runs > firsts[0]! && runs < last), last].map((runs) => ({
+    runs,
+    entered: countBelow(firsts, runs),
+  }));
+}

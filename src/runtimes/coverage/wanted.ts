@@ -1,0 +1,23 @@
+/** Which files belong to a system under test. */
+import type { System } from '../../core/seams/system.ts';
+import { isFileOfDsp } from '../../core/host/origin.ts';
+import { usesEnv } from '../../core/model/roles.ts';
+
+export interface Wanted {
+  readonly system: string;
+  readonly isDemo: boolean;
+  readonly has: (path: string) => boolean;
+}
+
+/** What describes or judges a demo system, and its planted bugs. */
+const aboutNodes = /\/(bugs|clues|events|invariants|pattern|system|committed-entries-stay)\.ts$/;
+
+export function wantedOf(system: System): Wanted {
+  const isDemo = usesEnv(system);
+  const folders = [system.name, 'kit', ...system.patterns.map((name) => `patterns/${name}`)];
+  const has = isDemo
+    ? (path: string) =>
+        folders.some((folder) => path.includes(`/nodes/${folder}/`)) && !aboutNodes.test(path)
+    : (path: string) => !/\/node_modules\/|\/recorder\.cjs$|\0/.test(path) && !isFileOfDsp(path);
+  return { system: system.name, isDemo, has };
+}

@@ -1,0 +1,79 @@
+/**
+ * Finds the calls of `sometimes` and `reachable` in a project's sources. One that no run gets to
+ * reports nothing, so only its text shows that it exists.
+ */
+import { readdirSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { type Assertion, assertionKey, messageLengthMax } from '../../core/model/assertions.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import { textOf } from './text-of.ts';
+import type { SyntaxNode } from './syntax.ts';
+
+const [entriesMax, fileBytesMax] = [50_000, 2 ** 20];
+const skipped = /^(\..*|node_modules|results|coverage|tests?|__tests__)$|\.(test|spec|d)\.\w+$/;
+
+/** The folders are searched breadth first, up to a limit. */
+export async function writtenGoals(folders: readonly string[]): Promise<Assertion[]> {
+  const goals = new Map<string, Assertion>();
+  for (const path of sourcesIn(folders)) {
+    const source = statSync(path).size > fileBytesMax ? undefined : textOf(path);
+    if (source?.includes('dsp-harness/assert') !== true) continue;
+    // Of a source and what it is compiled to, TypeScript is the source.
+    for (const goal of await goalsIn(path, source))
+      if (!goals.has(assertionKey(goal)) || path.endsWith('ts'))
+        goals.set(assertionKey(goal), goal);
+  }
+  return [...goals.values()];
+}
+
+function* sourcesIn(folders: readonly string[]): Generator<string> {
+  const waiting = new Set(folders);
+  let entries = 0;
+  for (const folder of waiting)
+    for (const entry of entriesOf(folder)) {
+      if (++entries > entriesMax) return;
+      if (skipped.test(entry.name)) continue;
+      if (entry.isDirectory()) waiting.add(join(folder, entry.name));
+      else if (entry.isFile() && /\.[cm]?[jt]sx?$/.test(entry.name)) yield join(folder, entry.name);
+    }
+}
+
+function entriesOf(folder: string) {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    // Such as the volume of a database, which belongs to another user.
+    return [];
+  }
+}
+
+async function goalsIn(path: string, source: string): Promise<Assertion[]> {
+  // The parser is large, and most projects have no such file.
+  const { calleeOf, childrenOf, lineStartsOf, parse, positionAt } = await import('./syntax.ts');
+  const lineStarts = lineStartsOf(source);
+  const kinds = new Map<unknown, unknown>([
+    ['sometimes', 'sometimes'],
+    ['reachable', 'reachable'],
+  ]);
+  const goals: Assertion[] = [];
+  const visit = (node: SyntaxNode): void => {
+    const nameIn = (field: string): unknown => (node[field] as SyntaxNode)['name'];
+    if (node.type === 'ImportSpecifier') kinds.set(nameIn('local'), nameIn('imported'));
+    const kind = node.type === 'CallExpression' ? kinds.get(calleeOf(node)) : undefined;
+    if (kind === 'sometimes' || kind === 'reachable') {
+      const message = literalIn((node['arguments'] as SyntaxNode[])[kind === 'sometimes' ? 1 : 0]);
+      const place = `${relative('.', path)}:${positionAt(lineStarts, node.start).line}`;
+      if (typeof message === 'string')
+        goals.push({ kind, message: shortened(message, messageLengthMax), place });
+    }
+    childrenOf(node).forEach(visit);
+  };
+  const program = parse(path, source);
+  if (program !== undefined) visit(program);
+  return goals;
+}
+
+function literalIn(node: SyntaxNode | undefined): unknown {
+  const parts = node?.['quasis'] as { value: { cooked: string } }[] | undefined;
+  return parts?.length === 1 ? parts[0]!.value.cooked : node?.['value'];
+}

@@ -1,0 +1,64 @@
+/** The command line of Node.js, taken apart: its own options, the program, and its arguments. */
+import { usageError } from '../../core/errors.ts';
+
+export interface NodeOptions {
+  /** As they were given. */
+  readonly execArgv: readonly string[];
+  /** `--require` before `--import`, as Node.js loads them. */
+  readonly preloads: readonly string[];
+  readonly conditions: readonly string[];
+  readonly envFiles: readonly { readonly path: string; readonly isOptional: boolean }[];
+  /** The program and its arguments. */
+  readonly rest: readonly string[];
+}
+
+const understood =
+  /^(-r|--require|--import|-C|--conditions|--env-file(-if-exists)?|--(experimental-)?loader)$/;
+/** They change nothing that a simulated program could notice. The first kind has a value. */
+const harmlessWithValue =
+  /^--(disable-warning|dns-result-order|inspect-port|redirect-warnings|title|watch-path|report-\w*(dir|filename|signal)\w*|heapsnapshot-signal|network-family-autoselection-attempt-timeout)$/;
+const harmless =
+  /^--(max-(old|semi)-space-size.*|stack-(size|trace-limit)|(no-)?(warnings|deprecation|enable-source-maps|network-family-autoselection|experimental-(strip-types|transform-types|sqlite|require-module|detect-module|modules|json-modules|specifier-resolution|fetch))|pending-deprecation|trace-.*|inspect|watch(-preserve-output)?|report-.*|use-(openssl|system|bundled)-ca|openssl-legacy-provider|optimize-for-size|no-node-snapshot|unhandled-rejections)$/;
+
+/** These loaders are dropped, because the bundler compiles TypeScript itself. */
+const typeScriptLoader =
+  /^(tsx|ts-node|@swc-node\/register|@oxc-node\/core|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
+
+/** Throws a usage error for an option whose effect is not simulated. `who` names the role. */
+export function nodeOptionsOf(words: readonly string[], who: string): NodeOptions {
+  const given: [name: string, value: string][] = [];
+  let at = 0;
+  for (; words[at]?.startsWith('-') === true && words[at] !== '--'; at++) {
+    const [written = '', attached] = words[at]!.split(/=(.*)/s);
+    const name = written.replaceAll('_', '-');
+    const takesValue = understood.test(name) || harmlessWithValue.test(name);
+    const value = attached ?? (takesValue ? words[++at] : '') ?? '';
+    if (!isSimulated(name, value)) throw refused(`${written}${value && `=${value}`}`, who);
+    given.push([name, value]);
+  }
+  const valuesOf = (...names: readonly string[]): string[] =>
+    given.filter(([name]) => names.includes(name)).map(([, value]) => value);
+  return {
+    execArgv: words.slice(0, at),
+    preloads: [...valuesOf('-r', '--require'), ...valuesOf('--import')].filter(
+      (name) => !typeScriptLoader.test(name),
+    ),
+    conditions: valuesOf('-C', '--conditions'),
+    envFiles: given
+      .filter(([name]) => name.startsWith('--env-file'))
+      .map(([name, path]) => ({ path, isOptional: name !== '--env-file' })),
+    rest: words.slice(words[at] === '--' ? at + 1 : at),
+  };
+}
+
+function isSimulated(name: string, value: string): boolean {
+  if (name.endsWith('loader')) return typeScriptLoader.test(value);
+  if (name === '--unhandled-rejections') return value === 'throw' || value === 'strict';
+  return [understood, harmlessWithValue, harmless].some((names) => names.test(name));
+}
+
+const refused = (option: string, who: string): Error =>
+  usageError(
+    `--runtime sim: ${who} is started with ${option}, an option of Node.js that is not simulated`,
+    'leave it out for this test; or --runtime process runs the command as it is',
+  );

@@ -1,0 +1,40 @@
+/** Env's `files` on a simulated disk. Operations run one at a time, as with the host's files. */
+import type { Files } from '../../../nodes/sdk/files.ts';
+import type { VirtualTime } from '../clock/virtual-time.ts';
+import type { NodeProcess } from '../process/node-process.ts';
+import type { SimulatedDisk } from '../../runtimes/disks/model/disk.ts';
+
+/** Duration of an operation that does not wait for the disk itself. */
+const cachedMs = 0.02;
+
+/** If the process is killed, operations that have not begun never take place. */
+export function simulatedFiles(
+  disk: SimulatedDisk,
+  process: NodeProcess,
+  time: VirtualTime,
+): Files {
+  let freeAtMs = 0;
+  const enqueue = <T>(durationMs: number, operation: () => T): Promise<T> =>
+    new Promise((resolve, reject) => {
+      freeAtMs = Math.max(time.nowMs, freeAtMs) + durationMs;
+      time.soon(freeAtMs - time.nowMs, () =>
+        process.run(() => {
+          try {
+            resolve(operation());
+          } catch (error) {
+            reject(error);
+          }
+        }),
+      );
+    });
+  return {
+    read: (name) => enqueue(cachedMs, () => disk.read(name)),
+    append: (name, bytes) => enqueue(cachedMs, () => disk.append(name, bytes)),
+    truncate: (name, length) => enqueue(cachedMs, () => disk.truncate(name, length)),
+    rename: (from, to) => enqueue(cachedMs, () => disk.rename(from, to)),
+    remove: (name) => enqueue(cachedMs, () => disk.remove(name)),
+    list: () => enqueue(cachedMs, () => disk.list()),
+    syncFile: (name) => enqueue(disk.beginSync(), () => disk.syncFile(name)),
+    syncFolder: () => enqueue(disk.beginSync(), () => disk.syncFolder()),
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * Makes connections break by themselves, as a Poisson process.
+ *
+ * The times must not depend on which other connections exist: otherwise leaving out one operation
+ * would change the losses of all others. So each link has numbered slots, each slot has loss times
+ * drawn in advance, and a connection takes the first free slot of its link.
+ */
+import { present } from '../../core/data/present.ts';
+import type { Random } from '../../core/random.ts';
+import type { InjectedReset } from '../../core/model/simulated-record.ts';
+import { nsPerMs } from '../../core/time.ts';
+import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
+import type { SimulatedConnection } from './connection.ts';
+import { requestWords } from './call-words.ts';
+import type { SimulatedLink } from './link.ts';
+
+const msPerHour = 3_600_000;
+
+export class ConnectionLosses {
+  /** The losses until now, without those of probes and of the controller's connections. */
+  readonly resets: InjectedReset[] = [];
+  /** While it is false, the times of losses pass without one. */
+  isActive = true;
+  readonly #time: VirtualTime;
+  readonly #random: Random;
+  readonly #perHour: number;
+  readonly #slots = new Map<SimulatedLink, Slot[]>();
+
+  /** `perHour`: how often a permanently open connection breaks. */
+  constructor(time: VirtualTime, random: Random, perHour: number) {
+    this.#time = time;
+    this.#random = random;
+    this.#perHour = perHour;
+  }
+
+  /** Schedules the loss of a new connection. */
+  schedule(connection: SimulatedConnection): void {
+    if (this.#perHour === 0) return;
+    const slots = this.#slotsOf(connection.forward);
+    let slot = slots.find((each) => each.connection === undefined);
+    if (slot === undefined) {
+      const { from, to } = connection.forward;
+      slot = new Slot(this.#random.fork(`${from}→${to}/${slots.length}`), this.#perHour);
+      slots.push(slot);
+    }
+    slot.connection = connection;
+    const { nowMs } = this.#time;
+    this.#time.schedule(slot.nextLossMs(nowMs) - nowMs, slot.loss(this.#break));
+  }
+
+  readonly #break = (connection: SimulatedConnection): void => {
+    if (!this.isActive) {
+      this.release(connection);
+      return this.schedule(connection);
+    }
+    const { from, to } = connection.forward;
+    const { process, state } = connection.dialler;
+    if (from !== 'controller' && process.isProbe !== true && state !== 'closed') {
+      const atNs = Math.round(this.#time.nowMs * nsPerMs);
+      const unanswered = connection.unanswered && requestWords(connection.unanswered.bytes);
+      this.resets.push({ atNs, from, to, ...present({ unanswered }) });
+    }
+    connection.break('reset');
+  };
+
+  /** Frees the slot of a connection that is closed. */
+  release(connection: SimulatedConnection): void {
+    const slots = this.#slots.get(connection.forward);
+    const slot = slots?.find((each) => each.connection === connection);
+    if (slot !== undefined) slot.connection = undefined;
+  }
+
+  #slotsOf(link: SimulatedLink): Slot[] {
+    const existing = this.#slots.get(link);
+    if (existing !== undefined) return existing;
+    const slots: Slot[] = [];
+    this.#slots.set(link, slots);
+    return slots;
+  }
+}
+
+class Slot {
+  connection: SimulatedConnection | undefined;
+  readonly #random: Random;
+  readonly #perHour: number;
+  #lossMs = 0;
+  #uses = 0;
+
+  constructor(random: Random, perHour: number) {
+    this.#random = random;
+    this.#perHour = perHour;
+  }
+
+  /**
+   * Returns a function that breaks the current connection, if it is still open by then. It does not
+   * refer to the connection, because most are closed long before and should not stay in memory.
+   */
+  loss(breakIt: (connection: SimulatedConnection) => void): () => void {
+    const use = ++this.#uses;
+    return () => {
+      if (use === this.#uses && this.connection !== undefined) breakIt(this.connection);
+    };
+  }
+
+  /**
+   * The first loss after `nowMs`, which must never go back. Like all events it is at a whole
+   * nanosecond. Otherwise a loss could happen a fraction before its time and be due again at the
+   * same moment for the connection that replaces the lost one, in an endless loop.
+   */
+  nextLossMs(nowMs: number): number {
+    while (this.#lossMs <= nowMs) {
+      const afterMs = (-Math.log(1 - this.#random.fraction()) * msPerHour) / this.#perHour;
+      this.#lossMs = toWholeNs(this.#lossMs + afterMs);
+    }
+    return this.#lossMs;
+  }
+}

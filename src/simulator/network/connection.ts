@@ -1,0 +1,304 @@
+/**
+ * One simulated connection with its two endpoints. Frames arrive in the order in which they were
+ * sent, or not at all.
+ */
+import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
+import type { LinkFault } from '../../core/seams/runtime.ts';
+import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
+import type { Conversation } from '../../network/relay/dropper.ts';
+import { InFlight } from './in-flight.ts';
+import { jsonCopy } from './json-copy.ts';
+import type { Listener, NetworkConnection, NetworkProcess, Medium } from './medium.ts';
+import { isStreamPart, release, type StreamPart } from './stream-part.ts';
+import type { SimulatedHostId, SimulatedLink } from './link.ts';
+
+interface ConnectionOwner extends Medium {
+  remove(connection: SimulatedConnection): void;
+}
+
+export class SimulatedConnection {
+  readonly network: ConnectionOwner;
+  /** Carries frames from the dialling endpoint; `backward` carries those from the other one. */
+  readonly forward: SimulatedLink;
+  readonly backward: SimulatedLink;
+  readonly dialler: Endpoint;
+  readonly diallerPort: number;
+  /** Whether frames are delivered uncopied. False for clients: workloads may mutate values. */
+  readonly sharesFrames: boolean;
+  /** False for probes, status requests, and connections of a host with itself. */
+  readonly isTraffic: boolean;
+  readonly isBetweenNodes: boolean;
+  /** Present once the host at one end has vanished. */
+  #halfOpen: { readonly lost: SimulatedHostId; stays: boolean } | undefined;
+  /** Present if its replies may be lost. */
+  readonly #conversation: Conversation | undefined;
+  /** The first bytes that the dialler has delivered since it last received any. */
+  unanswered: StreamPart | undefined;
+  #acceptor: Endpoint | undefined;
+  /** Links on which a blackhole has dropped a frame of this connection. */
+  #droppedOn: Set<SimulatedLink> | undefined;
+
+  constructor(
+    network: ConnectionOwner,
+    from: NetworkProcess,
+    to: SimulatedHostId,
+    events: DialEvents,
+    diallerPort: number,
+  ) {
+    this.network = network;
+    this.diallerPort = diallerPort;
+    this.sharesFrames = network.sharesFrames && from.host !== clientsHost;
+    this.isTraffic = from.isProbe !== true && from.host !== 'controller' && from.host !== to;
+    this.isBetweenNodes = this.isTraffic && from.host !== clientsHost;
+    this.forward = network.link(from.host, to);
+    this.backward = network.link(to, from.host);
+    this.dialler = new Endpoint(this, from, this.forward, events);
+    this.#conversation = from.isProbe
+      ? undefined
+      : network.dropper?.follow({ from: from.host, to } as Link, () => this.break('reset'));
+  }
+
+  /** Whether the frame, or the close, is a lost reply or follows one. */
+  losesAsReply(sender: Endpoint, frame: Frame | undefined): boolean {
+    const conversation = this.#conversation;
+    if (conversation === undefined) return false;
+    const data = frame && (isStreamPart(frame) ? frame.bytes : frame.kind);
+    const isRequest = sender === this.dialler;
+    // The receiver learns that a sender has given up, but not the other way round.
+    if (data === undefined || data.length === 0) return conversation.isBroken && !isRequest;
+    return !(isRequest ? conversation.sent(data) : conversation.answered());
+  }
+
+  /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
+  accept(listener: Listener | undefined): void {
+    if (this.dialler.state === 'closed' || this.#halfOpen !== undefined) return;
+    if (listener === undefined) return this.dialler.closed('refused');
+    const acceptor = new Endpoint(this, listener.process, this.backward);
+    this.#acceptor = acceptor;
+    acceptor.peer = this.dialler;
+    this.dialler.peer = acceptor;
+    acceptor.state = 'open';
+    this.dialler.open();
+    listener.process.run(
+      () => (acceptor.events = listener.accept(acceptor, this.dialler.process.host)),
+    );
+  }
+
+  /** Closes the host's end without a sign to the other. Returns whether that one is still open. */
+  abandon(host: SimulatedHostId, stays: boolean): boolean {
+    const { from, to } = this.forward;
+    if (!this.isTraffic || (host !== from && host !== to)) return false;
+    const [own, other] =
+      host === from ? [this.dialler, this.#acceptor] : [this.#acceptor, this.dialler];
+    if (own?.state === 'closed' || other === undefined || other.state === 'closed') return false;
+    if (own !== undefined) own.state = 'closed';
+    // A dial is repeated until it gets an answer.
+    this.#halfOpen = { lost: host, stays: stays && other.state === 'open' };
+    return true;
+  }
+
+  /** Returns whether it stays half open. */
+  reappear(): boolean {
+    if (this.#halfOpen?.stays === false) this.break('reset');
+    return this.#halfOpen?.stays === true;
+  }
+
+  /** A frame has found no open end. TCP would send it again until it gets a reset. */
+  undelivered(link: SimulatedLink): void {
+    if (this.#halfOpen === undefined || link.to !== this.#halfOpen.lost) return;
+    this.#halfOpen.stays = false;
+    if (link.faults.blackhole !== undefined) this.dropped(link);
+    else if (!this.network.gone.has(link.to)) this.resetAfter(0);
+  }
+
+  hasDroppedOn(link: SimulatedLink): boolean {
+    return this.#droppedOn?.has(link) === true;
+  }
+
+  dropped(link: SimulatedLink): void {
+    (this.#droppedOn ??= new Set()).add(link);
+  }
+
+  resetAfter(delayMs: number): void {
+    this.network.time.after(delayMs, () => this.break('reset'));
+  }
+
+  /** Delivers the frames that the link held back while it was slow. */
+  release(link: SimulatedLink): void {
+    if (link === this.forward) this.dialler.inFlight.release();
+    if (link === this.backward) this.#acceptor?.inFlight.release();
+  }
+
+  /** Closes both endpoints at once; both processes get the reason. */
+  break(why: string): void {
+    this.dialler.closed(why);
+    this.#acceptor?.closed(why);
+  }
+
+  /** Closes the process's endpoint, as an operating system does for a process that ends. */
+  processEnded(process: NetworkProcess): void {
+    for (const endpoint of [this.dialler, this.#acceptor])
+      if (endpoint?.process === process) {
+        endpoint.close();
+        release(endpoint.events);
+      }
+  }
+
+  /** Frees what both ends hold, when the simulation is over. */
+  over(): void {
+    for (const endpoint of [this.dialler, this.#acceptor]) release(endpoint?.events);
+  }
+}
+
+class Endpoint implements NetworkConnection {
+  readonly process: NetworkProcess;
+  events: ConnectionEvents | undefined;
+  peer: Endpoint | undefined;
+  state: 'dialling' | 'open' | 'closed' = 'dialling';
+  readonly inFlight: InFlight;
+  readonly #connection: SimulatedConnection;
+  /** Carries the frames sent from this endpoint. */
+  readonly #link: SimulatedLink;
+  /** The bytes delivered while the link has had this fault. */
+  #carried: { readonly since: LinkFault | undefined; bytes: number } = nothingCarried;
+
+  constructor(
+    connection: SimulatedConnection,
+    process: NetworkProcess,
+    link: SimulatedLink,
+    events?: DialEvents,
+  ) {
+    this.#connection = connection;
+    this.process = process;
+    this.#link = link;
+    this.events = events;
+    this.inFlight = new InFlight(connection.network.time, link);
+  }
+
+  get diallerPort(): number {
+    return this.#connection.diallerPort;
+  }
+
+  open(): void {
+    this.state = 'open';
+    this.process.run(() => {
+      if (this.state === 'open') (this.events as DialEvents).opened();
+    });
+  }
+
+  send(frame: Frame): boolean {
+    if (this.state !== 'open') return false;
+    if (isStreamPart(frame)) return this.#sendBytes(frame);
+    this.#transmit(this.#connection.sharesFrames ? frame : jsonCopy(frame));
+    return true;
+  }
+
+  /** A link that slices delivers the slices one by one, as no frame is but any stream may be. */
+  #sendBytes(part: StreamPart): true {
+    const { slice } = this.#link.faults;
+    const { length } = part.bytes;
+    const size = slice === undefined || length === 0 ? Math.max(length, 1) : slice.bytesAverage;
+    for (let from = 0; from === 0 || from < length; from += size) {
+      const bytes = part.bytes.subarray(from, from + size);
+      const sent = { ...part, bytes, isLast: part.isLast && from + size >= length };
+      this.#transmit(sent, from);
+    }
+    return true;
+  }
+
+  close(): void {
+    if (this.state === 'closed') return;
+    this.state = 'closed';
+    if (this.#isPeerGone()) this.#connection.network.remove(this.#connection);
+    else this.#transmit(undefined);
+  }
+
+  /** Handles a close by the other endpoint or the network. */
+  closed(why: string): void {
+    if (this.state === 'closed') return;
+    this.state = 'closed';
+    if (this.#isPeerGone()) this.#connection.network.remove(this.#connection);
+    this.process.run(() => this.events?.closed(why));
+  }
+
+  #isPeerGone(): boolean {
+    return this.peer === undefined || this.peer.state === 'closed';
+  }
+
+  /** Delivers a frame, or the close, after everything that was sent earlier. */
+  #transmit(frame: Frame | undefined, before = 0): void {
+    const { network, isTraffic, isBetweenNodes } = this.#connection;
+    const sentMs = network.time.nowMs;
+    if (isBetweenNodes) network.messages += 1;
+    if (network.late.isActive && isTraffic && frame !== undefined)
+      this.inFlight.holdFor(network.late.delayMsOf(this.#link as HostPair, sentMs));
+    const bytes = this.#link.needsSizes ? bytesOf(frame) : 0;
+    this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), before);
+  }
+
+  #arrive(frame: Frame | undefined, sentMs: number): void {
+    const { peer } = this;
+    const isOpen = peer !== undefined && peer.state === 'open';
+    const lose = isOpen && this.#link.isLossy ? this.#lossOf(frame) : undefined;
+    const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
+    if (frame !== undefined) this.#report(frame, sentMs, arrives);
+    if (arrives) peer.process.run(() => peer.#receive(frame));
+    else if (isOpen) lose?.();
+    else this.#connection.undelivered(this.#link);
+  }
+
+  #receive(frame: Frame | undefined): void {
+    if (this.state !== 'open') return;
+    if (frame !== undefined && isStreamPart(frame) && frame.bytes.length > 0) this.#note(frame);
+    if (frame === undefined) this.closed('closed by the other end');
+    else this.events?.frame(frame);
+  }
+
+  #note(received: StreamPart): void {
+    const connection = this.#connection;
+    connection.unanswered =
+      this === connection.dialler ? undefined : (connection.unanswered ?? received);
+  }
+
+  /**
+   * If the link's faults lose the frame, returns their effect on the connection. Undefined if the
+   * frame passes.
+   */
+  #lossOf(frame: Frame | undefined): (() => void) | undefined {
+    const connection = this.#connection;
+    const { blackhole, reset, break: limited } = this.#link.faults;
+    if (blackhole !== undefined) return () => connection.dropped(this.#link);
+    if (reset !== undefined) return () => connection.resetAfter(reset.afterMs);
+    if (limited === undefined) return undefined;
+    if (this.#carried.since !== limited) this.#carried = { since: limited, bytes: 0 };
+    this.#carried.bytes += bytesOf(frame);
+    const tooMany = this.#carried.bytes - limited.afterBytes;
+    if (tooMany <= 0) return undefined;
+    return () => {
+      if (frame !== undefined && isStreamPart(frame)) this.#deliverStart(frame, tooMany);
+      connection.break('reset');
+    };
+  }
+
+  /** A stream breaks in the middle of a message: what came before the limit still arrives. */
+  #deliverStart(part: StreamPart, lost: number): void {
+    const bytes = part.bytes.subarray(0, Math.max(0, part.bytes.length - lost));
+    const { peer } = this;
+    if (bytes.length > 0)
+      peer?.process.run(() => peer.events?.frame({ ...part, bytes, isLast: false } as Frame));
+  }
+
+  #report(frame: Frame, sentMs: number, arrived: boolean): void {
+    const { onDelivery, time } = this.#connection.network;
+    const { from, to } = this.#link;
+    onDelivery?.({ from, to, sentMs, arrivedMs: arrived ? time.nowMs : undefined, frame });
+  }
+}
+
+const nothingCarried = { since: undefined, bytes: 0 };
+
+/** The size on a real connection, except for the few bytes of the length prefix. */
+function bytesOf(frame: Frame | undefined): number {
+  if (frame === undefined) return 0;
+  return isStreamPart(frame) ? frame.bytes.length : Buffer.byteLength(JSON.stringify(frame));
+}

@@ -1,0 +1,107 @@
+/**
+ * Datagrams (UDP) of the simulated network. Each takes its own time, so they may arrive in another
+ * order, and a fault of the link loses them silently.
+ */
+import type { LinkFault } from '../../core/seams/runtime.ts';
+import type { SimulatedHostId, SimulatedLink } from './link.ts';
+import type { NetworkProcess, Medium } from './medium.ts';
+import type { StreamPart } from './stream-part.ts';
+
+export interface UdpAddress {
+  readonly host: SimulatedHostId;
+  readonly port: number;
+}
+
+export interface Datagram {
+  /** Never changed after it is sent. */
+  readonly bytes: Uint8Array;
+  readonly from: UdpAddress;
+  /** The broadcast address or multicast group that it was sent to, if any. */
+  readonly group: string | undefined;
+}
+
+type Receive = (datagram: Datagram) => void;
+
+interface BoundSocket {
+  readonly process: NetworkProcess;
+  readonly receive: Receive;
+}
+
+export class Datagrams {
+  readonly #network: Medium;
+  /** By host and port. */
+  readonly #bound = new Map<string, readonly BoundSocket[]>();
+  /** The bytes that each link has carried while it has had this fault. */
+  readonly #carried = new Map<SimulatedLink, { readonly since: LinkFault; bytes: number }>();
+
+  constructor(network: Medium) {
+    this.#network = network;
+  }
+
+  /**
+   * Receives what arrives at this port, until the returned function is called. Of several sockets
+   * at a port, the last one receives what is sent to the host alone.
+   */
+  bind(process: NetworkProcess, port: number, receive: Receive): () => void {
+    const place = placeOf(process.host, port);
+    const socket = { process, receive };
+    this.#bound.set(place, [...this.#at(place), socket]);
+    return () => this.#remove(place, (each) => each === socket);
+  }
+
+  isBound(host: SimulatedHostId, port: number): boolean {
+    return this.#bound.has(placeOf(host, port));
+  }
+
+  /** The sender does not learn whether it arrives. */
+  send(datagram: Datagram, to: UdpAddress): void {
+    const { time } = this.#network;
+    const { from, bytes, group } = datagram;
+    const link = this.#network.link(from.host, to.host);
+    link.wasUsed = true;
+    if (from.host !== to.host) this.#network.messages += 1;
+    const size = bytes.length;
+    const sentMs = time.nowMs;
+    time.after(link.transitMs(sentMs, size) + link.sendingMs(size), () => {
+      const isLost = this.#loses(link, bytes.length);
+      const frame: StreamPart = { kind: 'bytes', bytes, isLast: false };
+      const arrivedMs = isLost ? undefined : time.nowMs;
+      this.#network.onDelivery?.({ from: from.host, to: to.host, sentMs, arrivedMs, frame });
+      if (isLost) return;
+      const bound = this.#at(placeOf(to.host, to.port));
+      for (const { process, receive } of group === undefined ? bound.slice(-1) : bound)
+        process.run(() => receive(datagram));
+    });
+  }
+
+  /** Closes the ports of a process that has ended. */
+  processEnded(process: NetworkProcess): void {
+    for (const place of this.#bound.keys()) this.#remove(place, (each) => each.process === process);
+  }
+
+  #at(place: string): readonly BoundSocket[] {
+    return this.#bound.get(place) ?? [];
+  }
+
+  #remove(place: string, isRemoved: (each: BoundSocket) => boolean): void {
+    const left = this.#at(place).filter((each) => !isRemoved(each));
+    if (left.length === 0) this.#bound.delete(place);
+    else this.#bound.set(place, left);
+  }
+
+  /** Where a connection would break after some bytes, the datagram that exceeds them is lost. */
+  #loses(link: SimulatedLink, size: number): boolean {
+    const { blackhole, disconnect, reset, break: limited } = link.faults;
+    if (blackhole ?? disconnect ?? reset) return true;
+    if (limited === undefined) return false;
+    const known = this.#carried.get(link);
+    const carried = known?.since === limited ? known : { since: limited, bytes: 0 };
+    carried.bytes += size;
+    const isLost = carried.bytes > limited.afterBytes;
+    if (isLost) carried.bytes = 0;
+    this.#carried.set(link, carried);
+    return isLost;
+  }
+}
+
+const placeOf = (host: SimulatedHostId, port: number): string => `${host}:${port}`;

@@ -1,0 +1,136 @@
+/**
+ * A simulated link: the traffic from one host to another, over all connections between them. Faults
+ * have the same effect as with Toxiproxy (`src/network/links/faults.ts`), applied to frames instead
+ * of bytes.
+ *
+ * The latency of a frame depends only on its link and the moment at which it is sent, never on
+ * other traffic. So when an operation is left out of a run, as `dsp shrink` does, all other frames
+ * keep their latencies.
+ */
+import type { HostId } from '../../core/model/ids.ts';
+import type { Random } from '../../core/random.ts';
+import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
+import type { NetworkConditions } from '../conditions.ts';
+
+/** The host of a process. No nemesis touches the controller's own connections. */
+export type SimulatedHostId = HostId | 'controller';
+
+type FaultsByKind = { readonly [Kind in LinkFaultKind]: FaultOf<Kind> | undefined };
+type FaultOf<Kind> = Extract<LinkFault, { readonly kind: Kind }>;
+
+const slowFactor = 10;
+const usPerMs = 1000;
+
+/** Always with all fields: they are read for every frame, which is fastest with a single shape. */
+function byKind(faults: ReadonlyMap<LinkFaultKind, LinkFault>): FaultsByKind {
+  const of = <Kind extends LinkFaultKind>(kind: Kind) =>
+    faults.get(kind) as FaultOf<Kind> | undefined;
+  return {
+    blackhole: of('blackhole'),
+    disconnect: of('disconnect'),
+    delay: of('delay'),
+    limit: of('limit'),
+    slice: of('slice'),
+    reset: of('reset'),
+    break: of('break'),
+  };
+}
+
+export class SimulatedLink {
+  readonly from: SimulatedHostId;
+  readonly to: SimulatedHostId;
+  /** Whether anything but a probe has dialled over it or sent a datagram. */
+  wasUsed = false;
+  readonly #conditions: NetworkConditions;
+  readonly #usual: Random;
+  readonly #slow: Random;
+  readonly #jitter: Random;
+  readonly #replies: Random;
+  readonly #installed = new Map<LinkFaultKind, LinkFault>();
+  #faults = byKind(this.#installed);
+
+  constructor(
+    from: SimulatedHostId,
+    to: SimulatedHostId,
+    random: Random,
+    conditions: NetworkConditions,
+  ) {
+    this.from = from;
+    this.to = to;
+    this.#conditions = conditions;
+    const own = random.fork(`${from}→${to}`);
+    this.#usual = own.fork('usual');
+    this.#slow = own.fork('slow');
+    this.#jitter = own.fork('jitter');
+    this.#replies = own.fork('replies');
+  }
+
+  /** The faults in force; at most one of each kind. */
+  get faults(): FaultsByKind {
+    return this.#faults;
+  }
+
+  get faultKinds(): readonly LinkFaultKind[] {
+    return [...this.#installed.keys()];
+  }
+
+  install(fault: LinkFault): void {
+    this.#installed.set(fault.kind, fault);
+    this.#faults = byKind(this.#installed);
+  }
+
+  heal(kind: LinkFaultKind): void {
+    if (this.#installed.delete(kind)) this.#faults = byKind(this.#installed);
+  }
+
+  /** Whether a fault holds frames back for longer than the network's conditions do. */
+  get isSlow(): boolean {
+    return this.#faults.delay !== undefined || this.#faults.limit !== undefined;
+  }
+
+  /** Whether a fault may lose frames. */
+  get isLossy(): boolean {
+    const { blackhole, reset, break: limited } = this.#faults;
+    return (blackhole ?? reset ?? limited) !== undefined;
+  }
+
+  /** Whether a fault depends on the size of frames, which is costly to compute. */
+  get needsSizes(): boolean {
+    return this.#faults.slice !== undefined || this.#faults.limit !== undefined;
+  }
+
+  /** The latency of a frame that is sent at `nowMs`. */
+  transitMs(nowMs: number, bytes: number): number {
+    const nowUs = Math.round(nowMs * usPerMs);
+    const { delay, slice } = this.#faults;
+    let transitMs = this.#latencyMs(nowUs);
+    if (delay !== undefined) {
+      const jitterMs = (this.#jitter.fractionAt(nowUs) * 2 - 1) * delay.jitterMs;
+      transitMs += Math.max(0, delay.latencyMs + jitterMs);
+    }
+    if (slice !== undefined) {
+      const slices = Math.max(1, Math.ceil(bytes / slice.bytesAverage));
+      transitMs += ((slices - 1) * slice.delayUs) / usPerMs;
+    }
+    return transitMs;
+  }
+
+  /** How long a limited bandwidth takes for a frame after the previous one has arrived. */
+  sendingMs(bytes: number): number {
+    const { limit } = this.#faults;
+    return limit === undefined ? 0 : bytes / limit.kilobytesPerSec;
+  }
+
+  /** Decides whether a reply that arrives at `nowMs` is lost. */
+  replyFraction(nowMs: number): number {
+    return this.#replies.fractionAt(Math.round(nowMs * usPerMs));
+  }
+
+  #latencyMs(nowUs: number): number {
+    const { latencyMsMin, latencyMsMax, slowShare } = this.#conditions;
+    const usual = latencyMsMin + this.#usual.fractionAt(nowUs) * (latencyMsMax - latencyMsMin);
+    const slow = slowShare === 0 ? 1 : this.#slow.fractionAt(nowUs);
+    // Among slow frames `slow / slowShare` is uniform again.
+    return slow < slowShare ? usual * (1 + (slow / slowShare) * (slowFactor - 1)) : usual;
+  }
+}

@@ -1,0 +1,64 @@
+/** The runtime seam's `Links` on a simulated network. */
+import type { Link } from '../../core/model/ids.ts';
+import type { LinkProbe, Links, ProbeResult } from '../../core/seams/runtime.ts';
+import { probeAnswerFrame, probeFrame } from '../../../nodes/sdk/wire.ts';
+import { hostPairsOf } from '../../core/model/topology.ts';
+import type { Simulation } from '../simulation.ts';
+
+export function simulatedLinks(simulation: Simulation, all: readonly Link[]): Links {
+  const { network } = simulation;
+  return {
+    all,
+    install: async ({ from, to }, fault) => network.install(from, to, fault),
+    heal: async ({ from, to }, kinds) => network.heal(from, to, kinds),
+    async healAll(kinds) {
+      for (const { from, to } of hostPairsOf(all)) network.heal(from, to, kinds);
+    },
+    probe: (link, timeoutMs, bytesMin) => probe(simulation, link, timeoutMs, bytesMin),
+    closedPorts: async () => [],
+    wasUsed: async ({ from, to }) => network.link(from, to).wasUsed,
+  };
+}
+
+/**
+ * Opens a connection over the link, waits for the welcome, then sends a probe and waits for its
+ * answer, each for at most `timeoutMs`, like `src/network/links/probe.ts`.
+ */
+function probe(
+  simulation: Simulation,
+  link: Link,
+  timeoutMs: number,
+  bytesMin = 0,
+): Promise<LinkProbe> {
+  const prober = simulation.clientEnv(link.to, link.from, true);
+  return new Promise((resolve) => {
+    let isWelcomed = false;
+    let askedMs = 0;
+    const finish = (failure: ProbeResult, isAnswered = false): void => {
+      cancel();
+      connection.close();
+      const forward = isAnswered ? 'open' : failure;
+      const backward = isAnswered || isWelcomed ? 'open' : failure;
+      const roundTrip = isAnswered ? { roundTripMs: simulation.time.nowMs - askedMs } : {};
+      resolve({ link, forward, backward, ...roundTrip });
+    };
+    const timedOut = (): void => finish('silent');
+    let cancel = prober.after(timeoutMs, timedOut);
+    const connection = prober.dial({
+      opened: () => {},
+      frame({ kind }) {
+        if (kind === probeAnswerFrame.kind) return finish('open', true);
+        if (isWelcomed) return;
+        isWelcomed = true;
+        askedMs = simulation.time.nowMs;
+        connection.send({ ...probeFrame, ...paddingOf(bytesMin) });
+        cancel();
+        cancel = prober.after(timeoutMs, timedOut);
+      },
+      closed: () => finish(isWelcomed ? 'reset' : 'refused'),
+    });
+  });
+}
+
+/** One larger frame is cheaper to simulate than many small ones, and takes as long. */
+const paddingOf = (bytes: number): object => (bytes === 0 ? {} : { padding: 'x'.repeat(bytes) });

@@ -1,0 +1,42 @@
+/** The simulated network as its connections, datagrams and processes see it. */
+import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
+import type { ReplyDropper } from '../../network/relay/dropper.ts';
+import type { LateMessages } from '../../network/relay/late-messages.ts';
+import type { Delivery } from '../../runtimes/delivery.ts';
+import type { VirtualTime } from '../clock/virtual-time.ts';
+import type { SimulatedHostId, SimulatedLink } from './link.ts';
+
+/** A process that owns listeners and connections: a node's, a client's or the controller's. */
+export interface NetworkProcess {
+  readonly host: SimulatedHostId;
+  /** Its connections are not traffic of the system. */
+  readonly isProbe?: boolean;
+  /**
+   * Runs a callback in the process: at once, or when the process is resumed; never after its end.
+   */
+  run(callback: () => void): void;
+}
+
+export interface Listener {
+  readonly process: NetworkProcess;
+  /** Refuses connections from other hosts. */
+  readonly isLocal: boolean;
+  accept(connection: NetworkConnection, from: SimulatedHostId): ConnectionEvents;
+}
+
+export interface NetworkConnection extends Connection {
+  /** The port of the end that has opened the connection. */
+  readonly diallerPort: number;
+}
+
+/** The part of `SimulatedNetwork` that carries frames. */
+export interface Medium {
+  readonly time: VirtualTime;
+  readonly onDelivery: ((delivery: Delivery) => void) | undefined;
+  readonly sharesFrames: boolean;
+  readonly dropper: ReplyDropper | undefined;
+  readonly late: LateMessages;
+  readonly gone: ReadonlySet<SimulatedHostId>;
+  messages: number;
+  link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink;
+}

@@ -1,0 +1,181 @@
+/**
+ * A simulated network: frames take time, keep their order within a connection, and can be stopped
+ * in one direction.
+ *
+ * It behaves like links through Toxiproxy. A blackhole drops frames silently and leaves connections
+ * open, new ones too; when it is healed, the connections that lost a frame to it are reset. A
+ * disconnected link closes the connections that were dialled over it and refuses new ones. A
+ * resetting link drops the first frame and then resets the connection. A breaking link resets each
+ * connection at the frame that exceeds its bytes. A host without a listener refuses.
+ */
+import type { Random } from '../../core/random.ts';
+import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
+import type { Injected } from '../../core/model/simulated-record.ts';
+import type { DialEvents } from '../../../nodes/sdk/network.ts';
+import type { ReplyDropper } from '../../network/relay/dropper.ts';
+import { LateMessages } from '../../network/relay/late-messages.ts';
+import type { VirtualTime } from '../clock/virtual-time.ts';
+import type { NetworkConditions } from '../conditions.ts';
+import { ConnectionLosses } from './connection-losses.ts';
+import { SimulatedConnection } from './connection.ts';
+import { Datagrams } from './datagrams.ts';
+import { SimulatedLink, type SimulatedHostId } from './link.ts';
+import type { NetworkProcess, Listener, NetworkConnection } from './medium.ts';
+import type { Delivery } from '../../runtimes/delivery.ts';
+
+export class SimulatedNetwork {
+  readonly time: VirtualTime;
+  readonly datagrams = new Datagrams(this);
+  /** Called once for each frame, when it arrives or is lost. */
+  onDelivery: ((delivery: Delivery) => void) | undefined;
+  /** Whether a frame of a node is delivered as the object that was sent, instead of a copy. */
+  sharesFrames = false;
+  /** Present in runs that lose replies. */
+  dropper: ReplyDropper | undefined;
+  readonly late = new LateMessages();
+  /** The hosts that have vanished. */
+  readonly gone = new Set<SimulatedHostId>();
+  /** How many frames and datagrams nodes have sent to each other. */
+  messages = 0;
+  readonly #random: Random;
+  readonly #conditions: NetworkConditions;
+  readonly #losses: ConnectionLosses;
+  readonly #links = new Map<SimulatedHostId, Map<SimulatedHostId, SimulatedLink>>();
+  /** By host and port. */
+  readonly #listeners = new Map<SimulatedHostId, Map<number, Listener>>();
+  readonly #connections = new Set<SimulatedConnection>();
+  #dialled = 0;
+
+  constructor(time: VirtualTime, random: Random, conditions: NetworkConditions) {
+    this.time = time;
+    this.#random = random;
+    this.#conditions = conditions;
+    this.#losses = new ConnectionLosses(time, random.fork('losses'), conditions.lossesPerHour);
+  }
+
+  get connections(): ReadonlySet<SimulatedConnection> {
+    return this.#connections;
+  }
+
+  /** The faults that its conditions have caused until now. */
+  get injected(): Injected {
+    return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
+  }
+
+  /** Whether connections break by themselves, if the conditions say so. */
+  allowLosses(isAllowed: boolean): void {
+    this.#losses.isActive = isAllowed;
+  }
+
+  link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink {
+    const outgoing = this.#links.get(from) ?? new Map<SimulatedHostId, SimulatedLink>();
+    const existing = outgoing.get(to);
+    if (existing !== undefined) return existing;
+    const link = new SimulatedLink(from, to, this.#random, this.#conditions);
+    this.#links.set(from, outgoing.set(to, link));
+    return link;
+  }
+
+  /** Programs that use frames have one port; others choose theirs. */
+  listen(
+    process: NetworkProcess,
+    accept: Listener['accept'],
+    port = framesPort,
+    isLocal = false,
+  ): void {
+    const ports = this.#listeners.get(process.host) ?? new Map<number, Listener>();
+    this.#listeners.set(process.host, ports.set(port, { process, accept, isLocal }));
+  }
+
+  /** Refuses new connections at the port from now on. */
+  stopListening(process: NetworkProcess, port: number): void {
+    this.#listeners.get(process.host)?.delete(port);
+  }
+
+  isListening(host: SimulatedHostId, port: number): boolean {
+    return this.#listeners.get(host)?.has(port) === true;
+  }
+
+  dial(
+    process: NetworkProcess,
+    to: SimulatedHostId,
+    events: DialEvents,
+    port = framesPort,
+  ): NetworkConnection {
+    this.#dialled += 1;
+    const diallerPort = ephemeralPort + (this.#dialled % ephemeralPorts);
+    const connection = new SimulatedConnection(this, process, to, events, diallerPort);
+    this.#connections.add(connection);
+    const { forward } = connection;
+    if (process.isProbe !== true) forward.wasUsed = true;
+    this.time.soon(forward.transitMs(this.time.nowMs, 0), () => {
+      const listener = this.#listeners.get(to)?.get(port);
+      const isRefused =
+        forward.faults.disconnect !== undefined ||
+        (listener?.isLocal === true && process.host !== to);
+      // A host that is gone does not refuse either.
+      if (listener === undefined && this.gone.has(to) && connection.abandon(to, false)) return;
+      connection.accept(isRefused ? undefined : listener);
+    });
+    this.#losses.schedule(connection);
+    return connection.dialler;
+  }
+
+  /**
+   * Applies the fault to all traffic from `from` to `to`, and replaces an earlier fault of the same
+   * kind.
+   */
+  install(from: SimulatedHostId, to: SimulatedHostId, fault: LinkFault): void {
+    this.heal(from, to, [fault.kind]);
+    const link = this.link(from, to);
+    link.install(fault);
+    if (fault.kind !== 'disconnect') return;
+    for (const connection of this.#connections)
+      if (connection.forward === link) connection.break('closed by the link');
+  }
+
+  /** Removes the faults of these kinds, or all faults if none is named. */
+  heal(from: SimulatedHostId, to: SimulatedHostId, kinds?: readonly LinkFaultKind[]): void {
+    const link = this.link(from, to);
+    const wasSlow = link.isSlow;
+    const wasSilent = link.faults.blackhole !== undefined;
+    for (const kind of kinds ?? link.faultKinds) link.heal(kind);
+    const isReleased = wasSlow && !link.isSlow;
+    const isAudible = wasSilent && link.faults.blackhole === undefined;
+    if (!isReleased && !isAudible) return;
+    for (const connection of this.#connections) {
+      if (isReleased) connection.release(link);
+      if (isAudible && connection.hasDroppedOn(link)) connection.break('reset');
+    }
+  }
+
+  /** Drops all traffic from `from` to `to`. */
+  cut(from: SimulatedHostId, to: SimulatedHostId): void {
+    this.install(from, to, { kind: 'blackhole' });
+  }
+
+  /** Closes the ports and all connections of a process that has ended. */
+  processEnded(process: NetworkProcess): void {
+    this.datagrams.processEnded(process);
+    for (const [port, listener] of this.#listeners.get(process.host) ?? [])
+      if (listener.process === process) this.stopListening(process, port);
+    for (const connection of this.#connections) connection.processEnded(process);
+  }
+
+  /** Frees what connections hold outside of the simulation, when it is over. */
+  over(): void {
+    for (const connection of this.#connections) connection.over();
+  }
+
+  /** Removes a connection whose endpoints are both closed. */
+  remove(connection: SimulatedConnection): void {
+    this.#connections.delete(connection);
+    this.#losses.release(connection);
+  }
+}
+
+/** The only port of programs that use frames. */
+const framesPort = 0;
+
+/** The first of the ports that diallers get, and how many there are. */
+const [ephemeralPort, ephemeralPorts] = [32_768, 28_232];

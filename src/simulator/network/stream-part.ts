@@ -1,0 +1,35 @@
+/**
+ * Byte streams over simulated connections, for programs with protocols of their own. Each write of
+ * a program is one frame.
+ */
+import type { ConnectionEvents, Frame } from '../../../nodes/sdk/network.ts';
+
+export interface StreamPart extends Frame {
+  readonly kind: 'bytes';
+  /** Never changed after it is sent. */
+  readonly bytes: Uint8Array;
+  /** Whether this end sends nothing more, as after a TCP FIN. */
+  readonly isLast: boolean;
+  /** Whether this end has aborted the connection, as with a TCP RST. */
+  readonly isReset?: boolean;
+  readonly sender?: StreamSender;
+}
+
+/** What TCP's acknowledgements tell both ends, without frames of their own. */
+export interface StreamSender {
+  readonly sentBytes: number;
+  /** The receiving program has taken this many more. */
+  wasRead(bytes: number): void;
+}
+
+export const isStreamPart = (frame: Frame): frame is StreamPart => frame.kind === 'bytes';
+
+/** The events of a stream whose end holds resources of Node.js. */
+export interface StreamEvents extends ConnectionEvents {
+  /** The process of this end is gone. None of its code may run any more. */
+  released(): void;
+}
+
+/** Frees what an end of a connection holds, if it holds anything. */
+export const release = (events: ConnectionEvents | undefined): void =>
+  (events as Partial<StreamEvents> | undefined)?.released?.();

@@ -1,0 +1,138 @@
+/**
+ * The simulated host of a user's clients: the code of a `dsp.config.ts` lives there, with virtual
+ * time and simulated connections, but with the real files and environment variables.
+ */
+import { AsyncResource } from 'node:async_hooks';
+import type { Socket } from 'node:net';
+import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { seededRandom } from '../../core/random.ts';
+import type { Surroundings } from '../../core/seams/surroundings.ts';
+import { type VirtualTime, virtualEpochMs } from '../clock/virtual-time.ts';
+import type { SimulatedHostId } from '../network/link.ts';
+import type { NetworkProcess } from '../network/medium.ts';
+import type { SimulatedNetwork } from '../network/network.ts';
+import { bundleFor } from './bundles.ts';
+import { withCpuTime } from './cpu-time.ts';
+import { abortSignalOf } from './globals.ts';
+import type { NodeJsHost } from './host.ts';
+import { nodeJsOn } from './modules.ts';
+import { guardBuiltIns } from './realm/built-ins.ts';
+import { refusalError } from './refusal-error.ts';
+import type { Streams } from './simulated-host.ts';
+import { SimulatedSocket } from './socket.ts';
+import { timersOf } from './timers.ts';
+
+export interface ClientsHost {
+  /** See `Runtime.simulated`. */
+  load(path: string): Promise<object>;
+  readonly surroundings: Surroundings;
+  /** Disposing of it undoes what programs have changed in built-in objects. */
+  guard(): Disposable;
+  /** Connects the clients to the cluster's network. */
+  join(network: SimulatedNetwork, members: readonly NodeId[], streams: Streams): void;
+}
+
+/** The name by which the controller reaches a node without the clients' link. */
+export const directName = (node: NodeId): string => `${node}${directly}`;
+
+const directly = '.direct';
+
+interface Joined {
+  readonly network: SimulatedNetwork;
+  readonly members: readonly NodeId[];
+  readonly streams: Streams;
+}
+
+export function clientsHostIn(time: VirtualTime): ClientsHost {
+  let joined: Joined | undefined;
+  const plain = hostOn(time, () => joined);
+  const timed = withCpuTime(plain);
+  // The rules of the run are known only when the configuration has been loaded.
+  const current = (): NodeJsHost => (joined?.streams.isOrderly === false ? timed : plain);
+  const host: NodeJsHost = {
+    ...plain,
+    get isOrderly() {
+      return current() === plain;
+    },
+    wallNow: () => current().wallNow(),
+    monotonicNow: () => current().monotonicNow(),
+    after: (delayMs, callback) => current().after(delayMs, callback),
+    isBusy: () => current().isBusy?.() === true,
+  };
+  const signals = abortSignalOf(timersOf(host).timers);
+  return {
+    join(network, members, streams) {
+      joined = { network, members, streams };
+    },
+    guard: () => guardBuiltIns(time),
+    async load(file) {
+      time.turnAfterEveryEvent();
+      return nodeJsOn(host, { process, console }, file).start(await bundleFor({ file }));
+    },
+    surroundings: {
+      connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
+      now: () => time.nowMs,
+      timeout: (ms) => signals.timeout(ms),
+    },
+  };
+}
+
+function hostOn(time: VirtualTime, joined: () => Joined | undefined): NodeJsHost {
+  const from = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
+  const refuse = (what: string): never => {
+    throw refusalError(what);
+  };
+  return {
+    id: clientsHost,
+    isOrderly: false,
+    random: seededRandom('clients'),
+    wallNow: () => virtualEpochMs + time.nowMs,
+    monotonicNow: () => time.nowMs,
+    after(delayMs, callback) {
+      const run = inThisContext();
+      return time.after(delayMs, () => run(callback));
+    },
+    await: (work) => time.await(work),
+    refuse,
+    network: {
+      get datagrams() {
+        return refuse('a UDP socket of the clients');
+      },
+      get splitShare() {
+        return joined()?.streams.splitShare ?? 0;
+      },
+      listen: () => refuse('a server of the clients'),
+      isListening: () => false,
+      resolve(name) {
+        const node = name.endsWith(directly) ? name.slice(0, -directly.length) : name;
+        const found = joined()?.members.find((member) => member === node);
+        return found && (name as SimulatedHostId);
+      },
+      addressOf: (id) => id,
+      dial(to, port, events) {
+        const { network } = joined()!;
+        return to.endsWith(directly)
+          ? network.dial(from('controller'), to.slice(0, -directly.length) as NodeId, events, port)
+          : network.dial(from(clientsHost), to, events, port);
+      },
+    },
+  };
+}
+
+/**
+ * Runs callbacks in the context of the code that creates this, which decides whose uncaught errors
+ * are. They are thrown outside of the simulation's loop, which must go on.
+ */
+function inThisContext(): (callback: () => void) => void {
+  const context = new AsyncResource('Client');
+  return (callback) =>
+    context.runInAsyncScope(() => {
+      try {
+        callback();
+      } catch (error) {
+        process.nextTick(() => {
+          throw error;
+        });
+      }
+    });
+}

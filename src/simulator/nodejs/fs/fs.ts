@@ -1,0 +1,89 @@
+/** `node:fs` on the disk of a simulated host, in all three styles. */
+import fs from 'node:fs';
+import { promisify } from 'node:util';
+import type { SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
+import type { NodeJsHost } from '../host.ts';
+import { bufferCalls } from './buffer-calls.ts';
+import { promisesOf } from './fs-promises.ts';
+import { copyCalls } from './copies.ts';
+import { lookUpCalls } from './look-up-calls.ts';
+import { nameCalls } from './name-calls.ts';
+import { openFileCalls } from './open-file-calls.ts';
+import { OpenFiles } from './open-files.ts';
+import { type HostOfScheduler, runAtOnce, schedulerOn } from './operation.ts';
+import { placesIn } from './places.ts';
+import type { Storage } from './storage.ts';
+import { streamsBy } from './streams.ts';
+import { callbackOf, synchronous, withBuffers, withCallbacks, withNative } from './styles.ts';
+import { wholeFileCalls } from './whole-files.ts';
+
+/** What the calls need of the program's `process`. */
+export interface ProcessOfFs {
+  cwd(): string;
+  readonly stdout: { write(text: string): unknown };
+  readonly stderr: { write(text: string): unknown };
+}
+
+export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy'>;
+
+export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) {
+  const storage: Storage = {
+    disk,
+    places: placesIn(disk.tree, () => process.cwd()),
+    nowMs: () => host.wallNow(),
+    print: (output, text) => void (output === 1 ? process.stdout : process.stderr).write(text),
+  };
+  const scheduler = schedulerOn(host);
+  const files = new OpenFiles(storage);
+  const ofOpenFiles = openFileCalls(files);
+  const ofBuffers = bufferCalls(files);
+  const whole = wholeFileCalls(storage, files);
+  const ofNames = nameCalls(storage, () => lettersOf(host));
+  const ofPaths = {
+    ...whole,
+    ...ofNames,
+    ...lookUpCalls(storage),
+    ...copyCalls(storage, { ...whole, ...ofNames }),
+  };
+  const others = { ...ofOpenFiles, ...ofPaths };
+  const callbacks = { ...withCallbacks(others, scheduler), ...withBuffers(ofBuffers, scheduler) };
+  const streams = streamsBy(callbacks);
+  const existsSync = (path: unknown): boolean => {
+    try {
+      runAtOnce(ofPaths.access(path));
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  const { Stats, Dirent, constants } = fs;
+  return {
+    Stats,
+    Dirent,
+    constants,
+    ...withNative({
+      ...synchronous({ ...others, ...ofBuffers }, (ms) => host.occupy?.(ms)),
+      ...callbacks,
+    }),
+    ...streams,
+    existsSync,
+    exists: existsBy(existsSync, host),
+    promises: promisesOf({ callbacks, ofPaths, ofOpenFiles, scheduler, streams }),
+  };
+}
+
+/** Its callback has no error, so it has a promise form of its own. */
+function existsBy(existsSync: (path: unknown) => boolean, host: HostOfFs): object {
+  const exists = (...all: readonly unknown[]): void => {
+    const [[path], callback] = callbackOf(all);
+    host.after(0, () => callback(existsSync(path)));
+  };
+  const promised = (path: unknown) => new Promise((resolve) => exists(path, resolve));
+  return Object.assign(exists, { [promisify.custom]: promised });
+}
+
+const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'.split('');
+
+/** The end of a temporary folder's name. */
+const lettersOf = ({ random }: HostOfFs): string =>
+  Array.from({ length: 6 }, () => random.pick(letters)).join('');

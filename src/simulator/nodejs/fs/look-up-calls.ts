@@ -1,0 +1,102 @@
+/** The calls of `node:fs` that look at names and their attributes, or change attributes. */
+import type { Dirent } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { Attributes, FolderInode } from '../../../runtimes/disks/model/inodes.ts';
+import { millisecondsOf, optionsOf, pathOf } from './arguments.ts';
+import { FolderReader } from './folder-reader.ts';
+import { permissionsOf } from './open-file-calls.ts';
+import { cached, type Operation } from './operation.ts';
+import { failed } from './places.ts';
+import { direntOf, statsOf } from './stats.ts';
+import type { Storage } from './storage.ts';
+
+export const lookUpCalls = (storage: Storage) => ({
+  stat: (path: unknown, options?: unknown) => stat(storage, 'stat', path, options),
+  lstat: (path: unknown, options?: unknown) => stat(storage, 'lstat', path, options),
+  *access(path: unknown): Operation<void> {
+    const call = { syscall: 'access', path: pathOf(path) };
+    yield cached;
+    storage.places.existing(call.path, call);
+  },
+  *readdir(path: unknown, given?: unknown): Operation<readonly unknown[]> {
+    const { withFileTypes, recursive, encoding } = optionsOf(given);
+    const call = { syscall: 'scandir', path: pathOf(path) };
+    yield cached;
+    const folder = storage.places.folder(call.path, call);
+    const found = [...entriesOf(storage, folder, call.path, recursive === true)];
+    if (withFileTypes === true) return found;
+    const names = found.map(({ parentPath, name }) => relative(call.path, join(parentPath, name)));
+    return encoding === 'buffer' ? names.map((name) => Buffer.from(name)) : names;
+  },
+  *opendir(path: unknown, given?: unknown): Operation<FolderReader> {
+    const call = { syscall: 'opendir', path: pathOf(path) };
+    yield cached;
+    const folder = storage.places.folder(call.path, call);
+    const isRecursive = optionsOf(given).recursive === true;
+    return new FolderReader(call.path, [...entriesOf(storage, folder, call.path, isRecursive)]);
+  },
+  *realpath(path: unknown): Operation<string> {
+    const call = { syscall: 'realpath', path: pathOf(path) };
+    yield cached;
+    return storage.places.existing(call.path, call).realPath;
+  },
+  *readlink(path: unknown): Operation<never> {
+    const call = { syscall: 'readlink', path: pathOf(path) };
+    yield cached;
+    storage.places.existing(call.path, call);
+    throw failed('EINVAL', call);
+  },
+  utimes: (path: unknown, accessed: unknown, modified: unknown) =>
+    changeAttributes(storage, 'utime', path, (attributes) => {
+      attributes.accessedMs = millisecondsOf(accessed);
+      attributes.modifiedMs = millisecondsOf(modified);
+    }),
+  chmod: (path: unknown, mode: unknown) =>
+    changeAttributes(storage, 'chmod', path, (attributes) => {
+      attributes.mode = (attributes.mode & ~0o7777) | permissionsOf(mode);
+    }),
+  chown: (path: unknown) => changeAttributes(storage, 'chown', path, () => {}),
+  lchown: (path: unknown) => changeAttributes(storage, 'lchown', path, () => {}),
+});
+
+function* stat(
+  { places }: Storage,
+  syscall: string,
+  path: unknown,
+  given: unknown,
+): Operation<object | undefined> {
+  const { bigint, throwIfNoEntry } = optionsOf(given);
+  const call = { syscall, path: pathOf(path) };
+  yield cached;
+  const missing = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
+  const place = places.existingOr(missing, call.path, call);
+  return place && statsOf(place.inode, bigint);
+}
+
+function* changeAttributes(
+  { places }: Storage,
+  syscall: string,
+  path: unknown,
+  change: (attributes: Attributes) => void,
+): Operation<void> {
+  const call = { syscall, path: pathOf(path) };
+  yield cached;
+  change(places.existing(call.path, call).inode.attributes);
+}
+
+/** The entries of a folder, and then those of the folders in it if `isRecursive`. */
+function* entriesOf(
+  { disk: { tree } }: Storage,
+  top: FolderInode,
+  path: string,
+  isRecursive: boolean,
+): Generator<Dirent> {
+  const folders = [{ folder: top, path }];
+  for (const each of folders)
+    for (const name of tree.names(each.folder)) {
+      const inode = tree.child(each.folder, name)!;
+      yield direntOf(name, each.path, inode);
+      if (isRecursive && inode.kind === 'folder')
+        folders.push({ folder: inode, path: join(each.path, name) });
+    }
+}

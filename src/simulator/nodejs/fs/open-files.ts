@@ -1,0 +1,158 @@
+/** The files that a simulated program has opened, by their numbers. */
+import { constants } from 'node:fs';
+import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
+import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { flagsOf, invalidType, modeOf, pathOf } from './arguments.ts';
+import { cached, type Operation } from './operation.ts';
+import { type Call, failed } from './places.ts';
+import { attempt, type Storage, touch } from './storage.ts';
+
+interface OpenFile {
+  readonly inode: Inode;
+  /** How it was opened, as bits of `fs.constants`. */
+  readonly flags: number;
+  position: number;
+}
+
+/** Numbers 0 to 2 are the program's input and output. */
+const firstNumber = 3;
+
+export class OpenFiles {
+  readonly #storage: Storage;
+  readonly #files = new Map<number, OpenFile>();
+
+  constructor(storage: Storage) {
+    this.#storage = storage;
+  }
+
+  *open(path: unknown, flagsGiven?: unknown, mode?: unknown): Operation<number> {
+    const call = { syscall: 'open', path: pathOf(path) };
+    const flags = flagsOf(flagsGiven);
+    yield cached;
+    const inode = inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));
+    if (inode.kind === 'folder' && isWritable(flags)) throw failed('EISDIR', call);
+    if (inode.kind === 'file' && (flags & constants.O_TRUNC) !== 0 && inode.size > 0)
+      this.#resize(inode, 0, call);
+    let fd = firstNumber;
+    while (this.#files.has(fd)) fd += 1;
+    this.#files.set(fd, { inode, flags, position: 0 });
+    return fd;
+  }
+
+  *close(fd: unknown): Operation<void> {
+    checkedNumber(fd);
+    yield cached;
+    this.#at(fd, 'close');
+    this.#files.delete(fd as number);
+  }
+
+  /** Reads from `position`, or else from where the last read ended. */
+  *read(fd: unknown, bytes: Buffer, position?: number): Operation<number> {
+    const call = { syscall: 'read' };
+    yield this.#workOn(fd);
+    const file = this.#at(fd, 'read');
+    const { inode, flags } = file;
+    if (inode.kind === 'folder') throw failed('EISDIR', call);
+    if ((flags & accessMode) === constants.O_WRONLY) throw failed('EBADF', call);
+    const found = inode.content().slice(position ?? file.position, bytes.length);
+    bytes.set(found);
+    if (position === undefined) file.position += found.length;
+    return found.length;
+  }
+
+  *write(fd: unknown, bytes: Buffer, position?: number): Operation<number> {
+    const call = { syscall: 'write' };
+    yield this.#workOn(fd);
+    if (fd === 1 || fd === 2) {
+      this.#storage.print(fd, bytes.toString());
+      return bytes.length;
+    }
+    const file = this.#at(fd, 'write');
+    const { inode, flags } = file;
+    if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EBADF', call);
+    const content = inode.content();
+    const isAtEnd = (flags & constants.O_APPEND) !== 0;
+    const start = isAtEnd ? content.size : (position ?? file.position);
+    attempt(call, () => this.#storage.disk.write(content, start, bytes));
+    touch(inode, this.#storage.nowMs());
+    if (position === undefined) file.position = start + bytes.length;
+    if ((flags & constants.O_SYNC) !== 0) yield* this.sync(fd, 'write');
+    return bytes.length;
+  }
+
+  *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
+    const { disk } = this.#storage;
+    yield { ...this.#workOn(fd), ms: disk.beginSync() };
+    const { inode } = this.#at(fd, syscall);
+    attempt({ syscall }, () =>
+      inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),
+    );
+  }
+
+  *resize(fd: unknown, length: number): Operation<void> {
+    const call = { syscall: 'ftruncate' };
+    yield this.#workOn(fd);
+    const { inode, flags } = this.#at(fd, 'ftruncate');
+    if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EINVAL', call);
+    this.#resize(inode, Math.max(0, length), call);
+  }
+
+  *inode(fd: unknown, syscall: string): Operation<Inode> {
+    checkedNumber(fd);
+    yield cached;
+    return this.#at(fd, syscall).inode;
+  }
+
+  /** The number of bytes from the current position to the end. */
+  remaining(fd: unknown): number {
+    const { inode, position } = this.#at(fd, 'read');
+    if (inode.kind === 'folder') throw failed('EISDIR', { syscall: 'read' });
+    return Math.max(0, inode.size - position);
+  }
+
+  #at(fd: unknown, syscall: string): OpenFile {
+    const file = this.#files.get(fd as number);
+    if (file === undefined) throw failed('EBADF', { syscall });
+    return file;
+  }
+
+  #resize(inode: FileInode, length: number, call: Call): void {
+    attempt(call, () => this.#storage.disk.resize(inode.content(), length));
+    touch(inode, this.#storage.nowMs());
+  }
+
+  #workOn(fd: unknown): { readonly ms: number; readonly file: SimulatedFile | undefined } {
+    const inode = this.#files.get(checkedNumber(fd))?.inode;
+    return { ...cached, file: inode?.kind === 'file' ? inode.content() : undefined };
+  }
+}
+
+const accessMode = constants.O_RDONLY | constants.O_WRONLY | constants.O_RDWR;
+const isWritable = (flags: number): boolean => (flags & accessMode) !== constants.O_RDONLY;
+
+function checkedNumber(fd: unknown): number {
+  if (typeof fd === 'number') return fd;
+  throw invalidType('fd', 'of type number', fd);
+}
+
+/** The file to open, created if the flags allow it. */
+function inodeFor(
+  storage: Storage,
+  call: Call & { readonly path: string },
+  flags: number,
+  mode: number,
+): Inode {
+  const { folder, name, inode } = storage.places.find(call.path, call);
+  const creates = (flags & constants.O_CREAT) !== 0;
+  if (inode !== undefined) {
+    if (creates && (flags & constants.O_EXCL) !== 0) throw failed('EEXIST', call);
+    return inode;
+  }
+  if (!creates) throw failed('ENOENT', call);
+  const { tree } = storage.disk;
+  const nowMs = storage.nowMs();
+  const made = tree.newFile(nowMs, mode);
+  tree.change({ folder, name, inode: made });
+  touch(folder, nowMs);
+  return made;
+}

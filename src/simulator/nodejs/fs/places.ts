@@ -1,0 +1,81 @@
+/** Finds paths in the tree of files of a simulated host. */
+import { join, resolve, sep } from 'node:path';
+import type { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
+import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { type Code, fileError } from '../system-error.ts';
+
+/** What a path leads to: a name in an existing folder. */
+export interface Place {
+  readonly folder: FolderInode;
+  readonly name: string;
+  readonly inode: Inode | undefined;
+  /** Its absolute path without the symbolic links of the real host. */
+  readonly realPath: string;
+}
+
+export interface ExistingPlace extends Place {
+  readonly inode: Inode;
+}
+
+/** A call and its paths as the program gave them, for the messages of its errors. */
+export interface Call {
+  readonly syscall: string;
+  readonly path?: string;
+  readonly dest?: string;
+}
+
+export const failed = (code: Code, { syscall, path, dest }: Call): NodeJS.ErrnoException =>
+  fileError(code, syscall, path, dest);
+
+export interface Places {
+  /** Throws if the path's folder does not exist. */
+  find(path: string, call: Call): Place;
+  /** Undefined if it fails with one of these codes. */
+  existingOr(codes: readonly Code[], path: string, call: Call): ExistingPlace | undefined;
+  /** Throws if nothing is there. */
+  existing(path: string, call: Call): ExistingPlace;
+  folder(path: string, call: Call): FolderInode;
+  absolute(path: string): string;
+}
+
+export function placesIn(tree: FileTree, cwd: () => string): Places {
+  const absolute = (path: string): string => resolve(cwd(), path);
+  const find = (path: string, call: Call): Place => {
+    if (path === '') throw failed('ENOENT', call);
+    const names = absolute(path).split(sep).filter(Boolean);
+    let place: Place = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
+    for (const name of names) {
+      if (place.inode === undefined) throw failed('ENOENT', call);
+      if (place.inode.kind === 'file') throw failed('ENOTDIR', call);
+      const inode = tree.child(place.inode, name);
+      const realPath = inode?.real ?? join(place.realPath, name);
+      place = { folder: place.inode, name, inode, realPath };
+    }
+    if (path.endsWith(sep) && place.inode?.kind === 'file') throw failed('ENOTDIR', call);
+    return place;
+  };
+  const existing = (path: string, call: Call): ExistingPlace => {
+    const { inode, ...place } = find(path, call);
+    if (inode === undefined) throw failed('ENOENT', call);
+    return { ...place, inode };
+  };
+  const existingOr: Places['existingOr'] = (codes, path, call) => {
+    try {
+      return existing(path, call);
+    } catch (error) {
+      if (codes.includes((error as { readonly code: Code }).code)) return undefined;
+      throw error;
+    }
+  };
+  return {
+    absolute,
+    existingOr,
+    find,
+    existing,
+    folder(path, call) {
+      const { inode } = existing(path, call);
+      if (inode.kind === 'file') throw failed('ENOTDIR', call);
+      return inode;
+    },
+  };
+}

@@ -1,0 +1,27 @@
+/** What the calls of `node:fs` work on: the disk of a simulated host, and its clock. */
+import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
+import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { type Call, failed, type Places } from './places.ts';
+
+export interface Storage {
+  readonly disk: SimulatedDisk;
+  readonly places: Places;
+  /** The date for new and changed files. */
+  readonly nowMs: () => number;
+  /** Writes to the program's standard output (1) or error output (2). */
+  print(output: 1 | 2, text: string): void;
+}
+
+/** An injected error of the disk becomes the error of this call. */
+export function attempt<T>(call: Call, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof DiskError ? failed(error.code, call) : error;
+  }
+}
+
+export function touch({ attributes }: Inode, nowMs: number): void {
+  attributes.modifiedMs = nowMs;
+  attributes.changedMs = nowMs;
+}

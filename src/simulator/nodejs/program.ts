@@ -1,0 +1,84 @@
+/**
+ * Runs an unmodified Node.js program as the process of a simulated node.
+ *
+ * It is a `NodeProgram` on Env like dsp's own: it has Env's clocks, timers and randomness, and its
+ * connections carry bytes instead of frames.
+ */
+import { isBuiltin } from 'node:module';
+import type { Readable } from 'node:stream';
+import type { Env } from '../../../nodes/sdk/env.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { HostMount } from '../../core/seams/role.ts';
+import type { NodeProcess } from '../process/node-process.ts';
+import type { Bundle } from './bundle.ts';
+import { withCpuTime } from './cpu-time.ts';
+import { mountAll } from './fs/mounts.ts';
+import type { Handles } from './handles.ts';
+import type { NodeJsHost } from './host.ts';
+import { nodeJsOn } from './modules.ts';
+import { processOf, type ProcessSpec } from './process.ts';
+import { exitWhenIdle, signalHandler } from './signals.ts';
+import { withHandles } from './with-handles.ts';
+
+/** How to start the program of one node. */
+export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'env' | 'cwd'> {
+  readonly bundle: Bundle;
+  readonly dataFolder: string;
+  readonly temporaryFolder: string;
+  readonly mounts?: readonly HostMount[];
+}
+
+/** The status of a program that ends while a top-level `await` is pending. */
+const unsettled = 13;
+
+/** Is given what writes to the program's standard input, and returns what takes its output. */
+type Pipes = (process: NodeProcess, input: (text: string) => void) => (line: string) => void;
+
+/** `hostOf` completes Env with what only simulated hosts have. */
+export const nodeJsProgram =
+  (
+    commandOf: (node: NodeId) => NodeCommand,
+    hostOf: (env: Env, process: NodeProcess) => NodeJsHost,
+    pipes?: Pipes,
+  ) =>
+  async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
+    const { bundle, dataFolder, temporaryFolder, mounts = [], ...command } = commandOf(env.node);
+    const host = withHandles(withCpuTime(hostOf(env, process)));
+    const { tree } = host.disk!;
+    tree.provideFolder(dataFolder, host.wallNow(), false);
+    if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow());
+    tree.provideFolder(temporaryFolder, host.wallNow(), true);
+    const { uncaught, ...program } = processOf(host, {
+      ...command,
+      output: pipes?.(process, (text) => void program.process.stdin.push(text)),
+      // Promises of a program that has ended still settle.
+      log: (line) => void (process.state === 'dead' || env.log(line)),
+      exit: (status) => env.exit(status),
+      raise: (signal) => process.signal(signal),
+      module: (name) => (isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined),
+    });
+    if (pipes !== undefined) holdWhileRead(program.process.stdin, host.handles);
+    const nodeJs = nodeJsOn(host, program, command.argv[1]!);
+    let isEvaluated = host.isOrderly;
+    const ending = Object.create(program.process, {
+      exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettled) },
+    }) as typeof program.process;
+    const watchForEnd = exitWhenIdle(ending, host.handles, env, !host.isOrderly);
+    process.onUncaught = uncaught;
+    // Many handlers only close the server. Before rules 4, only a signal enables the idle exit.
+    process.onSignal = signalHandler(program.process, watchForEnd);
+    if (!host.isOrderly) host.handles.onIdle = watchForEnd;
+    const running = nodeJs.start(bundle, process);
+    if (host.handles.isIdle) host.handles.onIdle?.();
+    await running;
+    isEvaluated = true;
+  };
+
+/** An open pipe keeps a program alive from when it begins to read. */
+function holdWhileRead(stdin: Readable, handles: Handles): void {
+  stdin.on(
+    'newListener',
+    (event) => void (['data', 'readable'].includes(event) && handles.open(stdin)),
+  );
+  stdin.on('close', () => handles.close(stdin));
+}

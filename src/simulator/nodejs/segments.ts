@@ -1,0 +1,81 @@
+/**
+ * The reads of a stream. TCP keeps no message boundaries: what is sent together may be read in
+ * parts, and what is sent apart may be read at once.
+ */
+import type { Frame } from '../../../nodes/sdk/network.ts';
+import type { Cancel } from '../../core/time.ts';
+import { isStreamPart, type StreamEvents, type StreamPart } from '../network/stream-part.ts';
+import type { NodeJsHost } from './host.ts';
+
+/** The size of the buffer that libuv reads into. */
+const readBytesMax = 65_536;
+/** How often data waits for more that is under way, and for how long at the most. */
+const mergeShare = 0.5;
+const mergeMsMax = 2;
+
+/** Passes the same bytes on to `events`, in reads that depend on the seed and the time. */
+export class Segments {
+  readonly #host: NodeJsHost;
+  readonly #events: StreamEvents;
+  #held: StreamPart | undefined;
+  /** The end of the stream and the close, which come after the last read. */
+  readonly #ends: (() => void)[] = [];
+  #receivedBytes = 0;
+  #cancel: Cancel | undefined;
+
+  constructor(host: NodeJsHost, events: StreamEvents) {
+    this.#host = host;
+    this.#events = events;
+  }
+
+  frame(part: Frame): void {
+    if (!isStreamPart(part) || part.bytes.length === 0)
+      return this.#afterReads(() => this.#events.frame(part));
+    const held = this.#held;
+    this.#receivedBytes += part.bytes.length;
+    this.#held = held ? { ...part, bytes: Buffer.concat([held.bytes, part.bytes]) } : part;
+    const isFollowed = (part.sender?.sentBytes ?? 0) > this.#receivedBytes;
+    if (isFollowed && this.#held.bytes.length < readBytesMax && this.#draw(0) < mergeShare)
+      this.#cancel ??= this.#host.after(mergeMsMax, this.#next);
+    else this.#next();
+  }
+
+  closed(why: string): void {
+    this.#afterReads(() => this.#events.closed(why));
+  }
+
+  #afterReads(end: () => void): void {
+    if (this.#cancel === undefined) end();
+    else this.#ends.push(end);
+  }
+
+  /** Each read is an event, so that the program's promises settle between two. */
+  readonly #next = (): void => {
+    const part = this.#held;
+    const length = part?.bytes.length ?? 0;
+    const isSplit = length > 1 && this.#draw(1) < this.#host.network.splitShare;
+    const size = Math.min(
+      readBytesMax,
+      isSplit ? 1 + Math.floor(this.#draw(2) * (length - 1)) : length,
+    );
+    const end = part === undefined ? this.#ends.shift() : undefined;
+    this.#held = part && size < length ? { ...part, bytes: part.bytes.subarray(size) } : undefined;
+    this.#cancel?.();
+    this.#cancel =
+      this.#held || this.#ends.length > 0 ? this.#host.after(0, this.#next) : undefined;
+    if (part === undefined) end?.();
+    else
+      this.#events.frame(
+        size < length ? ({ ...part, bytes: part.bytes.subarray(0, size) } as Frame) : part,
+      );
+  };
+
+  /** Depends on no other traffic, so that a run keeps its reads when it is shrunk. */
+  #draw(which: number): number {
+    const host = this.#host;
+    const left = this.#held?.bytes.length ?? 0;
+    return host.random.fractionAt(
+      3 * (Math.round(host.monotonicNow() * 1000) + this.#receivedBytes + left) + which,
+    );
+  }
+}

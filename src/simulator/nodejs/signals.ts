@@ -1,0 +1,57 @@
+/** Signals to a simulated program, and its exit when nothing is left to wait for. */
+import type { EventEmitter } from 'node:events';
+import { constants } from 'node:os';
+import type { Env } from '../../../nodes/sdk/env.ts';
+import type { Handles } from './handles.ts';
+
+interface SignalledProcess extends EventEmitter {
+  readonly exitCode: number | undefined;
+  exit(): never;
+}
+
+const idlePollMs = 1;
+
+/** Node.js survives these without a listener. SIGUSR1 would start its inspector. */
+const harmless = new Set(['SIGUSR1', 'SIGWINCH']);
+
+/**
+ * Returns a function that delivers a signal, and returns false if the program dies of it.
+ * `onHandled` is called before each signal that has a listener.
+ */
+export const signalHandler =
+  (process: SignalledProcess, onHandled?: () => void) =>
+  (signal: string): boolean => {
+    if (signal === 'SIGKILL') return false;
+    if (process.listenerCount(signal) === 0) return harmless.has(signal);
+    onHandled?.();
+    return process.emit(signal, signal, constants.signals[signal as NodeJS.Signals]);
+  };
+
+/**
+ * Returns a function that begins to look whether the program is idle, until it exits. With
+ * `stopsWhenBusy` it looks only until the program has work again.
+ */
+export function exitWhenIdle(
+  process: SignalledProcess,
+  handles: Handles,
+  env: Pick<Env, 'after'>,
+  stopsWhenBusy: boolean,
+): () => void {
+  let isWatching = false;
+  let hasWorked = false;
+  const watch = (wasIdle: boolean): void =>
+    void env.after(idlePollMs, () => {
+      const { isIdle } = handles;
+      if (isIdle && wasIdle && !(stopsWhenBusy && hasWorked)) process.exit();
+      hasWorked = false;
+      isWatching = isIdle || !stopsWhenBusy;
+      if (isWatching) watch(isIdle);
+      // Its listeners may begin more work.
+      if (isIdle) process.emit('beforeExit', process.exitCode ?? 0);
+    });
+  return () => {
+    hasWorked = true;
+    if (!isWatching) watch(false);
+    isWatching = true;
+  };
+}

@@ -1,0 +1,85 @@
+/** The hosts of Node.js programs in a simulation: the nodes', and the one of all clients. */
+import { isIPv4 } from 'node:net';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { DspError } from '../../core/errors.ts';
+import type { SimulatedHostId } from '../network/link.ts';
+import type { NetworkProcess } from '../network/medium.ts';
+import type { SimulatedNetwork } from '../network/network.ts';
+import type { HostNetwork, NodeJsHost } from './host.ts';
+
+/** What a program shares with the rest of its simulation. */
+export interface SimulatedPlace {
+  readonly network: SimulatedNetwork;
+  readonly members: readonly NodeId[];
+  /** Resolves the names of roles and their aliases too. */
+  readonly nodeNamed?: (name: string) => NodeId | undefined;
+  readonly streams: Streams;
+  /** Ends the run with this error. */
+  readonly refuse: (what: string) => DspError;
+}
+
+export type Streams = Pick<NodeJsHost, 'isOrderly'> & Pick<HostNetwork, 'splitShare'>;
+
+type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'disk' | 'occupy'>;
+
+export function simulatedHost(
+  process: NetworkProcess,
+  { network, members, nodeNamed, streams, refuse }: SimulatedPlace,
+  own: Own,
+): NodeJsHost {
+  return {
+    ...own,
+    id: process.host,
+    isOrderly: streams.isOrderly,
+    network: { ...networkOf(process, network, members, nodeNamed), splitShare: streams.splitShare },
+    await: (work) => network.time.await(work),
+    refuse(what) {
+      throw refuse(what);
+    },
+  };
+}
+
+export function networkOf(
+  process: NetworkProcess,
+  network: SimulatedNetwork,
+  members: readonly NodeId[],
+  nodeNamed?: SimulatedPlace['nodeNamed'],
+): HostNetwork {
+  const { host } = process;
+  const { datagrams } = network;
+  return {
+    splitShare: 0,
+    datagrams: {
+      bind: (port, receive) => datagrams.bind(process, port, receive),
+      isBound: (port) => datagrams.isBound(host, port),
+      send(bytes, fromPort, to, port) {
+        const group = typeof to === 'string' ? undefined : to.group;
+        const datagram = { bytes, from: { host, port: fromPort }, group };
+        for (const receiver of typeof to === 'string' ? [to] : members)
+          datagrams.send(datagram, { host: receiver, port });
+      },
+    },
+    listen(port, accept, isLocal) {
+      network.listen(process, accept, port, isLocal);
+      return () => network.stopListening(process, port);
+    },
+    dial: (to, port, events) => network.dial(process, to, events, port),
+    isListening: (port) => network.isListening(host, port),
+    resolve(name) {
+      if (isOwnName(name)) return host;
+      if (isIPv4(name)) return members.find((_, i) => ipAddressAt(i) === name);
+      return members.find((member) => member === name) ?? nodeNamed?.(name);
+    },
+    addressOf: (id) => (isMember(members, id) ? ipAddressAt(members.indexOf(id)) : clientsAddress),
+  };
+}
+
+const isMember = (members: readonly NodeId[], id: SimulatedHostId): id is NodeId =>
+  members.includes(id as NodeId);
+
+const isOwnName = (name: string): boolean =>
+  name === 'localhost' || name.startsWith('127.') || ['0.0.0.0', '::', '::1'].includes(name);
+
+export const ipAddressAt = (index: number): string => `10.0.0.${index + 1}`;
+
+const clientsAddress = '10.0.1.1';

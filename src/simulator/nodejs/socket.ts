@@ -1,0 +1,393 @@
+/** `net.Socket` on a simulated host: a Duplex over a simulated connection. */
+import { AsyncResource } from 'node:async_hooks';
+import { isIP } from 'node:net';
+import { Duplex } from 'node:stream';
+import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
+import type { Cancel } from '../../core/time.ts';
+import type { SimulatedHostId } from '../network/link.ts';
+import type { NetworkConnection } from '../network/medium.ts';
+import {
+  isStreamPart,
+  type StreamEvents,
+  type StreamPart,
+  type StreamSender,
+} from '../network/stream-part.ts';
+import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
+import { type NodeJsHost, outside } from './host.ts';
+import { freeParser, type WithParser } from './http-parser.ts';
+import { readInto } from './onread.ts';
+import { Segments } from './segments.ts';
+import { SendWindow } from './send-window.ts';
+import {
+  bytesOf,
+  connectArguments,
+  type Part,
+  type SocketOptions,
+  validPort,
+} from './socket-arguments.ts';
+import { codedError, systemError } from './system-error.ts';
+
+type Done = (error?: Error | null) => void;
+
+const noBytes = Buffer.alloc(0);
+
+/** The server whose connection this is; Node.js counts them there. */
+interface CountingServer {
+  _connections: number;
+  _emitCloseIfDrained(): void;
+}
+
+/** The state of one connection. A socket that is closed may connect again. */
+class Attempt {
+  readonly context = new AsyncResource('TCP');
+  readonly window = new SendWindow();
+  connection!: NetworkConnection;
+  /** Only while calls are traced. */
+  watch: SocketWatch | undefined;
+  peer: StreamSender | undefined;
+  /** Received, while the program did not want more. */
+  unreadBytes = 0;
+  hasPeerEnded = false;
+  isPeerGone = false;
+  /** A write that waits for the connection to open, or for room in the window. */
+  blocked: (() => void) | undefined;
+  /** What the program has done to the connection while it was busy. */
+  readonly outbox: (() => void)[] = [];
+}
+
+export class SimulatedSocket extends Duplex {
+  /** Private, because libraries keep a host name under `host`. */
+  readonly #host: NodeJsHost;
+  connecting = false;
+  bytesRead = 0;
+  bytesWritten = 0;
+  timeout: number | undefined;
+  remoteAddress: string | undefined;
+  remotePort: number | undefined;
+  remoteFamily: string | undefined;
+  localAddress: string | undefined;
+  localPort: number | undefined;
+  localFamily: string | undefined;
+  /** Set by servers, as Node.js does. */
+  server: unknown;
+  _server: CountingServer | undefined;
+  /** Called before the program gets data. */
+  _beforeData: (() => void) | undefined;
+  #attempt: Attempt | undefined;
+  #activeMs = 0;
+  #cancelTimeout: Cancel | undefined;
+
+  constructor(host: NodeJsHost, options: SocketOptions) {
+    const { allowHalfOpen = false, highWaterMark, signal } = options;
+    if (options.fd !== undefined) host.refuse('a socket on a file descriptor');
+    super({
+      allowHalfOpen,
+      decodeStrings: false,
+      emitClose: false,
+      ...(highWaterMark === undefined ? {} : { highWaterMark }),
+      ...(signal === undefined ? {} : { signal }),
+    });
+    this.#host = host;
+    if (options.onread) readInto(this, options.onread);
+  }
+
+  /** Serves a connection that a listener has accepted. */
+  accepted(connection: NetworkConnection, from: SimulatedHostId, port: number): ConnectionEvents {
+    const attempt = this.#begin(watchAccepted(this, connection.diallerPort));
+    attempt.connection = connection;
+    this.#setAddresses(from, connection.diallerPort, port);
+    return this.#eventsOf(
+      attempt,
+      () => {},
+      (why) => this.#closed(attempt, why),
+    );
+  }
+
+  connect(...given: readonly unknown[]): this {
+    const { options, callback } = connectArguments(given);
+    const host: NodeJsHost = this.#host;
+    if (typeof options.path === 'string') host.refuse(`a Unix socket, ${options.path}`);
+    const [name, port] = [options.host || 'localhost', validPort(options.port)];
+    const to = host.network.resolve(name) ?? host.refuse(outside(name));
+    if (callback !== undefined) this.once('connect', callback);
+    if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
+    this.connecting = true;
+    if (options.timeout !== undefined) this.setTimeout(options.timeout);
+    const address = isIP(name) === 0 ? this.#addressOf(to) : name;
+    const attempt: Attempt = this.#begin(
+      watchDialled(host.id, to, () => attempt.connection.diallerPort),
+    );
+    const opened = (): void => {
+      if (!this.#isCurrent(attempt)) return;
+      this.connecting = false;
+      this.#setAddresses(to, port, attempt.connection.diallerPort);
+      unblock(attempt);
+      this.emit('connect');
+      this.emit('ready');
+    };
+    const closed = (why: string): void => {
+      if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, why);
+      this.connecting = false;
+      this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
+    };
+    attempt.connection = host.network.dial(to, port, this.#eventsOf(attempt, opened, closed));
+    return this;
+  }
+
+  get pending(): boolean {
+    return this.#attempt === undefined || this.connecting || this.destroyed;
+  }
+
+  get bufferSize(): number {
+    return this.writableLength;
+  }
+
+  get readyState(): string {
+    if (this.connecting) return 'opening';
+    if (this.readable && this.writable) return 'open';
+    if (this.readable) return 'readOnly';
+    return this.writable ? 'writeOnly' : 'closed';
+  }
+
+  /** Emits `timeout` after this long without traffic; 0 turns it off. */
+  setTimeout(ms: number, callback?: () => void): this {
+    this.timeout = ms;
+    if (callback !== undefined) {
+      if (ms === 0) this.off('timeout', callback);
+      else this.once('timeout', callback);
+    }
+    if (ms === 0) return this;
+    this.#activeMs = this.#host.monotonicNow();
+    this.#watchTimeout(ms);
+    return this;
+  }
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  setKeepAlive(): this {
+    return this;
+  }
+
+  ref(): this {
+    this.#host.handles?.ref(this);
+    return this;
+  }
+
+  unref(): this {
+    this.#host.handles?.unref(this);
+    return this;
+  }
+
+  address(): object {
+    const { localAddress: address, localFamily: family, localPort: port } = this;
+    return this.pending ? {} : { address, family, port };
+  }
+
+  destroySoon(): void {
+    if (this.writable) this.end();
+    if (this.writableFinished) this.destroy();
+    else this.once('finish', () => this.destroy());
+  }
+
+  resetAndDestroy(): this {
+    if (!this.#host.isOrderly) this.#signal({ isLast: false, isReset: true });
+    return this.destroy();
+  }
+
+  override write(...given: readonly unknown[]): boolean {
+    if (!this.writableEnded || !this.readableEnded || this.allowHalfOpen || this.#host.isOrderly)
+      return super.write(...(given as [unknown]));
+    const error = codedError(Error, 'EPIPE', 'This socket has been ended by the other party');
+    const callback = given.find((each) => typeof each === 'function');
+    if (callback !== undefined) process.nextTick(callback, error);
+    this.destroy(error);
+    return false;
+  }
+
+  override _read(): void {
+    const attempt = this.#attempt;
+    if (attempt !== undefined && attempt.unreadBytes > 0) reportRead(attempt);
+  }
+
+  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
+    this._writev([{ chunk, encoding }], done);
+  }
+
+  /** Several writes that were waiting become one, as on a real socket. */
+  override _writev(parts: readonly Part[], done: Done): void {
+    const attempt = this.#attempt;
+    if (attempt === undefined)
+      return done(codedError(Error, 'ERR_SOCKET_CLOSED', 'Socket is closed'));
+    if (this.connecting) return void (attempt.blocked = () => this._writev(parts, done));
+    if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
+    const bytes = bytesOf(parts);
+    this.bytesWritten += bytes.length;
+    attempt.watch?.wrote(bytes);
+    this.#send(attempt, bytes, done);
+  }
+
+  override _final(done: Done): void {
+    if (this.connecting) return void (this.#attempt!.blocked = () => this._final(done));
+    this.#signal({ isLast: true });
+    done();
+  }
+
+  override _destroy(error: Error | null, done: Done): void {
+    this.connecting = false;
+    this.#cancelTimeout?.();
+    const attempt = this.#attempt;
+    attempt?.watch?.destroyed();
+    if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.close());
+    this.#host.handles?.close(this);
+    if (this._server !== undefined) {
+      this._server._connections -= 1;
+      this._server._emitCloseIfDrained();
+    }
+    done(error);
+    // After the error's own event.
+    process.nextTick(() => this.emit('close', error !== null));
+  }
+
+  #begin(watch: SocketWatch | undefined): Attempt {
+    this.#host.handles?.open(this);
+    this.#attempt = Object.assign(new Attempt(), { watch });
+    return this.#attempt;
+  }
+
+  #isCurrent(attempt: Attempt): boolean {
+    return this.#attempt === attempt && !this.destroyed;
+  }
+
+  /** They run in the async context in which the connection began. */
+  #eventsOf(attempt: Attempt, opened: () => void, closed: (why: string) => void) {
+    const { context, watch } = attempt;
+    const frame = (part: Frame): void => this.#received(attempt, part);
+    const own = { opened, closed, frame, released: () => freeParser(this as WithParser) };
+    const watched = watch?.around(own) ?? own;
+    const events: DialEvents & StreamEvents = {
+      released: own.released,
+      opened: () => context.runInAsyncScope(watched.opened),
+      frame: (part) => context.runInAsyncScope(watched.frame, undefined, part),
+      closed: (why) => context.runInAsyncScope(watched.closed, undefined, why),
+    };
+    if (this.#host.isOrderly) return events;
+    const segments = new Segments(this.#host, events);
+    return {
+      ...events,
+      frame: (part: Frame) => segments.frame(part),
+      closed: (why: string) => segments.closed(why),
+    };
+  }
+
+  #received(attempt: Attempt, part: Frame): void {
+    if (!isStreamPart(part) || !this.#isCurrent(attempt)) return;
+    if (part.isReset === true) return this.#closed(attempt, 'reset');
+    const { length } = part.bytes;
+    this.#active();
+    this.bytesRead += length;
+    if (length > 0) {
+      attempt.peer = part.sender;
+      attempt.unreadBytes += length;
+      this._beforeData?.();
+      if (this.push(part.bytes)) reportRead(attempt);
+    }
+    if (part.isLast) this.#ended(attempt);
+  }
+
+  #ended(attempt: Attempt): void {
+    attempt.hasPeerEnded = true;
+    this.push(null);
+    // Emits `end` even if the program does not read.
+    if (!this.#host.isOrderly) this.read(0);
+  }
+
+  /** The other end has closed or died, or the network has reset the connection. */
+  #closed(attempt: Attempt, why: string): void {
+    if (!this.#isCurrent(attempt)) return;
+    attempt.isPeerGone = true;
+    // An operating system resets a connection that is closed with unread data.
+    const isUnread =
+      attempt.window.unreadBytes > 0 && !attempt.hasPeerEnded && !this.#host.isOrderly;
+    if (why === 'reset' || isUnread) this.destroy(systemError('ECONNRESET', 'read'));
+    else if (!this.readableEnded) this.#ended(attempt);
+    unblock(attempt);
+  }
+
+  /** Nothing leaves before the program's busy time is over. */
+  #whenFree({ outbox }: Attempt, act: () => void): void {
+    if (outbox.length === 0 && this.#host.isBusy?.() !== true) return act();
+    outbox.push(act);
+    this.#host.after(0, () => outbox.shift()!());
+  }
+
+  #send(attempt: Attempt, all: Buffer, done: Done): void {
+    if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
+    const { window: sender, context, connection } = attempt;
+    const fits = this.#host.isOrderly || all.length <= sender.freeBytes;
+    const bytes = fits ? all : all.subarray(0, sender.freeBytes);
+    this.#active();
+    sender.sentBytes += bytes.length;
+    const part = { kind: 'bytes', bytes, isLast: false, sender } as StreamPart;
+    if (fits || bytes.length > 0) this.#whenFree(attempt, () => connection.send(part));
+    if (fits) return done();
+    attempt.blocked = () => this.#send(attempt, all.subarray(bytes.length), done);
+    sender.onRoom = () =>
+      context.runInAsyncScope(() => this.#host.after(0, () => unblock(attempt)));
+  }
+
+  #signal(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
+    const attempt = this.#attempt;
+    const part = { kind: 'bytes', bytes: noBytes, ...flags } as StreamPart;
+    if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.send(part));
+  }
+
+  #addressOf(remote: SimulatedHostId, of = remote): string {
+    const { network, id, isOrderly } = this.#host;
+    return remote === id && !isOrderly ? '127.0.0.1' : network.addressOf(of);
+  }
+
+  #setAddresses(remote: SimulatedHostId, remotePort: number, localPort: number): void {
+    this.remoteAddress = this.#addressOf(remote);
+    this.remotePort = remotePort;
+    this.localAddress = this.#addressOf(remote, this.#host.id);
+    this.localPort = localPort;
+    this.remoteFamily = this.localFamily = 'IPv4';
+  }
+
+  /** After a timeout, traffic begins the next one. */
+  #active(): void {
+    if (!this.timeout) return;
+    this.#activeMs = this.#host.monotonicNow();
+    if (this.#cancelTimeout === undefined && !this.#host.isOrderly)
+      this.#watchTimeout(this.timeout);
+  }
+
+  /** One timer serves all changes: when it fires too early, it is set again. */
+  #watchTimeout(afterMs: number): void {
+    this.#cancelTimeout?.();
+    this.#cancelTimeout = this.#host.after(afterMs, this.#timedOut, this);
+  }
+
+  readonly #timedOut = (): void => {
+    this.#cancelTimeout = undefined;
+    if (!this.timeout || this.destroyed) return;
+    const leftMs = this.#activeMs + this.timeout - this.#host.monotonicNow();
+    // Less than a microsecond is a rounding error.
+    if (leftMs > 0.001) return this.#watchTimeout(leftMs);
+    if (this.#attempt === undefined) this.emit('timeout');
+    else this.#attempt.context.runInAsyncScope(() => this.emit('timeout'));
+  };
+}
+
+function unblock(attempt: Attempt): void {
+  const { blocked } = attempt;
+  attempt.blocked = undefined;
+  blocked?.();
+}
+
+function reportRead(attempt: Attempt): void {
+  attempt.peer?.wasRead(attempt.unreadBytes);
+  attempt.unreadBytes = 0;
+}

@@ -1,0 +1,137 @@
+/**
+ * One simulated process of a node, from its start to its end. Callbacks run at once while it is
+ * running; while it is paused they wait until it is resumed; after its end they never run. An
+ * exception in a callback ends the process, as an uncaught exception ends a real one.
+ */
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import type { Channel } from '../../assert/protocol.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { NodeState } from '../../core/seams/runtime.ts';
+import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
+import type { NetworkProcess } from '../network/medium.ts';
+
+const current = new AsyncLocalStorage<NodeProcess>();
+
+/**
+ * The process whose code is running, also across promises. In a handler of unhandled rejections,
+ * the process whose promise was rejected. Undefined outside of all simulated processes.
+ */
+export const currentProcess = (): NodeProcess | undefined => current.getStore();
+
+let lastProcess: NodeProcess | undefined;
+
+/** The process that has run last since the previous call, if any. */
+export function takeLastProcess(): NodeProcess | undefined {
+  const last = lastProcess;
+  lastProcess = undefined;
+  return last;
+}
+
+const noteRun = (process: NodeProcess): void => void (lastProcess = process);
+
+/** `rejected` is the promise of an unhandled rejection. */
+export type OnUncaught = (error: unknown, rejected?: Promise<unknown>) => void;
+
+/** Each start of a node creates a new one. */
+export class NodeProcess implements NetworkProcess {
+  /** Set by programs that handle these errors themselves. */
+  onUncaught: OnUncaught;
+  /** Set by programs that may handle signals. False if this one has no handler. */
+  onSignal: (name: string) => boolean = () => false;
+  /** Set by programs that hold something outside of the simulation. */
+  onEnd: (() => void) | undefined;
+  /** Set by the simulation. */
+  endBySignal: (name: string) => void = () => this.end();
+  assertions: Channel | undefined;
+  readonly host: NodeId;
+  readonly #time: VirtualTime;
+  /**
+   * Runs a function with this as the current process. Created once, because every event needs it.
+   */
+  readonly #asCurrent: AsyncResource;
+  #state: NodeState = 'running';
+  /** Until then it runs no other callback. */
+  #busyUntilMs = 0;
+  /** Callbacks that were due while the process was paused or busy. */
+  #waiting: (() => void)[] = [];
+
+  /** `onUncaught` must end the process. */
+  constructor(host: NodeId, time: VirtualTime, onUncaught: OnUncaught) {
+    this.host = host;
+    this.#time = time;
+    this.onUncaught = onUncaught;
+    this.#asCurrent = current.run(this, () => new AsyncResource('NodeProcess'));
+  }
+
+  get state(): NodeState {
+    return this.#state;
+  }
+
+  run(callback: () => void): void {
+    if (this.#state === 'dead') return;
+    const isFree = this.#state === 'running' && this.#waiting.length === 0;
+    if (isFree && this.#busyMs <= 0) return this.#runNow(callback);
+    this.#waiting.push(callback);
+    if (isFree) this.#runWaitingLater();
+  }
+
+  /** Delays all other callbacks by this time, as a long synchronous call does. */
+  occupy(durationMs: number): void {
+    const startMs = Math.max(this.#time.nowMs, this.#busyUntilMs);
+    this.#busyUntilMs = toWholeNs(startMs + durationMs);
+  }
+
+  /** Reports an uncaught exception or an unhandled rejection of this process. */
+  crash(error: unknown, rejected?: Promise<unknown>): void {
+    if (this.#state !== 'dead') this.onUncaught(error, rejected);
+  }
+
+  /** Runs the signal's handler in an event of its own. A process without one ends. */
+  signal(name: string): void {
+    this.#time.after(0, () => this.run(() => this.onSignal(name) || this.endBySignal(name)));
+  }
+
+  pause(): void {
+    if (this.#state === 'running') this.#state = 'paused';
+  }
+
+  /** Runs the waiting callbacks in their order, one per event, before any later ones. */
+  resume(): void {
+    if (this.#state !== 'paused') return;
+    this.#state = 'running';
+    if (this.#waiting.length > 0) this.#runWaitingLater();
+  }
+
+  end(): void {
+    this.#state = 'dead';
+    this.#waiting = [];
+    this.onEnd?.();
+  }
+
+  #runWaiting(): void {
+    if (this.#state !== 'running' || this.#waiting.length === 0) return;
+    if (this.#busyMs <= 0) this.#runNow(this.#waiting.shift()!);
+    if (this.#waiting.length > 0) this.#runWaitingLater();
+  }
+
+  #runWaitingLater(): void {
+    this.#time.after(this.#busyMs, () => this.#runWaiting());
+  }
+
+  get #busyMs(): number {
+    return this.#busyUntilMs - this.#time.nowMs;
+  }
+
+  #runNow(callback: () => void): void {
+    noteRun(this);
+    this.#asCurrent.runInAsyncScope(this.#attempt, undefined, callback);
+  }
+
+  readonly #attempt = (callback: () => void): void => {
+    try {
+      callback();
+    } catch (error) {
+      this.crash(error);
+    }
+  };
+}

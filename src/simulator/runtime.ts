@@ -1,0 +1,267 @@
+/**
+ * The `sim` runtime: the whole cluster in this process, under virtual time, with simulated network,
+ * disks and clocks.
+ *
+ * Nodes run the same programs as in other runtimes, on a simulated Env. The same plan gives the
+ * same history and traces, byte for byte, and idle time takes no real time. See [ADR
+ * 10](docs/adr/0010-simulator.md).
+ */
+import { simulatedSystems, type SimulatedSystem } from '../../nodes/simulated-systems.ts';
+import { nodesAfter } from '../../nodes/kit/retries.ts';
+import { askStatus } from '../../nodes/kit/ask-status.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { usesEnv, nameOfRole } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
+import type { Cluster, ClusterSpec, Links, Runtime } from '../core/seams/runtime.ts';
+import type { System } from '../core/seams/system.ts';
+import type { WithDatabases } from '../core/seams/with-databases.ts';
+import { topologyOf } from '../core/model/topology.ts';
+import { needsRelay, runtimeTraits } from '../runtimes/capabilities.ts';
+import { type Backend, neverLost, startCluster } from '../runtimes/cluster.ts';
+import type { HealthChecks } from '../runtimes/health.ts';
+import type { Launch } from '../runtimes/running-node.ts';
+import { simulatedAssertions } from './assertions.ts';
+import { simulatedClocks } from './clock/clocks.ts';
+import { virtualClock, virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
+import { areHarsh, describeConditions } from './conditions.ts';
+import { simulatedDisks } from './disk/disks.ts';
+import { simulatedConnections } from './network/connection-faults.ts';
+import { simulatedLinks } from './network/links.ts';
+import type { Delivery } from '../runtimes/delivery.ts';
+import { simulatedReplies } from './network/replies.ts';
+import type { SimulatedNetwork } from './network/network.ts';
+import { conditionsOf } from './options.ts';
+import { mayStartNodeJs, onlyNodeJs } from './command/launchers.ts';
+import { programOf } from './node-command.ts';
+import { type NodeOutput, outputInFolder, type SimulationOutput } from './output.ts';
+import { handleUncaughtErrors } from './process/uncaught-errors.ts';
+import type { ClientsHost } from './nodejs/clients.ts';
+import { Simulation, type SimulatedProgram } from './simulation.ts';
+import type { Databases } from './stepped/databases.ts';
+
+/** Why this system's nodes cannot be simulated; undefined if they can. */
+export function notSimulated(system: System): string | undefined {
+  if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
+  const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
+  for (const { name, nodes } of topology.roles) {
+    if (system.roles[name]!.stepped !== undefined) continue;
+    const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
+    if (mayStartNodeJs(program)) continue;
+    const how = program === undefined ? 'has no command' : `is started by ${program}`;
+    return `${nameOfRole(system, name)} ${how}, and ${onlyNodeJs}; --runtime process or docker runs it`;
+  }
+  return undefined;
+}
+
+/** The programs of a cluster's nodes, and how others talk to them. */
+export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
+  readonly program: SimulatedProgram;
+  readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
+  readonly links?: Partial<Links>;
+  readonly members?: Partial<Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy'>>;
+  readonly databases?: Databases;
+  /** Called once, before any node starts. */
+  join(simulation: Simulation, resources: AsyncDisposableStack): void;
+}
+
+export interface SimRuntimeOptions {
+  /** By default the run's folder. */
+  readonly output?: SimulationOutput;
+  /** Called once for each frame, when it arrives or is lost. */
+  readonly onDelivery?: ((delivery: Delivery) => void) | undefined;
+  /** Replaces the program of the plan's system. */
+  readonly system?: SimulatedSystem;
+}
+
+/** A runtime for one cluster, whose clock starts at 0. */
+export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
+  const time = new VirtualTime();
+  let clients: Promise<ClientsHost> | undefined;
+  let network: SimulatedNetwork | undefined;
+  // Loaded when they are needed: most simulations have no such programs, and the bundler is large.
+  const simulated = (): Promise<ClientsHost> =>
+    (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
+  const programsOf = async (spec: ClusterSpec): Promise<SimulatedNodes> => {
+    if (usesEnv(spec.system))
+      return ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
+    const host = await simulated();
+    return spec.system.stdio === undefined
+      ? (await import('./servers.ts')).servers(spec, host)
+      : (await import('./stdio-nodes.ts')).stdioNodes(spec, time, options.onDelivery);
+  };
+  return {
+    name: 'sim',
+    capabilities: runtimeTraits.sim.capabilities,
+    clock: virtualClock(time),
+    isVirtual: true,
+    date: () => new Date(virtualEpochMs + time.nowMs),
+    simulated,
+    injected: () => network?.injected,
+    async start(spec, signal) {
+      const programs = await programsOf(spec);
+      const host = await clients;
+      const join: SimulatedNodes['join'] = (simulation, resources) => {
+        network = simulation.network;
+        resources.use(host?.guard());
+        programs.join(simulation, resources);
+      };
+      const open = async (resources: AsyncDisposableStack) =>
+        openBackend(time, spec, { ...programs, join }, options, resources);
+      return startCluster(spec, open, signal);
+    },
+  };
+}
+
+function openBackend(
+  time: VirtualTime,
+  spec: ClusterSpec,
+  programs: SimulatedNodes,
+  options: SimRuntimeOptions,
+  resources: AsyncDisposableStack,
+): Backend {
+  const clock = virtualClock(time);
+  const databases = resources.use(programs.databases);
+  const output = resources.use(
+    options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
+  );
+  const conditions = conditionsOf(spec.options, spec.seed);
+  const onExit = new Map<NodeId, (how: string) => void>();
+  const logs = new Map<NodeId, string[]>();
+  const assertions = rulesOf(spec) < 5 ? undefined : simulatedAssertions(time, spec.topology);
+  const simulation = new Simulation({
+    seed: `${spec.seed}/world`,
+    program: programs.program,
+    settings: { members: spec.topology.nodes, bugs: spec.bugs, options: spec.options },
+    conditions,
+    time,
+    output: withLastLines(output, logs),
+    assertionsOf: assertions?.channelOf,
+    onExit: (node, how) => onExit.get(node)?.(how),
+  });
+  simulation.network.onDelivery = options.onDelivery;
+  programs.join(simulation, resources);
+  resources.defer(() => simulation.network.over());
+  resources.use(handleUncaughtErrors());
+  resources.defer(time.start());
+  const emptyDisk = async (node: NodeId) =>
+    databases?.byNode.get(node)?.emptyDisk() ?? simulation.replaceDisk(node);
+  return {
+    launch: launchIn(simulation, onExit, logs),
+    health: { ...programs.health, clock },
+    emptyDisk,
+    clocks: simulatedClocks(simulation),
+    disks: {
+      disks: (nodes) => simulatedDisks(simulation, spec, nodes),
+      hasFaultyDisk: (node) => simulation.disk(node).isFaulty,
+      emptyDisk,
+    },
+    cluster: {
+      clock,
+      ...(assertions && { assertions }),
+      hasHarshConditions: areHarsh(conditions),
+      links: { ...linksOf(simulation, spec), ...programs.links },
+      toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
+      connect: programs.connect,
+      ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
+      lost: programs.lost,
+      ...programs.members,
+      ...(databases?.byNode.size && withDatabases(databases, simulation.network)),
+    },
+    beforeStop: turnOfEventLoop,
+  };
+}
+
+const linksOf = (simulation: Simulation, spec: ClusterSpec): Links => ({
+  ...simulatedLinks(simulation, spec.topology.links),
+  ...(needsRelay(spec) && {
+    replies: simulatedReplies(simulation.network),
+    connections: simulatedConnections(simulation.network),
+  }),
+});
+
+/** Also keeps the last lines of each node's current process in `logs`. */
+const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOutput => ({
+  trace: (event) => output.trace(event),
+  log(node, line) {
+    output.log(node, line);
+    const lines = logs.get(node);
+    if (lines?.push(line) === logLinesMax) lines.shift();
+  },
+});
+
+/**
+ * With databases, random connection resets happen only under load. Otherwise a migration, or a
+ * `once` with hundreds of queries, would fail through no mistake of the user.
+ */
+function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
+  network.allowLosses(false);
+  return { servers: versions, onLoad: (isRunning) => network.allowLosses(isRunning) };
+}
+
+/** The number of lines in which an error message is looked for. */
+const logLinesMax = 500;
+
+/** Programs written against Env, whose clients exchange frames with them. */
+function ownPrograms(
+  spec: ClusterSpec,
+  { program, connect, hasImmutableFrames = false }: SimulatedSystem,
+): SimulatedNodes {
+  let simulation: Simulation;
+  return {
+    program,
+    lost: neverLost,
+    join(started) {
+      simulation = started;
+      simulation.network.sharesFrames = hasImmutableFrames && spec.bugs.length === 0;
+    },
+    health: {
+      status: (_, timeoutMs, node) =>
+        askStatus(simulation.clientEnv(node, 'controller'), node, timeoutMs),
+    },
+    connect: ({ node, client, options }) =>
+      connect(simulation.clientEnv(node), client, {
+        options,
+        node,
+        members: spec.topology.nodes,
+        envOf: (id) => simulation.clientEnv(id),
+        others: nodesAfter(node, spec.topology.nodes).map((other) => simulation.clientEnv(other)),
+      }),
+  };
+}
+
+/**
+ * Starts a node's process, and puts the callback for an exit by itself into `onExit`. `logs` gets
+ * the lines of each node's current process: runs in memory have no files to quote from.
+ */
+const launchIn =
+  (
+    simulation: Simulation,
+    onExit: Map<NodeId, (how: string) => void>,
+    logs: Map<NodeId, string[]>,
+  ): Launch =>
+  async (node) => {
+    const { promise: ended, resolve } = Promise.withResolvers<string>();
+    const log: string[] = [];
+    onExit.set(node, resolve);
+    logs.set(node, log);
+    simulation.start(node);
+    return {
+      address: { host: node, port: 0, others: {} },
+      ended,
+      state: async () => simulation.state(node),
+      async kill() {
+        simulation.kill(node);
+        resolve('SIGKILL');
+      },
+      async signal(name = 'SIGTERM') {
+        simulation.signal(node, name);
+        return name;
+      },
+      pause: async () => simulation.pause(node),
+      resume: async () => simulation.resume(node),
+      output: () => log.join('\n'),
+    };
+  };
+
+/** Lets Node report the last unhandled rejections while `handleUncaughtErrors` is still active. */
+const turnOfEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

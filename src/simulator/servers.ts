@@ -1,0 +1,172 @@
+/** Unmodified Node.js programs and databases as the nodes of a simulated cluster. */
+import type { Socket } from 'node:net';
+import { resolve } from 'node:path';
+import type { NodeId } from '../core/model/ids.ts';
+import { seededRandom } from '../core/random.ts';
+import {
+  addressAt,
+  hostNamesOf,
+  portsOfLink,
+  probeScripts,
+  roleAt,
+  nameOfRole,
+} from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
+import type { ClusterSpec } from '../core/seams/runtime.ts';
+import type { Surroundings } from '../core/seams/surroundings.ts';
+import { roleOf } from '../core/model/topology.ts';
+import { probeLink, scriptFor } from '../network/links/probe.ts';
+import { clientsBy } from '../runtimes/addresses.ts';
+import { refuseStrays } from '../runtimes/user-databases/refuse-strays.ts';
+import { inheritedBy } from '../runtimes/user-databases/role-settings.ts';
+import { atTheirAddresses } from '../runtimes/health.ts';
+import { launchSpec } from '../runtimes/launch-spec.ts';
+import { parseCommand } from './command/command.ts';
+import { enforceLimits } from './nodejs/limits.ts';
+import { bundleFor } from './nodejs/bundles.ts';
+import { type ClientsHost, directName } from './nodejs/clients.ts';
+import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
+import { refusalError } from './nodejs/refusal-error.ts';
+import { limitsOf, splitShareOf } from './options.ts';
+import {
+  simulatedHost,
+  type SimulatedPlace,
+  ipAddressAt,
+  networkOf,
+} from './nodejs/simulated-host.ts';
+import { SimulatedSocket } from './nodejs/socket.ts';
+import type { SimulatedHostId } from './network/link.ts';
+import type { SimulatedNodes } from './runtime.ts';
+import type { Simulation } from './simulation.ts';
+import { openDatabases } from './stepped/databases.ts';
+import { ServerProcess } from './stepped/server-process.ts';
+
+/** `clients` is the host of the code that talks to the servers. */
+export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
+  const { nodes } = spec.topology;
+  refuseStrays(spec, 'sim', true);
+  const commands = await commandsOf(spec);
+  const nodeNamed = nameResolver(spec);
+  const lost = new AbortController();
+  const streams = { isOrderly: rulesOf(spec) < 4, splitShare: splitShareOf(spec.options) };
+  let simulation: Simulation;
+  const place = (): SimulatedPlace => ({
+    network: simulation.network,
+    members: nodes,
+    nodeNamed,
+    streams,
+    refuse(what) {
+      const error = refusalError(what, '--runtime sim: ');
+      lost.abort(error);
+      return error;
+    },
+  });
+  const addresses = clientsBy(spec, (node) => addressAt(node, roleAt(spec, node).ports));
+  const nodeJs = nodeJsProgram(
+    (node) => commands.get(node)!,
+    (env, process) =>
+      simulatedHost(process, place(), {
+        ...env,
+        disk: simulation.disk(env.node),
+        occupy: (durationMs) => process.occupy(durationMs),
+      }),
+  );
+  const stepped = nodes.filter((node) => !commands.has(node));
+  const databases = await openDatabases(spec, stepped, (error) => lost.abort(error));
+  return {
+    async program(env, settings, process) {
+      const database = databases.byNode.get(env.node);
+      if (database === undefined) return nodeJs(env, settings, process);
+      const network = networkOf(process, simulation.network, nodes);
+      new ServerProcess(database, env, process, network).start();
+    },
+    databases,
+    lost: lost.signal,
+    connect: addresses.connect,
+    ...(addresses.clientAddresses && { clientAddresses: addresses.clientAddresses }),
+    join(started, resources) {
+      simulation = started;
+      simulation.time.turnAfterEveryEvent();
+      clients.join(simulation.network, nodes, streams);
+      resources.use(enforceLimits(limitsOf(spec.options)));
+    },
+    health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
+    links: linksOf(spec, place),
+  };
+}
+
+const linksOf = (
+  spec: ClusterSpec,
+  place: () => SimulatedPlace,
+): NonNullable<SimulatedNodes['links']> => ({
+  probe: (link, timeoutMs, bytesMin) =>
+    probeLink(
+      link,
+      { host: link.to, port: portsOfLink(spec, link)[0]! },
+      scriptFor(probeScripts(spec), link, bytesMin),
+      timeoutMs,
+      surroundingsAt(place(), link.from),
+    ),
+  closedPorts: async (link) =>
+    portsOfLink(spec, link).filter((port) => !place().network.isListening(link.to, port)),
+});
+
+/** A name of several nodes resolves to each of them in turn, as with round-robin DNS. */
+function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
+  const named = new Map<string, NodeId[]>();
+  for (const node of spec.topology.nodes)
+    for (const name of hostNamesOf(spec, node)) named.set(name, [...(named.get(name) ?? []), node]);
+  return (name) => {
+    const nodes = named.get(name);
+    nodes?.push(nodes.shift()!);
+    return nodes?.at(-1);
+  };
+}
+
+/** The programs of the nodes that are not stepped. */
+async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+  const { nodes } = spec.topology;
+  const own = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
+  const commands = own.map(async (id): Promise<[NodeId, NodeCommand]> => {
+    const { ports, workingFolder = '.' } = roleAt(spec, id);
+    const folders = { dataFolder: `/var/lib/${id}`, temporaryFolder: `/tmp/${id}` };
+    const { command, environment } = launchSpec(spec, id, {
+      runtime: 'sim',
+      listenHost: '0.0.0.0',
+      clientAddress: addressAt(id, ports),
+      ipAddressOf: (node) => ipAddressAt(nodes.indexOf(node)),
+      ...folders,
+    });
+    const cwd = resolve(workingFolder);
+    const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
+    const call = {
+      words: command ?? [],
+      env: { ...inheritedBy(roleAt(spec, id)), ...environment },
+    };
+    const { entry, ...parsed } = parseCommand(call, cwd, name);
+    const mounts = rulesOf(spec) < 6 ? [] : (roleAt(spec, id).mounts?.(id) ?? []);
+    return [id, { bundle: await bundleFor(entry), ...parsed, cwd, mounts, ...folders }];
+  });
+  return new Map(await Promise.all(commands));
+}
+
+/** Sockets on one host of the simulation, for probes of its links. */
+function surroundingsAt(place: SimulatedPlace, from: SimulatedHostId): Surroundings {
+  const { time } = place.network;
+  const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
+  const host = simulatedHost(
+    process,
+    { ...place, streams: { isOrderly: true, splitShare: 0 } },
+    {
+      random: seededRandom('probes'),
+      wallNow: () => time.nowMs,
+      monotonicNow: () => time.nowMs,
+      after: (delayMs, callback) => time.after(delayMs, callback),
+    },
+  );
+  return {
+    connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
+    now: () => time.nowMs,
+    timeout: () => new AbortController().signal,
+  };
+}

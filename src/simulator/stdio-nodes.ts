@@ -1,0 +1,116 @@
+/** Node.js programs that speak on standard input and output, as the nodes of a simulation. */
+import type { Env } from '../../nodes/sdk/env.ts';
+import { usageError } from '../core/errors.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { ClusterSpec } from '../core/seams/runtime.ts';
+import { stdioCluster, stdioSettingsOf } from '../runtimes/stdio/cluster.ts';
+import { deliveryOf } from '../runtimes/stdio/deliveries.ts';
+import { echo } from '../runtimes/stdio/processes.ts';
+import { asNodeCall, dataVariable, executableOf } from '../runtimes/stdio/program.ts';
+import { virtualClock, type VirtualTime } from './clock/virtual-time.ts';
+import { parseCommand } from './command/command.ts';
+import type { Delivery } from '../runtimes/delivery.ts';
+import { bundleFor } from './nodejs/bundles.ts';
+import { enforceLimits } from './nodejs/limits.ts';
+import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
+import { refusalError } from './nodejs/refusal-error.ts';
+import { simulatedHost, type SimulatedPlace } from './nodejs/simulated-host.ts';
+import { limitsOf } from './options.ts';
+import type { SimulatedNodes } from './runtime.ts';
+import type { Simulation } from './simulation.ts';
+
+/** About what a pipe and a process's turn take on a real host. */
+const jitterMs = 1;
+
+export async function stdioNodes(
+  spec: ClusterSpec,
+  time: VirtualTime,
+  onDelivery: ((delivery: Delivery) => void) | undefined,
+): Promise<SimulatedNodes> {
+  const settings = stdioSettingsOf(spec);
+  const commandOf = await commandsFor(settings.command);
+  const cluster = stdioCluster(spec, settings, {
+    clock: virtualClock(time),
+    jitterMs,
+    onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
+    echo,
+  });
+  const { lost, connect, links, ...members } = cluster.members;
+  const refused = new AbortController();
+  let simulation: Simulation;
+  const place = (): SimulatedPlace => ({
+    network: simulation.network,
+    members: spec.topology.nodes,
+    nodeNamed: () => undefined,
+    streams: { isOrderly: false, splitShare: 0 },
+    refuse(what) {
+      refused.abort(refusalError(what, '--runtime sim: '));
+      return refused.signal.reason as ReturnType<typeof refusalError>;
+    },
+  });
+  const program = nodeJsProgram(
+    commandOf,
+    (env, process) =>
+      simulatedHost(process, place(), {
+        ...env,
+        disk: simulation.disk(env.node),
+        occupy: (durationMs) => process.occupy(durationMs),
+      }),
+    (process, input) => {
+      const { onLine, onEnd } = cluster.attach(process.host, (line) => {
+        process.run(() => input(`${line}\n`));
+        return true;
+      });
+      process.onEnd = onEnd;
+      return onLine;
+    },
+  );
+  return {
+    program: (env, ...rest) => program(settings.echoed.has('stderr') ? echoing(env) : env, ...rest),
+    health: { status: cluster.status },
+    lost: AbortSignal.any([lost, refused.signal]),
+    connect,
+    links,
+    members,
+    join(started, resources) {
+      simulation = started;
+      time.turnAfterEveryEvent();
+      resources.use(cluster);
+      resources.use(enforceLimits(limitsOf(spec.options)));
+    },
+  };
+}
+
+const echoing = (env: Env): Env => ({
+  ...env,
+  log(line) {
+    env.log(line);
+    echo(`${env.node}: ${line}`);
+  },
+});
+
+async function commandsFor(command: readonly string[]): Promise<(node: NodeId) => NodeCommand> {
+  const words = asNodeCall(command);
+  if (words === undefined) {
+    // A missing file is the likelier mistake, and has a better message.
+    executableOf(command);
+    throw usageError(
+      `--runtime sim: ${command[0]} is not a program for Node.js, and only those can be simulated`,
+      'leave --runtime out',
+    );
+  }
+  const cwd = process.cwd();
+  const { entry, env, ...parsed } = parseCommand({ words, env: process.env }, cwd, 'the node');
+  const bundle = await bundleFor(entry);
+  return (node) => {
+    const dataFolder = `/var/lib/${node}`;
+    return {
+      ...parsed,
+      bundle,
+      cwd,
+      dataFolder,
+      temporaryFolder: `/tmp/${node}`,
+      env: { ...env, [dataVariable]: dataFolder },
+    };
+  };
+}

@@ -1,0 +1,94 @@
+/** The stepped servers of one simulated cluster: their folders, conductors and programs. */
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type DspError, usageError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { installedPaths } from '../../core/host/installed.ts';
+import { addressAt, roleAt } from '../../core/model/roles.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import { asOtherUser } from '../../core/host/other-user.ts';
+import { steppingTools, wayOut } from '../stepping/build.ts';
+import { Conductor, ownFolder } from '../stepping/conductor.ts';
+import { refuseUnsteppable } from '../stepping/steppable.ts';
+import { launchSpec } from '../../runtimes/launch-spec.ts';
+import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { ipAddressAt } from '../nodejs/simulated-host.ts';
+import { holdShareOf, limitsOf } from '../options.ts';
+import type { Database } from './server-process.ts';
+
+export interface Databases extends AsyncDisposable {
+  readonly byNode: ReadonlyMap<NodeId, Database>;
+  /** The servers' names and versions, by node. */
+  readonly versions: Readonly<Record<string, string>>;
+}
+
+/** Starts no server yet. `lose` ends the run with an error. */
+export async function openDatabases(
+  spec: ClusterSpec,
+  nodes: readonly NodeId[],
+  lose: (error: DspError) => void,
+): Promise<Databases> {
+  await using opening = new AsyncDisposableStack();
+  const byNode = new Map<NodeId, Database>();
+  const versions: Record<string, string> = {};
+  const { busySeconds } = limitsOf(spec.options);
+  for (const node of nodes) {
+    const server = roleAt(spec, node).stepped!;
+    const { version, template } = server.prepared(spec.options);
+    const { path: folder } = opening.use(temporaryFolder());
+    const [launch, dataFolder] = [launchOf(spec, node), join(folder, 'data')];
+    mkdirSync(join(folder, 'tmp'));
+    const fillDisk = (): void => {
+      mkdirSync(dataFolder, { mode: 0o700 });
+      if (template !== undefined) cpSync(template, dataFolder, { recursive: true });
+    };
+    const emptyDisk = (): boolean => {
+      const hadData = readdirSync(dataFolder).length > 0;
+      rmSync(dataFolder, { recursive: true });
+      fillDisk();
+      return hadData;
+    };
+    const tools = await steppingTools();
+    const launcher =
+      server.refusesRoot && process.getuid?.() === 0 ? withProgramPath(asOtherUser) : [];
+    const conductor = await Conductor.open({ tools, folder, ...launch, launcher, busySeconds });
+    opening.use(conductor);
+    fillDisk();
+    const holdShare = holdShareOf(spec.options);
+    byNode.set(node, { server, version, conductor, busySeconds, holdShare, lose, emptyDisk });
+    versions[node] = version;
+  }
+  const resources = opening.move();
+  return { byNode, versions, [Symbol.asyncDispose]: () => resources.disposeAsync() };
+}
+
+/** The server gets none of dsp's variables, because they differ between runs. */
+function launchOf(spec: ClusterSpec, node: NodeId) {
+  const { command = [], environment } = launchSpec(spec, node, {
+    runtime: 'sim',
+    listenHost: '0.0.0.0',
+    clientAddress: addressAt(node, roleAt(spec, node).ports),
+    ipAddressOf: (each) => ipAddressAt(spec.topology.nodes.indexOf(each)),
+    dataFolder: join(ownFolder, 'data'),
+    temporaryFolder: join(ownFolder, 'tmp'),
+  });
+  const words = withProgramPath(command);
+  refuseUnsteppable(words[0]!);
+  const { LD_LIBRARY_PATH } = process.env;
+  return {
+    command: words,
+    environment: {
+      TZ: 'UTC',
+      ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }),
+      ...roleAt(spec, node).stepped!.environment,
+      ...environment,
+    },
+  };
+}
+
+/** The command with the path of its program. */
+function withProgramPath([program = '', ...words]: readonly string[]): readonly string[] {
+  const [path] = program.includes('/') ? [resolve(program)] : installedPaths(program);
+  if (path !== undefined && existsSync(path)) return [path, ...words];
+  throw usageError(`--runtime sim: the program ${program} is not installed`, wayOut);
+}

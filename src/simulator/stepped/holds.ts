@@ -1,0 +1,63 @@
+/**
+ * Holds some statements back, so that others overtake their transaction. For the server and its
+ * client this is only a slow packet, but it comes where a race is most likely to be lost.
+ */
+import type { Env } from '../../../nodes/sdk/env.ts';
+import type { Random } from '../../core/random.ts';
+
+const opening = /(?:^|[;,] )(?:BEGIN|START TRANSACTION|WATCH|MULTI)\b/i;
+const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\b[^;,]*;?$/i;
+/** Outside of a transaction, a write often depends on a read that came just before it. */
+const writing = /^(?:INSERT|UPDATE|DELETE|MERGE|REPLACE|H?SET(?:EX)?|DEL)\b/i;
+
+const [holdMsMin, holdMsMax] = [2, 200];
+
+/** The holds of one connection. */
+export class Holds {
+  readonly #random: Random;
+  readonly #share: number;
+  #isInTransaction = false;
+
+  constructor(random: Random, share: number) {
+    this.#random = random;
+    this.#share = share;
+  }
+
+  /**
+   * How long to hold a request with these words; mostly 0. It depends on no other connection, so
+   * that a run keeps its holds when it is shrunk.
+   */
+  holdMs(words: string | undefined, nowMs: number): number {
+    if (words === undefined) return 0;
+    const isExposed = this.#isInTransaction || writing.test(words);
+    this.#isInTransaction = (this.#isInTransaction || opening.test(words)) && !closing.test(words);
+    const fraction = isExposed ? this.#random.fractionAt(Math.round(nowMs * 1000)) : 1;
+    if (fraction >= this.#share) return 0;
+    return holdMsMin * (holdMsMax / holdMsMin) ** (fraction / this.#share);
+  }
+}
+
+/**
+ * Runs each action after its hold and after those before it, and tells it how long it has waited.
+ * Holds overlap: if they added up, a busy connection would fall ever further behind.
+ */
+export function heldQueue(
+  clock: Pick<Env, 'after' | 'monotonicNow'>,
+): (holdMs: number, act: (heldMs: number) => void) => void {
+  const waiting: { readonly sinceMs: number; isDue: boolean; act(heldMs: number): void }[] = [];
+  const runDue = (): void => {
+    while (waiting[0]?.isDue === true) {
+      const first = waiting.shift()!;
+      first.act(clock.monotonicNow() - first.sinceMs);
+    }
+  };
+  return (holdMs, act) => {
+    const entry = { sinceMs: clock.monotonicNow(), isDue: holdMs === 0, act };
+    waiting.push(entry);
+    if (entry.isDue) return runDue();
+    clock.after(holdMs, () => {
+      entry.isDue = true;
+      runDue();
+    });
+  };
+}

@@ -1,0 +1,183 @@
+/**
+ * A real server as the process of a simulated node. Each thing that reaches it, bytes, a signal or
+ * one of its own deadlines, is one step of its conductor.
+ */
+import { constants } from 'node:os';
+import type { Env } from '../../../nodes/sdk/env.ts';
+import type { ConnectionEvents } from '../../../nodes/sdk/network.ts';
+import { DspError, usageError } from '../../core/errors.ts';
+import { redactor } from '../../core/redaction/current.ts';
+import type { SteppedServer } from '../../core/seams/role.ts';
+import type { Cancel } from '../../core/time.ts';
+import { requestDescriber } from '../../network/relay/describe-request.ts';
+import { wayOut } from '../stepping/build.ts';
+import type { Conductor, Request, ServerEvent } from '../stepping/conductor.ts';
+import type { SimulatedHostId } from '../network/link.ts';
+import type { NetworkConnection } from '../network/medium.ts';
+import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
+import type { HostNetwork } from '../nodejs/host.ts';
+import type { NodeProcess } from '../process/node-process.ts';
+import { heldQueue, Holds } from './holds.ts';
+import { type Recorder, recorderOf } from './statements/recorder.ts';
+
+export interface Database {
+  readonly server: SteppedServer;
+  readonly version: string;
+  readonly conductor: Conductor;
+  readonly busySeconds: number;
+  readonly holdShare: number;
+  /** Ends the run without a verdict. */
+  readonly lose: (error: DspError) => void;
+  /** Resets the data folder of a stopped server to the template. False if it was empty. */
+  readonly emptyDisk: () => boolean;
+}
+
+/** Servers take a monotonic time of 0 for "never", so their host has been up for a while. */
+const uptimeUs = 1e9;
+
+export class ServerProcess {
+  readonly #database: Database;
+  readonly #env: Env;
+  readonly #process: NodeProcess;
+  readonly #network: HostNetwork;
+  readonly #recorder: Recorder | undefined;
+  readonly #connections = new Map<number, NetworkConnection>();
+  #accepted = 0;
+  #timer: { readonly deadlineUs: number; readonly cancel: Cancel } | undefined;
+  #unfinishedLine = '';
+  /** The words of the last request, for a step that does not end. */
+  #lastRequest: string | undefined;
+
+  constructor(database: Database, env: Env, process: NodeProcess, network: HostNetwork) {
+    this.#database = database;
+    this.#env = env;
+    this.#process = process;
+    this.#network = network;
+    this.#recorder = recorderOf(env.node, database.server);
+  }
+
+  start(): void {
+    this.#process.onEnd = () => this.#step({ kind: 'kill' });
+    this.#process.onSignal = (name) => {
+      this.#step({ kind: 'signal', argument: constants.signals[name as NodeJS.Signals] });
+      return true;
+    };
+    const argument = Math.floor(this.#env.random.fork('server').fractionAt(0) * 2 ** 32);
+    this.#step({ kind: 'start', argument, address: this.#network.addressOf(this.#env.node) });
+  }
+
+  #accept(port: number, end: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
+    const connection = ++this.#accepted;
+    const [address, clientPort] = [this.#network.addressOf(from), end.diallerPort];
+    const holds = new Holds(this.#env.random, this.#database.holdShare);
+    const describe = requestDescriber();
+    const inOrder = heldQueue(this.#env);
+    this.#connections.set(connection, end);
+    this.#recorder?.opened(connection, from, clientPort);
+    this.#step({ kind: 'open', connection, argument: port, address, clientPort });
+    const close = (): void => {
+      if (!this.#connections.delete(connection)) return;
+      this.#recorder?.closed(connection);
+      this.#step({ kind: 'close', connection });
+    };
+    return {
+      frame: (part) => {
+        if (!isStreamPart(part)) return;
+        const words = part.bytes.length === 0 ? undefined : describe(part.bytes);
+        inOrder(holds.holdMs(words, this.#env.monotonicNow()), (heldMs) => {
+          if (part.isReset === true) return close();
+          this.#deliver(connection, part, words, heldMs);
+        });
+      },
+      closed: () => inOrder(0, close),
+    };
+  }
+
+  #deliver(connection: number, part: StreamPart, words: string | undefined, heldMs: number): void {
+    const { bytes, isLast, sender } = part;
+    if (!this.#connections.has(connection)) return;
+    if (bytes.length > 0) {
+      sender?.wasRead(bytes.length);
+      this.#lastRequest = words;
+      this.#recorder?.received(connection, bytes, heldMs);
+      this.#step({ kind: 'data', connection, bytes });
+    }
+    if (isLast) this.#step({ kind: 'end', connection });
+  }
+
+  #step(request: Request): void {
+    const env = this.#env;
+    if (this.#process.state === 'dead' && request.kind !== 'kill') return;
+    const monotonicUs = this.#monotonicUs();
+    const wallUs = Math.round(env.wallNow() * 1000);
+    const chance = Math.floor(env.random.fractionAt(monotonicUs) * 2 ** 32);
+    try {
+      const step = this.#database.conductor.step(request, { wallUs, monotonicUs, chance });
+      this.#wakeAt(step.deadlineUs);
+      for (const event of step.events) this.#handle(event, request);
+      this.#recorder?.stepped(request);
+    } catch (error) {
+      if (!(error instanceof DspError)) throw error;
+      this.#database.lose(error);
+    }
+  }
+
+  #monotonicUs(): number {
+    return uptimeUs + Math.round(this.#env.monotonicNow() * 1000);
+  }
+
+  #wakeAt(deadlineUs: number | undefined): void {
+    if (deadlineUs === this.#timer?.deadlineUs) return;
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    if (deadlineUs === undefined) return;
+    const cancel = this.#env.after(Math.max(1, deadlineUs - this.#monotonicUs()) / 1000, () => {
+      this.#timer = undefined;
+      this.#step({ kind: 'advance' });
+    });
+    this.#timer = { deadlineUs, cancel };
+  }
+
+  #handle({ kind, value, bytes }: ServerEvent, request: Request): void {
+    if (kind === 'sent') {
+      this.#recorder?.sent(value, bytes);
+      const part = { kind: 'bytes', bytes, isLast: false } as StreamPart;
+      this.#connections.get(value)?.send(part);
+    } else if (kind === 'closed') {
+      this.#connections.get(value)?.close();
+      this.#connections.delete(value);
+      this.#recorder?.closed(value);
+    } else if (kind === 'listening')
+      this.#network.listen(value, (end, from) => this.#accept(value, end, from));
+    else if (kind === 'logged') this.#log(bytes.toString());
+    else if (kind === 'exited') this.#env.exit(value);
+    else if (kind === 'killed') this.#process.endBySignal(signalName(value));
+    else throw this.#refusal(kind === 'busy' ? undefined : bytes.toString(), request);
+  }
+
+  #log(text: string): void {
+    const all = this.#unfinishedLine + text;
+    const end = all.lastIndexOf('\n');
+    this.#unfinishedLine = all.slice(end + 1);
+    if (end === -1) return;
+    // PostgreSQL continues an entry, such as a statement, on lines that begin with a tab.
+    for (const entry of all.slice(0, end).split(/\n(?!\t)/))
+      for (const line of redactor().text(entry).split('\n')) this.#env.log(line);
+  }
+
+  /** `what` continues "the server …"; without it the server has computed for too long. */
+  #refusal(what: string | undefined, { kind }: Request): DspError {
+    const { version, busySeconds } = this.#database;
+    const server = `--runtime sim: ${this.#env.node} (${version})`;
+    const during = kind === 'data' && this.#lastRequest ? `, for ${this.#lastRequest}` : '';
+    return what === undefined
+      ? usageError(
+          `${server} has computed for ${busySeconds} s without a pause${during}`,
+          `no timeout ends a query here, because computing takes no virtual time; raise --option sim.busy-seconds, or ${wayOut}`,
+        )
+      : usageError(`${server} ${what}${during}, which is not simulated`, wayOut);
+  }
+}
+
+const signalName = (number: number): string =>
+  Object.entries(constants.signals).find(([, each]) => each === number)?.[0] ?? `signal ${number}`;

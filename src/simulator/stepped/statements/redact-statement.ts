@@ -1,0 +1,31 @@
+/** Redacts a statement together with its parameters, whose columns only the statement names. */
+import { redactor } from '../../../core/redaction/current.ts';
+import type { Hide } from '../../../core/redaction/patterns.ts';
+import { hideLiteral, redactSql } from '../../../core/redaction/sql.ts';
+import type { Sent } from './reader.ts';
+
+export interface RedactedStatement extends Sent {
+  /** Redacts the server's error message, which may quote a value without its column. */
+  readonly inError: (message: string) => string;
+}
+
+export function redactStatement(sent: Sent, isSql: boolean): RedactedStatement {
+  const current = redactor();
+  const hidden = new Map<string, string>();
+  const hide: Hide = (value, secrecy) => {
+    const shown = current.hide(value, secrecy);
+    if (shown !== value) hidden.set(value, shown);
+    return shown;
+  };
+  const sql = isSql ? redactSql(sent.text, current.names, hide) : undefined;
+  return {
+    text: current.text(sql?.text ?? sent.text),
+    parameters: sent.parameters.map((value, index) =>
+      current.text(hideLiteral(current.knownValues(value), sql?.parameters.get(index), hide)),
+    ),
+    inError: (message) =>
+      current.text(
+        message.replaceAll(/(?<=["'])[^"']+/g, (quoted) => hidden.get(quoted) ?? quoted),
+      ),
+  };
+}

@@ -1,0 +1,94 @@
+/** Compiles the C programs that step a server, once for each version of their source. */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { environmentError } from '../../core/errors.ts';
+import { installedPaths } from '../../core/host/installed.ts';
+import { cachedTemplate } from '../../core/host/template-cache.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+
+export interface SteppingTools {
+  /** Preloaded into the server. */
+  readonly library: string;
+  readonly conductor: string;
+}
+
+export const wayOut = '--runtime process runs the same system without stepping its databases';
+
+const sourceFolder = fileURLToPath(new URL('.', import.meta.url));
+
+/** Replacements keep the parameters of the functions that they replace, used or not. */
+const warnings = ['-Wall', '-Wextra', '-Wno-unused-parameter'];
+/** A fortified header would define some of the replaced functions itself. */
+const flags = ['-std=gnu11', '-O2', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE', ...warnings];
+const libraryFlags = ['-shared', '-fPIC', '-fvisibility=hidden', '-pthread', '-ldl'];
+
+let sourceDigest: string | undefined;
+
+/** Throws an error of the environment if this host cannot build them. */
+export async function steppingTools(): Promise<SteppingTools> {
+  const { platform, arch } = process;
+  if (platform !== 'linux')
+    throw environmentError(
+      '--runtime sim runs databases on Linux only',
+      'run dsp in a Linux container (docs/simulated-databases.md), or use --runtime docker',
+    );
+  sourceDigest ??= digestOfSources();
+  const folder = await cachedTemplate('stepping', { sourceDigest, flags, arch }, async (into) => {
+    await compileInto(into);
+  });
+  return toolsIn(folder);
+}
+
+/** Resolves with the compiler's warnings. */
+export async function compileInto(folder: string): Promise<string> {
+  const [compiler] = ['cc', 'gcc', 'clang'].flatMap(installedPaths);
+  if (compiler === undefined)
+    throw environmentError(
+      '--runtime sim needs a C compiler, once, to run databases, and there is no cc',
+      `apt-get install gcc libc6-dev; or ${wayOut}`,
+    );
+  mkdirSync(folder, { recursive: true });
+  const { library, conductor } = toolsIn(folder);
+  const compile = async (part: string, ...more: readonly string[]): Promise<string> => {
+    const files = sourcesIn(part).filter((path) => path.endsWith('.c'));
+    const options = { cwd: sourceFolder, reject: false };
+    const { failed, stderr, message } = await execa(
+      compiler,
+      [...flags, ...files, ...more],
+      options,
+    );
+    if (!failed) return stderr;
+    const line = /^.*error.*$/m.exec(stderr)?.[0] ?? message ?? '';
+    throw environmentError(
+      `--runtime sim cannot compile its library for databases: ${shortened(line, 300)}`,
+      `it needs glibc 2.30 or later with its headers (libc6-dev); or ${wayOut}`,
+    );
+  };
+  const results = await Promise.allSettled([
+    compile('library', ...libraryFlags, '-o', library),
+    compile('conductor', '-o', conductor),
+  ]);
+  const failure = results.find((result) => result.status === 'rejected');
+  if (failure !== undefined) throw failure.reason;
+  return results.map((result) => (result.status === 'fulfilled' ? result.value : '')).join('');
+}
+
+const toolsIn = (folder: string): SteppingTools => ({
+  library: join(folder, 'library.so'),
+  conductor: join(folder, 'conductor'),
+});
+
+const sourcesIn = (part: string): string[] =>
+  readdirSync(join(sourceFolder, part))
+    .toSorted()
+    .map((name) => join(part, name));
+
+function digestOfSources(): string {
+  const hash = createHash('sha256');
+  for (const path of ['shared.h', ...sourcesIn('library'), ...sourcesIn('conductor')])
+    hash.update(readFileSync(join(sourceFolder, path)));
+  return hash.digest('hex');
+}

@@ -1,0 +1,183 @@
+/**
+ * dsp's end of the channel to a conductor (conductor/conductor.h). A step is synchronous, so it is
+ * one event of a simulation, however many processes and threads of the server take turns in it.
+ */
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { type SteppingTools, wayOut } from './build.ts';
+
+const requestKinds = [
+  'start',
+  'kill',
+  'signal',
+  'advance',
+  'open',
+  'data',
+  'end',
+  'close',
+] as const;
+const eventKinds = [
+  'idle',
+  'listening',
+  'sent',
+  'closed',
+  'logged',
+  'exited',
+  'killed',
+  'refused',
+  'busy',
+] as const;
+
+export interface Request {
+  readonly kind: (typeof requestKinds)[number];
+  readonly connection?: number;
+  /** `start`: the seed. `signal`: its number. `open`: the server's port. */
+  readonly argument?: number;
+  /** `start`: the server's IPv4 address. `open`: the client's. */
+  readonly address?: string;
+  readonly clientPort?: number;
+  readonly bytes?: Uint8Array;
+}
+
+/** The server's clocks in whole microseconds, and a random number for the order of its tasks. */
+export interface Moment {
+  readonly wallUs: number;
+  readonly monotonicUs: number;
+  readonly chance: number;
+}
+
+export interface ServerEvent {
+  readonly kind: (typeof eventKinds)[number];
+  /** A port, a connection, an exit status or a signal. */
+  readonly value: number;
+  readonly bytes: Buffer;
+}
+
+export interface Step {
+  readonly events: readonly ServerEvent[];
+  /** When the server must be stepped again, by its monotonic clock. */
+  readonly deadlineUs: number | undefined;
+}
+
+export interface ConductorSpec {
+  readonly tools: SteppingTools;
+  /** The server's working folder. The conductor removes it when it ends. */
+  readonly folder: string;
+  /** The first word is a path. */
+  readonly command: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  /** Starts the conductor: `unshare` with its arguments. */
+  readonly launcher?: readonly string[];
+  /** The processor time that one step may take. */
+  readonly busySeconds: number;
+}
+
+/** The path under which a server finds its `folder`. It is the same in every run. */
+export const ownFolder = '/proc/self/fd/3';
+
+const [requestBytes, eventBytes] = [48, 16];
+
+export class Conductor implements AsyncDisposable {
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #ended: Promise<unknown>;
+  readonly #requests: number;
+  readonly #replies: number;
+  #buffer = Buffer.allocUnsafe(65_536);
+  #isOver = false;
+
+  static async open(spec: ConductorSpec): Promise<Conductor> {
+    const { tools, folder, command, environment, launcher = [], busySeconds } = spec;
+    const own = [tools.conductor, folder, tools.library, String(busySeconds)];
+    const [program, ...words] = [...launcher, ...own, ...command];
+    // In a session of its own, so that it outlives Ctrl-C and a kill of dsp's group, and cleans up.
+    const child = spawn(program!, words, { env: environment, detached: true });
+    let errors = '';
+    child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
+    child.stdin.on('error', () => {});
+    const ended = once(child, 'close').catch((error: Error) => (errors += error.message));
+    if (await Promise.race([once(child.stdout, 'data'), ended.then(() => undefined)]))
+      return new Conductor(child, ended, folder);
+    throw environmentError(
+      `--runtime sim cannot start a database on this host: ${errors.trim() || 'no output'}`,
+      `${launcher.length > 0 ? 'run dsp as a user other than root; or ' : ''}${wayOut}`,
+    );
+  }
+
+  private constructor(
+    child: ChildProcessWithoutNullStreams,
+    ended: Promise<unknown>,
+    folder: string,
+  ) {
+    this.#child = child;
+    this.#ended = ended;
+    this.#requests = openSync(join(folder, 'requests'), 'w');
+    this.#replies = openSync(join(folder, 'replies'), 'r');
+  }
+
+  /** Returns when all of the server's tasks wait again. */
+  step(request: Request, moment: Moment): Step {
+    if (this.#isOver) return { events: [], deadlineUs: undefined };
+    const message = encoded(request, moment);
+    try {
+      for (let sent = 0; sent < message.length;) sent += writeSync(this.#requests, message, sent);
+    } catch {
+      this.#lose();
+    }
+    const events: ServerEvent[] = [];
+    for (let [at, length] = [0, 0]; ;) {
+      length = this.#readUpTo(at + eventBytes, length);
+      const kind = eventKinds[this.#buffer.readUInt32LE(at)]!;
+      const end = at + eventBytes + this.#buffer.readUInt32LE(at + 4);
+      const value = this.#buffer.readDoubleLE(at + 8);
+      if (kind === 'idle') return { events, deadlineUs: value < 0 ? undefined : value };
+      length = this.#readUpTo(end, length);
+      events.push({ kind, value, bytes: Buffer.from(this.#buffer.subarray(at + eventBytes, end)) });
+      at = end;
+    }
+  }
+
+  /** Resolves when the server has ended and its folder is removed. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isOver = true;
+    closeSync(this.#requests);
+    closeSync(this.#replies);
+    this.#child.stdin.end();
+    await this.#ended;
+  }
+
+  /** Reads until the buffer has `wanted` bytes, and returns how many it has. */
+  #readUpTo(wanted: number, present: number): number {
+    if (wanted > this.#buffer.length)
+      this.#buffer = Buffer.concat([this.#buffer], Math.max(wanted, 2 * this.#buffer.length));
+    let length = present;
+    while (length < wanted) {
+      const room = this.#buffer.length - length;
+      length += readSync(this.#replies, this.#buffer, length, room, null) || this.#lose();
+    }
+    return length;
+  }
+
+  #lose(): never {
+    this.#isOver = true;
+    throw environmentError(
+      '--runtime sim: the process that steps a database has ended',
+      `it needs Linux 5.3 or later, and may have been killed for lack of memory; ${wayOut}`,
+    );
+  }
+}
+
+function encoded(request: Request, { wallUs, monotonicUs, chance }: Moment): Buffer {
+  const { kind, connection = 0, argument = 0, address, clientPort = 0, bytes } = request;
+  const length = bytes?.length ?? 0;
+  const message = Buffer.allocUnsafe(requestBytes + length).fill(0, 0, requestBytes);
+  const words = [requestKinds.indexOf(kind), connection, argument, length, chance, clientPort];
+  words.forEach((word, index) => message.writeUInt32LE(word, 4 * index));
+  if (address !== undefined) message.set(address.split('.').map(Number), 24);
+  message.writeDoubleLE(wallUs, 32);
+  message.writeDoubleLE(monotonicUs, 40);
+  if (bytes !== undefined) message.set(bytes, requestBytes);
+  return message;
+}

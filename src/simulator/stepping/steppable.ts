@@ -1,0 +1,47 @@
+/** Whether a program can be stepped: only glibc's dynamic linker preloads the library. */
+import { closeSync, openSync, readSync } from 'node:fs';
+import { basename } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { wayOut } from './build.ts';
+
+/** The ELF header and the program headers are at the start of the file. */
+const headBytes = 4096;
+const [headerBytes, interpreterType] = [56, 3];
+
+export function refuseUnsteppable(program: string): void {
+  const why = whyUnsteppable(program);
+  if (why !== undefined)
+    throw environmentError(
+      `--runtime sim cannot step ${program}, because ${why}`,
+      `install Debian's or conda-forge's build; or ${wayOut}`,
+    );
+}
+
+export function whyUnsteppable(program: string): string | undefined {
+  const head = bytesAt(program, 0, headBytes);
+  if (head.toString('latin1', 0, 2) === '#!') return 'it is a script';
+  if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01')
+    return 'it is not a 64-bit Linux program';
+  const [first, count] = [head.readUInt32LE(32), head.readUInt16LE(56)];
+  const headers = bytesAt(program, first, Math.min(headerBytes * count, headBytes));
+  for (let at = 0; at + headerBytes <= headers.length; at += headerBytes) {
+    if (headers.readUInt32LE(at) !== interpreterType) continue;
+    const [path] = bytesAt(program, headers.readUInt32LE(at + 8), headBytes)
+      .toString()
+      .split('\0');
+    return basename(path!).startsWith('ld-musl') ? 'it uses musl instead of glibc' : undefined;
+  }
+  return 'it is linked statically';
+}
+
+/** Zeros stand for what lies past the end. */
+function bytesAt(path: string, position: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length);
+  const fd = openSync(path, 'r');
+  try {
+    readSync(fd, bytes, 0, length, position);
+    return bytes;
+  } finally {
+    closeSync(fd);
+  }
+}

@@ -1,0 +1,66 @@
+/**
+ * dbcop's JSON: a list of sessions, each a list of transactions, alone or as the field `data`.
+ *
+ *     { "events": [{ "Read": { "variable": 0, "version": 1 } }], "committed": true }
+ *
+ * Its first versions wrote `{ "write": false, "variable": 0, "value": 1, "success": true }`.
+ */
+import { dataError } from '../../core/errors.ts';
+import type { MicroOperation } from './bare-transactions.ts';
+import { isTooDeep, parseExactly } from './exact-json.ts';
+import { isKey, shown } from './foreign.ts';
+import type { HistoryBuilder } from './history-builder.ts';
+import type { Pieces } from './pieces.ts';
+import { addSessions, type SessionTransaction } from './sessions.ts';
+import { allBytes } from './unpack.ts';
+
+export const isDbcopJson = (head: string): boolean =>
+  /^\s*(?:\{[^[]*"data"\s*:\s*)?\[(?:\s*\[\s*\]\s*,)*\s*\[\s*\{\s*"(?:events|committed|success)"/.test(
+    head,
+  );
+
+export function readDbcopJson(pieces: Pieces, builder: HistoryBuilder): void {
+  const { source } = builder;
+  const parsed = parse(allBytes(pieces, source, 2 ** 28).toString(), source);
+  const sessions = fieldsIn(parsed)['data'] ?? parsed;
+  if (!Array.isArray(sessions) || !sessions.every((each) => Array.isArray(each)))
+    throw dataError(`${source}: expected a list of sessions, each a list of transactions`);
+  const transactions = (sessions as unknown[][]).flatMap((session, process) =>
+    session.map((each, at) =>
+      transactionOf(each, process, `${source}: session ${process + 1}, transaction ${at + 1}`),
+    ),
+  );
+  addSessions(transactions, builder);
+}
+
+function parse(text: string, source: string): unknown {
+  if (isTooDeep(text)) throw dataError(`${source}: values are nested more than 200 deep`);
+  try {
+    return parseExactly(text, (parsed) => [parsed]);
+  } catch {
+    throw dataError(`${source}: is not JSON, or is cut off`);
+  }
+}
+
+function transactionOf(record: unknown, process: number, place: string): SessionTransaction {
+  const { events, success, committed = success } = fieldsIn(record);
+  if (!Array.isArray(events) || typeof committed !== 'boolean')
+    throw dataError(`${place}: expected events and committed, found ${shown(record)}`);
+  const mops = events
+    .filter((event) => fieldsIn(event)['success'] !== false)
+    .map((event) => microOperationOf(event, place));
+  return { process, type: committed ? 'ok' : 'fail', line: 1, mops };
+}
+
+function microOperationOf(event: unknown, place: string): MicroOperation {
+  const { Read, Write, write } = fieldsIn(event);
+  const { variable, value, version = value } = fieldsIn(Write ?? Read ?? event);
+  const isWrite = Write !== undefined || write === true;
+  const isRead = Read !== undefined || write === false;
+  if (isRead === isWrite || !isKey(variable) || !(isKey(version) || (isRead && version === null)))
+    throw dataError(`${place}: expected a Read or a Write, found ${shown(event)}`);
+  return [isWrite ? 'w' : 'r', variable, version];
+}
+
+const fieldsIn = (record: unknown): Readonly<Record<string, unknown>> =>
+  typeof record === 'object' && record !== null ? (record as Record<string, unknown>) : {};

@@ -1,0 +1,63 @@
+/** Detects the format of a history file from its beginning. */
+import { dataError } from '../../core/errors.ts';
+import { isJepsenLogLine, isJepsenMessage } from './jepsen-log.ts';
+import { isOwn } from './own-history.ts';
+import { isProse } from './prose.ts';
+import { type FormatName, formatNames } from './registry.ts';
+
+/** Throws a `data` error for an unknown form. `head` is the text, or its first `lookedAtMax`. */
+export function detectFormat(head: string, source: string): FormatName {
+  const start = head.slice(0, lookedAtMax).trimStart();
+  if (start === '') throw dataError(`${source}: is empty`);
+  const lines = start.split('\n');
+  if (isOwn(start)) return 'jsonl';
+  if (lines.some(isJepsenLogLine)) return 'jepsen-log';
+  if (lines.some(isJepsenMessage) && !lines.some((line) => invocation.test(line)))
+    return 'jepsen-log';
+  if (start.startsWith('{') && isKvLine(lines[0]!)) return 'porcupine-kv';
+  if (isJsonLine(lines[0]!)) return 'jsonl';
+  const data = fromData(start);
+  if (jsonArray.test(data)) return 'elle-cli-json';
+  if (isJsonLine(data.split('\n', 1)[0]!) || jsonOperation.test(data)) return 'jsonl';
+  if (ednStart.test(data) || ednStart.test(start)) return 'edn';
+  throw dataError(
+    `${source}: unknown history format`,
+    `choose one with --format ${formatNames.join('|')}`,
+  );
+}
+
+/** The text from the first line that opens a bracket, without prose and comments. */
+function fromData(text: string): string {
+  const lines = text.replaceAll(/("(?:[^"\\\n]|\\.)*"?)|\/\/.*|\/\*[^]*?\*\//g, '$1').split('\n');
+  let strayLines = 0;
+  for (const [i, line] of lines.entries()) {
+    if (/^\s*(?:;|$)/.test(line) || isProse(line)) continue;
+    if (/^\s*(?:'?[[({]|#[\w.]+ ?\{)/.test(line)) return lines.slice(i).join('\n').trimStart();
+    if (++strayLines > strayLinesMax) break;
+  }
+  return '';
+}
+
+/** Damaged lines before the data, which the reader names. With more the file is not a history. */
+const strayLinesMax = 2;
+
+const ednStart = /^(?:'?[[(]|;|\{\s*[:}]|#[\w_{])/;
+const invocation = /^[\s[(]*(?:#[\w.]+ ?)?\{[^{]*(?::type\s+:|"type":\s*")invoke\b/;
+const jsonOperation = /^\{\s*"(?:[^]*?")?type"\s*:\s*":?(?:invoke|ok|fail|info)"/i;
+
+function isJsonLine(line: string): boolean {
+  try {
+    return line.startsWith('{') && typeof JSON.parse(line) === 'object';
+  } catch {
+    return false;
+  }
+}
+
+/** EDN maps may have string keys too, but no colon after them. */
+const jsonArray = /^\[\s*\{\s*"[^"]*"\s*:\s*["\d[{tfn-]/;
+
+const isKvLine = (line: string): boolean =>
+  line.includes(':key ') && /:f\s+:(?:get|put|append)\b/.test(line);
+
+/** Bytes; logs may begin with lines of other loggers. */
+export const lookedAtMax = 64 * 1024;

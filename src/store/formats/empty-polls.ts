@@ -1,0 +1,33 @@
+/**
+ * Maelstrom writes the final polls of its Kafka workload to `history.edn` as `[[:poll]]`, without
+ * their records. A poll that found nothing is `[[:poll {}]]`.
+ */
+import { typeNumbers, valueAt } from '../../core/history/entry-columns.ts';
+import { at } from './foreign.ts';
+import type { InProgress } from './in-progress.ts';
+import type { ProblemLog } from './problems.ts';
+
+/** Makes the outcome of such polls unknown, and notes them. */
+export function weakenPollsWithoutRecords(
+  { columns, lines }: InProgress,
+  source: string,
+  log: ProblemLog,
+): void {
+  const poll = columns.functions.indexOf('poll');
+  if (poll < 0) return;
+  for (let place = 0; place < columns.length; place++) {
+    if (columns.f[place] !== poll || columns.type[place] !== typeNumbers.ok) continue;
+    const value = valueAt(columns, place);
+    if (!Array.isArray(value) || !value.some(lacksRecords)) continue;
+    columns.type[place] = typeNumbers.info;
+    const problem = "a poll lacks its records; check the test's folder, whose history.txt has them";
+    log.note(at(source, lines.lineOf(place), problem), 'weakens');
+  }
+}
+
+const lacksRecords = (call: unknown): boolean =>
+  Array.isArray(call) && call.length === 1 && call[0] === 'poll';
+
+/** By the beginning of a `history.edn`. */
+export const isOfKafkaWorkload = (head: string): boolean =>
+  /:value \[\[:(?:poll|send)\b/.test(head);

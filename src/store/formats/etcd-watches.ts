@@ -1,0 +1,76 @@
+/**
+ * The `watch.json` files of etcd's robustness reports. Their events say what each revision changed,
+ * and so at which revisions a failed request can have taken effect.
+ */
+import type { Watched } from '../../core/history/etcd-watched.ts';
+
+export interface EtcdWatches {
+  /** Takes the events of a record; false if it is not the record of a watch. */
+  add(record: unknown): boolean;
+  /** Undefined without events. Call it after the last `add`. */
+  of(request: unknown): Watched | undefined;
+}
+
+export function etcdWatches(): EtcdWatches {
+  const revisionsByChange = new Map<string, Set<number>>();
+  /** By revision: whether it has a put, which no revocation of a lease makes. */
+  const hasPut = new Map<number, boolean>();
+  let revisions: Watched['revisions'] | undefined;
+  let deletions: readonly number[] | undefined;
+  return {
+    add(record) {
+      if (field(record, 'Request') === undefined || field(record, 'Input') !== undefined)
+        return false;
+      for (const response of list(record, 'Responses'))
+        for (const event of list(response, 'Events')) {
+          const [type, revision] = [field(event, 'Type'), field(event, 'Revision')];
+          if (typeof revision !== 'number' || (type !== put && type !== remove)) continue;
+          const change = changeOf(type, event);
+          revisionsByChange.set(change, (revisionsByChange.get(change) ?? new Set()).add(revision));
+          hasPut.set(revision, hasPut.get(revision) === true || type === put);
+        }
+      return true;
+    },
+    of(request) {
+      if (hasPut.size === 0) return undefined;
+      revisions ??= rangesOf([...hasPut.keys()]);
+      deletions ??= [...hasPut].flatMap(([revision, isPut]) => (isPut ? [] : [revision]));
+      if (field(request, 'LeaseRevoke') !== undefined) return { revisions, fitting: deletions };
+      const txn = field(request, 'Txn');
+      if (txn === undefined) return undefined;
+      const steps = [...list(txn, 'OperationsOnSuccess'), ...list(txn, 'OperationsOnFailure')];
+      const fitting = steps.flatMap((step) => {
+        const type = field(step, 'Type');
+        const change = changeOf(type, field(step, type === put ? 'Put' : 'Delete'));
+        return Array.from(revisionsByChange.get(change) ?? []);
+      });
+      return { revisions, fitting };
+    },
+  };
+}
+
+const [put, remove] = ['put-operation', 'delete-operation'];
+
+function changeOf(type: unknown, record: unknown): string {
+  const value = type === put ? field(record, 'Value') : undefined;
+  const [text, hash] = [field(value, 'Value') ?? '', field(value, 'Hash') ?? 0];
+  return JSON.stringify([type, field(record, 'Key'), text, hash]);
+}
+
+function rangesOf(revisions: readonly number[]): Watched['revisions'] {
+  const ranges: [number, number][] = [];
+  for (const revision of revisions.toSorted((a, b) => a - b)) {
+    const last = ranges.at(-1);
+    if (last?.[1] === revision - 1) last[1] = revision;
+    else ranges.push([revision, revision]);
+  }
+  return ranges;
+}
+
+const field = (record: unknown, name: string): unknown =>
+  (record as Record<string, unknown> | null | undefined)?.[name] ?? undefined;
+
+function list(record: unknown, name: string): readonly unknown[] {
+  const value = field(record, name);
+  return Array.isArray(value) ? value : [];
+}

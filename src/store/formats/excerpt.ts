@@ -1,0 +1,124 @@
+/**
+ * An excerpt: completions without any invocation, as people paste them into bug reports.
+ *
+ * Each operation is taken to begin as early as it can have: when its client's previous one ended,
+ * or before the first line. What it reads may have been written before the excerpt, so such values
+ * get a write with an unknown outcome. Both only remove constraints: a violation that remains is
+ * real, and the absence of one proves nothing.
+ */
+import type { ProcessId } from '../../core/history/entry.ts';
+import { at, type Fields, isKey } from './foreign.ts';
+import type { InProgress } from './in-progress.ts';
+import type { Independent } from './independent.ts';
+import type { ProblemLog } from './problems.ts';
+import { renamed, type Renames } from './rename.ts';
+import type { Held } from './uninvoked.ts';
+
+export function placeExcerpt(
+  completions: readonly Held[],
+  { place }: InProgress,
+  {
+    source,
+    log,
+    rename,
+  }: { readonly source: string; readonly log: ProblemLog; readonly rename: Renames },
+  independent: Independent,
+): void {
+  const meaning = ({ f }: Fields): string => renamed(f, rename);
+  const all = completions.map(({ fields }) => fields);
+  // Without a write, a pair may be the arguments of a compare-and-set, or a set of two elements.
+  const mayBeKeyed =
+    independent === 'auto' ? all.some((each) => writes.has(meaning(each))) : independent === 'yes';
+  if (mayBeKeyed && all.every(hasPair))
+    for (const each of all) [each.key, each.value] = each.value as [string, unknown];
+  const earlier = earlierWrites(all, meaning);
+  const first = completions[0]!.line;
+  const problem = 'the file has no invocations, so it is read as an excerpt';
+  log.note(at(source, first, problem), earlier === undefined ? 'misleads' : 'weakens');
+  let spare = all.reduce((most, { process }) => Math.max(most, process as number), 0);
+  for (const write of earlier ?? []) place({ ...write, process: ++spare, type: 'invoke' }, first);
+  const pending = new Map<ProcessId, Held[]>();
+  for (const [process, own] of Map.groupBy(completions, ({ fields }) => fields.process))
+    pending.set(process, own.toReversed());
+  const invokeNext = (client: ProcessId): void => {
+    const next = pending.get(client)!.pop();
+    if (next === undefined) return;
+    const { process, f, key, value } = next.fields;
+    const input = reads.has(meaning(next.fields)) || f === 'generate' ? null : value;
+    place({ process, type: 'invoke', f, key, value: input }, next.line);
+  };
+  for (const process of pending.keys()) invokeNext(process);
+  for (const { fields, line } of completions) {
+    place(fields, line);
+    invokeNext(fields.process);
+  }
+}
+
+const reads: ReadonlySet<string> = new Set(['read', 'get']);
+const writes: ReadonlySet<string> = new Set(['write', 'put']);
+const swaps: ReadonlySet<string> = new Set(['cas', 'compare-and-set']);
+
+const hasPair = ({ key, value }: Fields): boolean =>
+  key === undefined && Array.isArray(value) && value.length === 2 && isKey(value[0]);
+
+type Write = Pick<Fields, 'f' | 'key' | 'value'>;
+
+/** Undefined for functions, such as a counter's, whose past cannot be assumed. */
+function earlierWrites(
+  all: readonly Fields[],
+  meaning: (fields: Fields) => string,
+): Write[] | undefined {
+  const results = all.filter((each) => reads.has(meaning(each)) && each.type === 'ok');
+  const others = all.filter((each) => !reads.has(meaning(each)));
+  const areAll = (...names: string[]) => others.every((each) => names.includes(meaning(each)));
+  if (results.length === 0 && areAll('generate')) return [];
+  if (areAll('transfer') && results.every(({ value }) => isMap(value))) return [];
+  if (others.length > 0 && areAll(...writes, ...swaps)) {
+    const f = all.some((each) => ['get', 'put'].includes(meaning(each))) ? 'put' : 'write';
+    return unexplained(f, all, (each) => registerAccess(each, meaning(each)));
+  }
+  if (!areAll('add') || !results.every(({ value }) => Array.isArray(value ?? []))) return undefined;
+  return unexplained('add', all, (each) =>
+    meaning(each) === 'add'
+      ? { seen: [], written: [each.value] }
+      : { seen: each.type === 'ok' ? ((each.value ?? []) as unknown[]) : [], written: [] },
+  );
+}
+
+const isMap = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+interface Access {
+  readonly seen: readonly unknown[];
+  readonly written: readonly unknown[];
+}
+
+function registerAccess({ type, value }: Fields, f: string): Access {
+  if (writes.has(f)) return { seen: [], written: [value] };
+  if (reads.has(f)) return { seen: type === 'ok' && value !== null ? [value] : [], written: [] };
+  return Array.isArray(value)
+    ? { seen: [value[0]], written: [value[1]] }
+    : { seen: [], written: [] };
+}
+
+/** Values that are seen before the excerpt writes them; all that are seen, if values repeat. */
+function unexplained(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
+  const [seen, early] = [new Map<string, Write>(), new Map<string, Write>()];
+  const written = new Set<string>();
+  let isRepeating = false;
+  for (const fields of all) {
+    if (fields.type === 'fail') continue;
+    const { key } = fields;
+    const access = accessOf(fields);
+    for (const value of access.seen) {
+      const name = JSON.stringify([key, value]);
+      seen.set(name, { f, key, value });
+      if (!written.has(name)) early.set(name, { f, key, value });
+    }
+    for (const name of access.written.map((value) => JSON.stringify([key, value]))) {
+      isRepeating ||= written.has(name);
+      written.add(name);
+    }
+  }
+  return [...(isRepeating ? seen : early).values()];
+}

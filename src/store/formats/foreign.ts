@@ -1,0 +1,122 @@
+/** Validates operations of other tools' histories, whatever their notation. */
+import { dataError, type DspError } from '../../core/errors.ts';
+import {
+  type EntryType,
+  type Key,
+  nemesisProcess,
+  type ProcessId,
+} from '../../core/history/entry.ts';
+import { entryTypes } from '../../core/history/entry-columns.ts';
+import { copyOfText, nameAt } from './names.ts';
+
+export interface RawOperation {
+  readonly type?: unknown;
+  readonly process?: unknown;
+  readonly f?: unknown;
+  readonly key?: unknown;
+  readonly value?: unknown;
+  readonly error?: unknown;
+  readonly index?: unknown;
+  readonly time?: unknown;
+  readonly [finalFlag]?: unknown;
+}
+
+/** Jepsen's tests set this field on the reads that they make once the system has recovered. */
+export const finalFlag = 'final?';
+
+/** A validated operation, without its place in the history. */
+export interface Fields {
+  readonly process: ProcessId;
+  readonly type: EntryType;
+  readonly f: string;
+  /** Split off the value in histories of independent objects. */
+  key: Key | undefined;
+  value: unknown;
+  readonly error: string | undefined;
+}
+
+/**
+ * Throws a `data` error that names what is wrong. `f` defaults to `txn`, `process` to client 0.
+ * `source` and `line` are separate arguments so that valid lines need no formatted position.
+ */
+export function toFields(raw: RawOperation, source: string, line: number): Fields {
+  const { f, key, value, error } = raw;
+  const type = entryType(raw.type, source, line);
+  if (key !== undefined && key !== null && !isKey(key))
+    throw at(source, line, `key is ${shown(key)}: expected a number or a string`);
+  return {
+    type,
+    process: processId(raw.process, type, source, line),
+    f: f === undefined ? 'txn' : functionName(f, source, line),
+    key: key ?? undefined,
+    value: value === undefined ? null : value,
+    error: error === undefined || error === null ? undefined : errorText(error),
+  };
+}
+
+/** A `data` error with file and line. */
+export const at = (source: string, line: number, problem: string, hint?: string): DspError =>
+  dataError(`${source}:${line}: ${problem}`, hint);
+
+/** Whether the value can name an object of a history. */
+export const isKey = (value: unknown): value is Key =>
+  typeof value === 'number' || typeof value === 'string';
+
+function entryType(word: unknown, source: string, line: number): EntryType {
+  const name = plainName(word);
+  const type = entryTypes.find((each) => each === name);
+  if (type === undefined)
+    throw at(source, line, `type is ${shown(word)}: expected invoke, ok, fail or info`);
+  return type;
+}
+
+/**
+ * Numbers are clients; a name, as Jepsen's `:nemesis`, is a nemesis, all of whose entries are
+ * `info`. A named client is refused, because its operations would not be checked.
+ */
+function processId(value: unknown, type: EntryType, source: string, line: number): ProcessId {
+  if (value === undefined) return 0;
+  if (typeof value === 'number' && Number.isSafeInteger(value)) return value;
+  const name = plainName(value);
+  if (typeof name !== 'string' || name === '' || /^[-+]?\d+$/.test(name))
+    throw at(source, line, `process is ${shown(value)}: expected a whole number or a name`);
+  if (type !== 'info' && !name.startsWith('nemesis'))
+    throw at(source, line, `process is ${shown(value)} of type ${type}: clients are whole numbers`);
+  return nemesisProcess(name);
+}
+
+function functionName(f: unknown, source: string, line: number): string {
+  const name = plainName(f);
+  if (typeof name !== 'string') throw at(source, line, `f is ${shown(f)}: expected a name`);
+  return nameAt(name, 0, name.length);
+}
+
+/** Keywords that were exported to JSON may still have their colon. */
+const plainName = (name: unknown): unknown =>
+  typeof name === 'string' && name.startsWith(':') ? name.slice(1) : name;
+
+/** Exceptions of Jepsen's clients are long and repeat. */
+function errorText(error: unknown): string {
+  const text = typeof error === 'string' ? error : jsonOf(error);
+  return text.length > errorCharactersMax
+    ? copyOfText(`${text.slice(0, errorCharactersMax)}…`)
+    : nameAt(text, 0, text.length);
+}
+
+/** Longer ones are cut off. */
+export const errorCharactersMax = 200;
+
+/** JSON, shortened for a message. */
+export function shown(value: unknown): string {
+  const json = jsonOf(value);
+  return json.length > 60 ? `${json.slice(0, 60)}…` : json;
+}
+
+/** JSON.stringify overflows the stack on very deep values. */
+function jsonOf(value: unknown): string {
+  try {
+    return JSON.stringify(value) ?? 'missing';
+  } catch {
+    return Array.isArray(value) ? 'a deep array' : 'a deep object';
+  }
+}

@@ -1,0 +1,183 @@
+/**
+ * Builds a well-formed history, which checkers rely on, from the operations that a reader finds.
+ * Operations that cannot be trusted become unknown or are left out, and are noted as problems.
+ *
+ * - A completion without an invocation is left out, unless the file has no invocations
+ *   (`bare-transactions.ts`, `excerpt.ts`).
+ * - Once a process invokes while its operation is open, its completions are ambiguous: they are
+ *   left out, and all its later operations are unknown. Each new invocation ends the previous one
+ *   with an `info`.
+ * - A completion of another function than was invoked is left out, and the operation unknown.
+ *
+ * What came first is the order of the file; `times.ts` says when its times are used.
+ */
+import { DspError } from '../../core/errors.ts';
+import { historyInColumns } from '../../core/history/entry-columns.ts';
+import {
+  type Entry,
+  type History,
+  type HistoryHeader,
+  isClient,
+  type EntryColumns,
+} from '../../core/history/entry.ts';
+import { leftOut, none } from './admission.ts';
+import { isBareTransaction, placeBareTransactions } from './bare-transactions.ts';
+import { weakenPollsWithoutRecords } from './empty-polls.ts';
+import { placeExcerpt } from './excerpt.ts';
+import { at, type Fields, finalFlag, type RawOperation, toFields } from './foreign.ts';
+import { type InProgress, inProgress, type Room } from './in-progress.ts';
+import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
+import { needsValue } from './needed-values.ts';
+import { problemLog, type ProblemLog, type Problems } from './problems.ts';
+import { renameFunctions, type Renames } from './rename.ts';
+import { settleTimes, timeReader } from './times.ts';
+import { type Held, uninvokedOf } from './uninvoked.ts';
+
+/** A history from a file, with the file's problems and the line of each entry. */
+export interface ReadHistory extends History {
+  readonly columns: EntryColumns;
+  readonly problems: Problems;
+  readonly lineOf: (index: number) => number;
+}
+
+export interface HistoryBuilder {
+  readonly source: string;
+  readonly log: ProblemLog;
+  /** Applied by `finish`; a reader that has applied them itself clears them. */
+  rename: Renames;
+  /** For the quick reader; undefined if it may not add entries by itself. */
+  readonly entries: InProgress | undefined;
+  /** Adds an operation of another tool, or notes it as a problem. */
+  addRaw(operation: RawOperation, line: number): void;
+  /** Adds an entry of dsp's own history. */
+  addEntry(entry: Entry, line: number): void;
+  /** Counts an entry of dsp's own history that could not be read. */
+  skipEntry(): void;
+  /** The header of dsp's own histories, before the first entry. */
+  setHeader(header: HistoryHeader): void;
+  /** For a format that records the order of sessions, and no times. */
+  setOrder(order: 'sessions'): void;
+  /** The last line was cut off by a kill: not a problem of the file. */
+  setTorn(): void;
+  finish(): ReadHistory;
+}
+
+export interface BuilderOptions extends Room {
+  /** Throws at the first problem. */
+  readonly strict: boolean;
+  readonly independent: Independent;
+  readonly rename?: Renames;
+}
+
+export function historyBuilder(source: string, options: BuilderOptions): HistoryBuilder {
+  const { strict, independent, rename = {} } = options;
+  const log = problemLog(strict);
+  const entries = inProgress(source, log, independent, options);
+  const { columns, admission, lines, place } = entries;
+  let header: HistoryHeader = foreignHeader;
+  let [isOwn, torn] = [false, false];
+  const flaggedFinal = new Set<number>();
+  const uninvoked = uninvokedOf(entries);
+  const timeOf = timeReader();
+  const builder: HistoryBuilder = {
+    source,
+    log,
+    rename,
+    entries: independent === 'yes' ? undefined : entries,
+    addRaw(raw, line) {
+      const said = readFields(raw, source, line, log);
+      if (said !== undefined && uninvoked.holds(said, line)) return;
+      noteOrder(entries, raw.index, (problem) => log.note(at(source, line, problem), 'misleads'));
+      if (said === undefined) return;
+      const invocation = admission.admit(said, line);
+      if (invocation === leftOut) return;
+      const isLost =
+        isClient(said.process) && raw.value === undefined && needsValue(said.type, said.f);
+      const problem = isLost
+        ? `${said.type} of ${said.f} has no value`
+        : isClient(said.process) && independent === 'yes'
+          ? splitPair(said, invocation, columns)
+          : undefined;
+      if (problem === undefined && raw[finalFlag] === true) flaggedFinal.add(columns.length);
+      if (problem === undefined) return place(said, line, timeOf(raw.time));
+      log.note(at(source, line, problem), isLost && invocation !== none ? 'weakens' : 'misleads');
+      if (invocation !== none) entries.abandon(invocation, line);
+    },
+    addEntry(entry, line) {
+      const due = entries.lastIndex + 1;
+      if (entry.index !== due)
+        log.note(at(source, line, `index is ${entry.index}: expected ${due}`), 'misleads');
+      entries.lastIndex = entry.index;
+      if (admission.admit(entry, line) !== leftOut) place(entry, line, entry.timeNs);
+    },
+    skipEntry: () => void entries.lastIndex++,
+    setHeader(own) {
+      [header, isOwn] = [own, true];
+      entries.lastIndex = -1;
+    },
+    setOrder: (order) => void (header = { ...header, order }),
+    setTorn: () => void (torn = true),
+    finish() {
+      if (!isOwn)
+        header = finishForeign(builder, entries, header, independent, uninvoked.release());
+      else renameFunctions(columns, rename, log);
+      const read = { problems: log.problems, lineOf: lines.lineOf };
+      const flagged = flaggedFinal.size === 0 ? {} : { flaggedFinal };
+      return Object.assign(historyInColumns(header, columns, torn), read, flagged);
+    },
+  };
+  return builder;
+}
+
+/** Applies the rules that need the whole file, and returns its header. */
+function finishForeign(
+  builder: HistoryBuilder,
+  entries: InProgress,
+  header: HistoryHeader,
+  independent: Independent,
+  uninvoked: readonly Held[],
+): HistoryHeader {
+  const { source, log, rename } = builder;
+  const { columns, admission } = entries;
+  const bare = uninvoked.filter(isBareTransaction);
+  if (bare.length > 0) {
+    for (const each of uninvoked)
+      if (!isBareTransaction(each)) admission.noteUninvoked(each.fields, each.line);
+    placeBareTransactions(bare, entries);
+  } else if (uninvoked.length > 0) placeExcerpt(uninvoked, entries, builder, independent);
+  renameFunctions(columns, rename, log);
+  weakenPollsWithoutRecords(entries, source, log);
+  settleTimes(columns);
+  if (bare.length > 0) return { ...header, order: 'none' };
+  if (independent === 'auto' && header.order === undefined) splitIfKeyed(columns);
+  return header;
+}
+
+/** A file that is not sorted by time would silently get a wrong verdict. */
+function noteOrder(entries: InProgress, index: unknown, note: (problem: string) => void): void {
+  if (typeof index !== 'number') return;
+  if (index <= entries.lastIndex) note(`index is ${index}, after ${entries.lastIndex}`);
+  entries.lastIndex = index;
+}
+
+const foreignHeader: HistoryHeader = {
+  format: 'dsp-history',
+  version: 1,
+  originNs: 0,
+  startedAt: '',
+};
+
+function readFields(
+  operation: RawOperation,
+  source: string,
+  line: number,
+  log: ProblemLog,
+): Fields | undefined {
+  try {
+    return toFields(operation, source, line);
+  } catch (thrown) {
+    if (!(thrown instanceof DspError)) throw thrown;
+    log.unreadable(thrown);
+    return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+/** The entries of a history that is being read. */
+import {
+  type GrowingColumns,
+  giveTimes,
+  growingColumns,
+  numberOfValue,
+  pushEntry,
+  type Said,
+} from '../../core/history/entry-columns.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { type Admission, admissionOf } from './admission.ts';
+import { type Independent, keyInPair } from './independent.ts';
+import { type LineNumbers, lineNumbers } from './line-numbers.ts';
+import type { ProblemLog } from './problems.ts';
+import { noTime } from './times.ts';
+
+export interface InProgress {
+  readonly columns: GrowingColumns;
+  readonly admission: Admission;
+  readonly lines: LineNumbers;
+  /** The last `index` in the file; entries of other tools need not have one. */
+  lastIndex: number;
+  /** Adds an admitted entry. */
+  readonly place: (said: Said & Pick<Entry, 'value'>, line: number, timeNs?: number) => void;
+  /** Ends an operation without a usable completion as `info`, so that its process can go on. */
+  readonly abandon: (invocation: number, line: number) => void;
+}
+
+export interface Room {
+  /** About how many entries there will be, and how many numbers in their lists. */
+  readonly room?: number;
+  readonly listRoom?: number;
+  /** Of its lists. */
+  readonly memoryBytesMax?: number;
+}
+
+export function inProgress(
+  source: string,
+  log: ProblemLog,
+  independent: Independent,
+  { room, listRoom, memoryBytesMax }: Room,
+): InProgress {
+  const columns = growingColumns(room, listRoom, memoryBytesMax);
+  giveTimes(columns);
+  const lines = lineNumbers();
+  const place: InProgress['place'] = (said, line, timeNs = noTime) => {
+    const at = pushEntry(columns, said, numberOfValue(columns, said.value), timeNs);
+    lines.add(at, line);
+    admission.placed(at);
+  };
+  const abandon: InProgress['abandon'] = (invocation, line) => {
+    const process = columns.processes[columns.process[invocation]!]!;
+    const f = columns.functions[columns.f[invocation]!]!;
+    const timeNs = columns.timeNs?.[columns.length - 1];
+    place({ process, type: 'info', f, value: null }, line, timeNs);
+  };
+  const admission = admissionOf(source, log, columns, {
+    lineOf: lines.lineOf,
+    keyOf: (invocation) =>
+      columns.keys[columns.key[invocation]!] ??
+      (independent === 'auto' ? keyInPair(columns, invocation) : undefined),
+    abandon,
+  });
+  return { columns, admission, lines, lastIndex: Number.NEGATIVE_INFINITY, place, abandon };
+}

@@ -1,0 +1,91 @@
+/**
+ * Histories in JSON, as elle-cli takes them: one array of objects, or one object after the other,
+ * most often a line each. The fields are those of Jepsen's operations; see `edn-history.ts`.
+ */
+import { comment, strictJson, textEnd } from '../../core/text/json-comments.ts';
+import { comparedFields, hasNameTwice, isTooDeep, parseExactly } from './exact-json.ts';
+import { isSpace, type Scan } from './edn-tokens.ts';
+import { withLowerCaseFields } from './field-names.ts';
+import { at, type RawOperation, shown } from './foreign.ts';
+import type { HistoryBuilder } from './history-builder.ts';
+import { readOperations } from './operations.ts';
+import type { Pieces } from './pieces.ts';
+
+export const readJsonHistory = (pieces: Pieces, builder: HistoryBuilder): void =>
+  readOperations(pieces, builder, {
+    opening: /^\[/,
+    skipSpace,
+    readOperation: readObject,
+    begins: /[ \t,]*\{/y,
+    quick: { notation: 'json' },
+  });
+
+function skipSpace(scan: Scan): void {
+  for (; scan.at < scan.text.length; scan.at++) {
+    const code = scan.text.charCodeAt(scan.at);
+    if (code === 47) {
+      // A title may be a path.
+      if (/\w/.test(scan.text[scan.at + 1] ?? '')) return;
+      scan.at = commentEnd(scan, scan.at);
+    } else if (!isSpace(code)) return;
+    else if (code === 10) scan.line++;
+  }
+}
+
+/** The last character of the comment that begins at `from`. Counts its lines. */
+function commentEnd(scan: Scan, from: number): number {
+  comment.lastIndex = from;
+  const found = comment.exec(scan.text)?.[0];
+  if (found === undefined)
+    throw at(scan.source, scan.line, `is not JSON: ${restOfLine(scan.text, from)}`);
+  scan.line += found.split('\n').length - 1;
+  return from + found.length - 1;
+}
+
+function readObject(scan: Scan): RawOperation {
+  const { text, at: from, line, source } = scan;
+  if (text[from] !== '{') {
+    const what = shown(restOfLine(text, from));
+    throw at(source, line, `expected the object of an operation, found ${what}`);
+  }
+  skipObject(scan);
+  return parseOperation(strictJson(text.slice(from, scan.at)), source, line);
+}
+
+/** Parses one object; throws a `data` error with file and line. */
+export function parseOperation(text: string, source: string, line: number): RawOperation {
+  if (isTooDeep(text)) throw at(source, line, 'values are nested more than 200 deep');
+  let parsed: unknown;
+  try {
+    parsed = parseExactly(text, comparedFields);
+  } catch {
+    throw at(source, line, `is not JSON: ${text.slice(0, 60)}`);
+  }
+  if (hasNameTwice(text, parsed)) throw at(source, line, `has a name twice: ${text.slice(0, 60)}`);
+  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
+    throw at(source, line, `expected the object of an operation, found ${shown(parsed)}`);
+  return withLowerCaseFields(parsed, (name) => at(source, line, `has the name ${name} twice`));
+}
+
+/** Skips the object. A line that begins with `{` starts another one. */
+function skipObject(scan: Scan): void {
+  const { text, at: from, source, line } = scan;
+  let depth = 0;
+  for (let end = from; end < text.length; end++) {
+    const code = text.charCodeAt(end);
+    if (code === 34) end = textEnd(text, end);
+    else if (code === 47) end = commentEnd(scan, end);
+    else if (code === 123 || code === 91) depth++;
+    else if ((code === 125 || code === 93) && --depth === 0) {
+      scan.at = end + 1;
+      return;
+    } else if (code === 10) {
+      scan.line++;
+      if (text.charCodeAt(end + 1) === 123) break;
+    }
+  }
+  throw at(source, line, `is not JSON: ${restOfLine(text, from)}`);
+}
+
+const restOfLine = (text: string, from: number): string =>
+  text.slice(from, from + 60).split('\n')[0]!;

@@ -1,0 +1,111 @@
+/** Finds the operation in one line of a log: process, type, function, value, then the error. */
+import { stripVTControlCharacters } from 'node:util';
+import { DspError } from '../../core/errors.ts';
+import { atEnd, type EdnValue, readValue } from './edn.ts';
+import { refuseJavaObjects } from './edn-history.ts';
+import { scanOf } from './edn-tokens.ts';
+import { at, type RawOperation, shown } from './foreign.ts';
+import { isBalanced } from './prose.ts';
+import { dateIn } from './times.ts';
+
+export interface OperationWords {
+  /** Whatever stands before the process: a time, a level, a logger, a line number. */
+  readonly prefix: string;
+  readonly process: string;
+  readonly type: string;
+  readonly f: string;
+  /** The value, and perhaps an error. */
+  readonly rest: string;
+}
+
+/** Without colours; a record of a JSON log becomes the line that a text log would have. */
+export function plainLine(line: string): string {
+  const text = line.startsWith('{') ? (lineOfJson(line) ?? line) : line;
+  return (text.includes('\u001B') ? stripVTControlCharacters(text) : text).trim();
+}
+
+function lineOfJson(line: string): string | undefined {
+  let fields: Map<string, unknown>;
+  try {
+    const entries = Object.entries(JSON.parse(line) as Record<string, unknown>);
+    fields = new Map(entries.map(([name, value]) => [name.toLowerCase(), value]));
+  } catch {
+    return undefined;
+  }
+  const message = fields.get('message') ?? fields.get('msg') ?? fields.get('log');
+  const logger = fields.get('logger_name') ?? fields.get('logger');
+  if (typeof message !== 'string' || fields.has('f')) return undefined;
+  // Docker's `log` is a whole line of output, not one message.
+  if (fields.get('log') === message) return message;
+  return `INFO ${typeof logger === 'string' ? logger : 'log'} - ${message}`;
+}
+
+export const isComment = (text: string): boolean => /^(?:;|\/\/|#+\s)/.test(text);
+
+/** Undefined if the line has no operation, or only quotes one in a string or a map. */
+export function operationWords(text: string): OperationWords | undefined {
+  const found = operation.exec(text);
+  if (found === null) return undefined;
+  const prefix = text.slice(0, found.index);
+  if (prefix.lastIndexOf('{') > prefix.lastIndexOf('}')) return undefined;
+  if (prefix.includes('"') && prefix.split('"').length % 2 === 0) return undefined;
+  const rest = text.slice(found.index + found[0].length);
+  return { prefix, process: found[1]!, type: found[2]!, f: found[3]!, rest };
+}
+
+/** `:type :ok :f` is the middle of a map. */
+const operation =
+  /(?<![^\s:|>\]])(-?\d+|:(?!type\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+|$)/i;
+
+/** Throws a `data` error for a damaged value. */
+export function toOperation(words: OperationWords, source: string, line: number): RawOperation {
+  const operation = withoutTime(words, source, line);
+  const time = words.prefix === '' ? undefined : dateIn(words.prefix);
+  return time === undefined ? operation : { ...operation, time };
+}
+
+function withoutTime(words: OperationWords, source: string, line: number): RawOperation {
+  const { type, f, rest } = words;
+  const isNemesis = words.process.startsWith(':');
+  const process = isNemesis ? words.process : Number(words.process);
+  if (rest === '') return { process, type, f };
+  const scan = scanOf(rest, source, line);
+  let value: EdnValue;
+  try {
+    value = readValue(scan);
+  } catch (thrown) {
+    // No checker reads the value of a nemesis.
+    if (!isNemesis || !(thrown instanceof DspError) || anotherOperation.test(rest)) throw thrown;
+    return { process, type, f, value: rest };
+  }
+  refuseJavaObjects({ process, type, value }, scan);
+  const after = rest.slice(scan.at);
+  const isUnsuccessful = type === 'fail' || type === 'info';
+  if (after !== '' && (anotherOperation.test(after) || (!isUnsuccessful && continuesValue(after))))
+    throw at(source, line, `has more than a value and an error: ${shown(rest)}`);
+  return isUnsuccessful && rest.startsWith(':')
+    ? { process, type, f, value: null, error: value }
+    : { process, type, f, value, error: after === '' ? undefined : errorOf(after) };
+}
+
+/** Two lines that lost the line break between them. */
+const anotherOperation = /(?:^|\d)\s+:(?:invoke|ok|fail|info)\s+:/;
+
+/** What is left of a value that lost a bracket or a quote, as in `1 2]`. */
+const continuesValue = (after: string): boolean =>
+  /^(?:[^\s,;]|,? ?(?:-?\d|nil\b))/.test(after) ||
+  !isBalanced(after) ||
+  after.split('"').length % 2 === 0;
+
+/** Jepsen prints an error as EDN, or as plain words. */
+function errorOf(text: string): unknown {
+  const scan = scanOf(text, '');
+  try {
+    if (atEnd(scan)) return undefined;
+    const error = readValue(scan);
+    if (atEnd(scan)) return error;
+  } catch (thrown) {
+    if (!(thrown instanceof DspError)) throw thrown;
+  }
+  return text.trim();
+}

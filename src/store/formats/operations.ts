@@ -1,0 +1,123 @@
+/**
+ * Reads a sequence of operations, with or without brackets around it, each of any number of lines,
+ * as in EDN and JSON histories. Prose before, between and after them is skipped.
+ */
+import { DspError } from '../../core/errors.ts';
+import type { Scan } from './edn-tokens.ts';
+import { at, type RawOperation } from './foreign.ts';
+import type { HistoryBuilder } from './history-builder.ts';
+import type { Pieces } from './pieces.ts';
+import { isProse, noteProse } from './prose.ts';
+import { type QuickForm, quickReader } from './quick/quick-reader.ts';
+import { type TextWindow, textWindow } from './window.ts';
+
+export interface Notation {
+  /** Matches text that opens one bracket around the sequence. */
+  readonly opening: RegExp;
+  /** Skips what may separate operations. */
+  readonly skipSpace: (scan: Scan) => void;
+  readonly readOperation: (scan: Scan) => RawOperation;
+  /** Matches a line that begins an operation, where reading resumes after a malformed one. */
+  readonly begins: RegExp;
+  readonly quick: QuickForm;
+}
+
+export function readOperations(
+  pieces: Pieces,
+  builder: HistoryBuilder,
+  { opening, skipSpace, readOperation, begins, quick: form }: Notation,
+): void {
+  const { source, log } = builder;
+  const window = textWindow(pieces, source);
+  const quick = quickReader(builder.entries, form);
+  const { scan } = window;
+  const brackets: Bracket[] = [];
+  let place: Place = 'before';
+  for (;;) {
+    if (place === 'among') window.readQuickly(quick);
+    let { line } = scan;
+    let operation: RawOperation;
+    try {
+      // Separate from the operation, so that a malformed one is not read again as the next.
+      window.read(skipSpace);
+      line = scan.line;
+      if (scan.at >= scan.text.length) break;
+      if (closeBracket(scan, brackets)) {
+        place = 'after';
+        continue;
+      }
+      if (skipProse(window, builder)) continue;
+      if (place === 'before' && openBracket(window, opening, brackets)) continue;
+      if (place === 'after') break;
+      place = 'among';
+      operation = window.read(readOperation);
+    } catch (thrown) {
+      log.unreadable(problemOfLine(thrown, source, line));
+      window.skipToLine(begins);
+      if (scan.at >= scan.text.length) return;
+      continue;
+    }
+    builder.addRaw(operation, line);
+  }
+  const problem = problemAtEnd(scan, place, brackets.at(-1));
+  if (problem !== undefined) log.unreadable(at(source, scan.line, problem));
+}
+
+/** Where the reader is, relative to the operations. */
+type Place = 'before' | 'among' | 'after';
+
+interface Bracket {
+  readonly close: string;
+  readonly line: number;
+}
+
+function problemOfLine(thrown: unknown, source: string, line: number): DspError {
+  if (!(thrown instanceof DspError)) throw thrown;
+  const isHere = thrown.message.startsWith(`${source}:${line}:`);
+  return isHere ? thrown : at(source, line, `the operation has no end: ${thrown.message}`);
+}
+
+function problemAtEnd(scan: Scan, place: Place, open: Bracket | undefined): string | undefined {
+  if (scan.at < scan.text.length) return 'unexpected text after the end of the history';
+  if (open !== undefined) return `missing ${open.close} for the bracket on line ${open.line}`;
+  return place === 'before' ? 'the file has no operations' : undefined;
+}
+
+function openBracket(window: TextWindow, opening: RegExp, brackets: Bracket[]): boolean {
+  const text = opening.exec(restOfLine(window))?.[0];
+  if (text === undefined || brackets.length >= bracketsMax) return false;
+  brackets.push({ close: text.includes('(') ? ')' : ']', line: window.scan.line });
+  window.scan.at += text.length;
+  return true;
+}
+
+function closeBracket(scan: Scan, brackets: Bracket[]): boolean {
+  if (scan.text[scan.at] !== brackets.at(-1)?.close) return false;
+  brackets.pop();
+  scan.at++;
+  return true;
+}
+
+function skipProse(window: TextWindow, builder: HistoryBuilder): boolean {
+  const { scan } = window;
+  if (scan.text[scan.at] === '{') return false;
+  const text = restOfLine(window);
+  if (text.length === proseCharactersMax || !isProse(text)) return false;
+  noteProse(builder, text, scan.line);
+  scan.at += text.length;
+  return true;
+}
+
+/** Looks ahead without moving. */
+function restOfLine(window: TextWindow): string {
+  const rest = window.read((scan) => {
+    const text = scan.text.slice(scan.at, scan.at + proseCharactersMax).split('\n', 1)[0]!;
+    scan.at += text.length;
+    return text;
+  });
+  window.scan.at -= rest.length;
+  return rest;
+}
+
+const proseCharactersMax = 4096;
+const bracketsMax = 8;

@@ -1,0 +1,118 @@
+/**
+ * Porcupine's `Operation` as JSON: call and return in one record, in any order. Intervals are
+ * closed, as in Porcupine: an operation that is called when another returns overlaps it.
+ */
+import { dataError, DspError } from '../../core/errors.ts';
+import { watchedField } from '../../core/history/etcd-watched.ts';
+import { etcdWatches } from './etcd-watches.ts';
+import { isTooDeep, parseExactly } from './exact-json.ts';
+import { at, shown } from './foreign.ts';
+import type { HistoryBuilder } from './history-builder.ts';
+import type { Pieces } from './pieces.ts';
+import { fieldsOf, isVersioned, type Request, requestOf } from './porcupine-requests.ts';
+import { allBytes } from './unpack.ts';
+
+interface Interval extends Request {
+  readonly line: number;
+  readonly client: number;
+  readonly called: bigint;
+  readonly returned: bigint;
+}
+
+/** By the first name of the first object, because values of other formats may have any names. */
+export const isPorcupineOperations = (head: string): boolean =>
+  /^[^{]*\{\s*"(?:client_?id|input|output|call|return)"\s*:/i.test(head) &&
+  /"input"\s*:/i.test(head) &&
+  /"call"\s*:/i.test(head) &&
+  !/"type"\s*:\s*":?invoke"/i.test(head);
+
+export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder): void {
+  const { source } = builder;
+  const intervals: Interval[] = [];
+  const watches = etcdWatches();
+  for (const { json, line } of recordsIn(allBytes(pieces, source, 2 ** 28).toString(), source)) {
+    try {
+      if (isTooDeep(json)) throw dataError('values are nested more than 200 deep');
+      const record: unknown = isPlainEtcd(json)
+        ? JSON.parse(json)
+        : parseExactly(json, (parsed) => [parsed]);
+      if (!watches.add(record)) intervals.push(intervalOf(record, line, builder));
+    } catch (thrown) {
+      if (thrown instanceof SyntaxError) throw at(source, line, 'the record is not JSON');
+      throw thrown instanceof DspError ? at(source, line, thrown.message, thrown.hint) : thrown;
+    }
+  }
+  for (const { type, input } of intervals) {
+    const watched = type === 'info' ? watches.of(input) : undefined;
+    if (watched !== undefined) Object.assign(input as object, { [watchedField]: watched });
+  }
+  if (intervals.some(isVersioned)) builder.rename = {};
+  addInOrder(intervals, builder);
+}
+
+/** The model reads these field by field, so their keys need no sorting, which is slow. */
+const isPlainEtcd = (json: string): boolean =>
+  /"(?:Range|Txn|Responses)"\s*:\s*[{[]/.test(json) &&
+  /"Revision"/.test(json) &&
+  !/\d{16}/.test(json);
+
+/** The outermost objects, in an array or one after the other. */
+function* recordsIn(text: string, source: string): Generator<{ json: string; line: number }> {
+  let [depth, arrays, from, line, firstLine] = [0, 0, 0, 1, 1];
+  for (const { 0: token, index } of text.matchAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|[[\]{}\n]/g)) {
+    if (token === '\n') line++;
+    else if (token === '[') arrays++;
+    else if (token === ']') arrays--;
+    else if (token === '{' && depth++ === 0) [from, firstLine] = [index, line];
+    else if (token === '}' && --depth <= 0)
+      yield { json: text.slice(from, index + 1), line: firstLine };
+  }
+  if (depth !== 0 || arrays !== 0) throw at(source, firstLine, 'the operations are cut off');
+}
+
+function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): Interval {
+  const record = fieldsOf(parsed);
+  const client = record.get('clientid') ?? 0;
+  if (typeof client !== 'number' || !Number.isSafeInteger(client))
+    throw dataError(`ClientId is ${shown(client)}: expected a whole number`);
+  const called = timeOf('Call', record.get('call'));
+  const returned = timeOf('Return', record.get('return') ?? -1);
+  if (returned < called && returned > 0n) throw dataError('Return is before Call');
+  const isPending = returned < called || returned >= 2n ** 63n - 1n;
+  const request = requestOf(record.get('input'), record.get('output'), isPending, rename);
+  return { ...request, line, client, called, returned: isPending ? called : returned };
+}
+
+/** Nanoseconds since 1970 do not fit a number, and are parsed as text. */
+function timeOf(name: string, time: unknown): bigint {
+  const [, digits] = /^"?(-?\d+)[nN]?"?$/.exec(shown(time)) ?? [];
+  if (digits === undefined) throw dataError(`${name} is ${shown(time)}: expected a whole number`);
+  return BigInt(digits);
+}
+
+/** ClientId is optional, so an operation whose client is busy goes to a spare process. */
+function addInOrder(intervals: readonly Interval[], builder: HistoryBuilder): void {
+  const events = [
+    ...intervals.map((interval) => ({ interval, time: interval.called })),
+    ...intervals.map((interval) => ({ interval, time: interval.returned })),
+  ].toSorted((a, b) => Number(a.time - b.time));
+  let highest = intervals.reduce((most, { client }) => Math.max(most, client), 0);
+  const [processOf, busy] = [new Map<Interval, number>(), new Set<number>()];
+  const spare: number[] = [];
+  for (const { interval, time: exact } of events) {
+    const time = Number(exact);
+    const { client, f, key, input, output, type, error, line } = interval;
+    let process = processOf.get(interval);
+    if (process === undefined) {
+      process = busy.has(client) ? (spare.pop() ?? ++highest) : client;
+      busy.add(client);
+      processOf.set(interval, process);
+      builder.addRaw({ process, type: 'invoke', f, key, value: input, time }, line);
+      continue;
+    }
+    builder.addRaw({ process, type, f, key, value: output, error, time }, line);
+    if (type === 'info') continue;
+    if (process === client) busy.delete(client);
+    else spare.push(process);
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Reads histories quickly: adds plain operations to a history straight from the bytes of a file,
+ * and leaves every other to the complete reader of the format. Both give the same history, which
+ * the tests beside this file compare.
+ */
+import { absent, entryTypes, newRow } from '../../../core/history/entry-columns.ts';
+import { beginList, dropLists } from '../../../core/history/lists.ts';
+import { numberOf } from '../../../core/data/numbering.ts';
+import { isSpace } from '../edn-tokens.ts';
+import { leftOut } from '../admission.ts';
+import type { InProgress } from '../in-progress.ts';
+import { needsValue } from '../needed-values.ts';
+import { noTime } from '../times.ts';
+import { bits, noRecord, type QuickRecord, readRecord, tablesOf } from './record.ts';
+import { textNumbers } from './text-numbers.ts';
+import { codes, type Cursor } from './values.ts';
+
+export interface QuickForm {
+  readonly notation: 'edn' | 'json';
+  /** The entries are dsp's own: their indexes have no gaps, and each has a time. */
+  readonly isOwn?: boolean;
+  /** Each operation must have a line to itself. */
+  readonly isByLine?: boolean;
+  readonly needsKey?: boolean;
+}
+
+export interface QuickReader {
+  /** The line that `read` is at. */
+  line: number;
+  /**
+   * Adds the plain operations that stand at `from`, and returns where the first other one begins.
+   * `bytes` must have a line break at `end`, or behind it, where reading stops.
+   */
+  read(bytes: Buffer, from: number, end: number): number;
+}
+
+/** `entries` is undefined for a history whose operations all need a closer look. */
+export function quickReader(entries: InProgress | undefined, form: QuickForm): QuickReader {
+  if (entries === undefined) return { line: 0, read: (_, from) => from };
+  const { columns } = entries;
+  const cursor: Cursor = {
+    bytes: Buffer.alloc(0),
+    view: new DataView(new ArrayBuffer(0)),
+    at: 0,
+    isJson: form.notation === 'json',
+    columns,
+    texts: textNumbers(columns.numberings.values, true),
+  };
+  const tables = tablesOf(columns);
+  const record = noRecord();
+  const readOne = (line: number): boolean => {
+    const { length } = columns.lists;
+    const begin = beginList();
+    const isRead =
+      readRecord(cursor, tables, record) &&
+      (form.isByLine !== true || endsLine(cursor)) &&
+      add(entries, form, record, line);
+    if (isRead) return true;
+    columns.lists.length = length;
+    dropLists(begin);
+    return false;
+  };
+  const reader: QuickReader = {
+    line: 0,
+    read(bytes, from, end) {
+      if (cursor.bytes !== bytes) {
+        cursor.bytes = bytes;
+        cursor.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+      }
+      cursor.at = from;
+      for (;;) {
+        const begin = cursor.at;
+        if (form.isByLine !== true) reader.line += skipLines(cursor, end);
+        if (cursor.at >= end) return cursor.at;
+        const found = cursor.at;
+        if (!readOne(reader.line)) return form.isByLine === true ? begin : found;
+        if (form.isByLine === true) reader.line++;
+      }
+    },
+  };
+  return reader;
+}
+
+/** Skips what may stand between operations, and returns how many lines end there. */
+function skipLines(cursor: Cursor, end: number): number {
+  const { bytes } = cursor;
+  let lines = 0;
+  for (; cursor.at < end && isSpace(bytes[cursor.at]!); cursor.at++)
+    if (bytes[cursor.at] === codes.newline) lines++;
+  return lines;
+}
+
+/** Moves behind the line break, if nothing else follows in the line. */
+function endsLine(cursor: Cursor): boolean {
+  if (cursor.bytes[cursor.at] === codes.carriageReturn) cursor.at++;
+  return cursor.bytes[cursor.at++] === codes.newline;
+}
+
+/** Adds the entry of a client; false if a rule about whole histories may exclude it. */
+function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: number): boolean {
+  const { columns, admission } = entries;
+  const { has, type, process, f, index } = record;
+  const { isOwn = false } = form;
+  const needed = bits.type | bits.process | bits.f | (isOwn ? bits.index | bits.timeNs : 0);
+  if ((has & needed) !== needed) return false;
+  const isNumbered = (has & bits.index) !== 0;
+  if (isNumbered && !(isOwn ? index === entries.lastIndex + 1 : index > entries.lastIndex))
+    return false;
+  const key = (has & bits.key) === 0 ? absent : record.key;
+  if (key === absent && form.needsKey === true) return false;
+  let { value } = record;
+  if ((has & bits.value) === 0) {
+    if (!isOwn && needsValue(entryTypes[type]!, columns.functions[f]!)) return false;
+    value = numberOf<unknown>(columns.numberings.values, isOwn ? undefined : null);
+  }
+  if (admission.admitNumbers(process, type, f, key) === leftOut) return false;
+  const place = newRow(columns);
+  columns.process[place] = process;
+  columns.type[place] = type;
+  columns.f[place] = f;
+  columns.key[place] = key;
+  columns.node[place] = isOwn && (has & bits.node) !== 0 ? record.node : absent;
+  columns.value[place] = value;
+  if ((has & bits.error) !== 0) columns.errors.set(place, record.error);
+  const time = (has & bits.time) === 0 ? noTime : record.time;
+  columns.timeNs![place] = isOwn ? record.timeNs : time;
+  if (isNumbered) entries.lastIndex = index;
+  entries.lines.add(place, line);
+  admission.placed(place);
+  return true;
+}

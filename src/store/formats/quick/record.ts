@@ -1,0 +1,226 @@
+/** Reads the record of one operation, such as `{:process 0, :type :ok, :f :read, :value 1}`. */
+import { absent, entryTypes, type GrowingColumns } from '../../../core/history/entry-columns.ts';
+import { isSmall, numbering, numberOf, numberOfSmall } from '../../../core/data/numbering.ts';
+import { isFieldInOtherCase } from '../field-names.ts';
+import { errorCharactersMax, finalFlag } from '../foreign.ts';
+import { type Lead, leadOf, matches, noField } from './leads.ts';
+import { type TextNumbers, textNumbers } from './text-numbers.ts';
+import {
+  closes,
+  codes,
+  type Cursor,
+  skipSpace,
+  isConstant,
+  isInKeyword,
+  unusual,
+  valueHere,
+  wholeNumber,
+  wordHere,
+} from './values.ts';
+
+/** Fields of an operation; others are skipped. */
+const fieldNames = [
+  'type',
+  'process',
+  'f',
+  'key',
+  'value',
+  'error',
+  'index',
+  'timeNs',
+  'node',
+  'time',
+] as const;
+
+/** By name: the bit that stands for it in `has`. */
+export const bits = Object.fromEntries(
+  fieldNames.map((name, number) => [name, 1 << number]),
+) as Readonly<Record<(typeof fieldNames)[number], number>>;
+
+/** Names beyond this have no bit to find them twice by. */
+const fieldsMax = 30;
+
+/** What was read last. Fields that `has` lacks have their values from earlier records. */
+export interface QuickRecord {
+  has: number;
+  /** These are numbers in the columns of the history. */
+  type: number;
+  process: number;
+  f: number;
+  key: number;
+  value: number;
+  node: number;
+  error: string;
+  index: number;
+  timeNs: number;
+  time: number;
+}
+
+/** Numbers of the texts in each field. */
+export interface Tables {
+  readonly fields: TextNumbers;
+  readonly types: TextNumbers;
+  readonly functions: TextNumbers;
+  readonly keys: TextNumbers;
+  readonly nodes: TextNumbers;
+  readonly errors: TextNumbers;
+  /** By how many values were read before: the known leads to the next one. */
+  readonly leads: Lead[][];
+}
+
+/** New functions and nodes are left to the complete reader, which knows what is allowed. */
+export function tablesOf({ numberings }: GrowingColumns): Tables {
+  const fixed = (texts: readonly string[], addsNew: boolean): TextNumbers => {
+    const numbers = numbering<string>();
+    for (const text of texts) numberOf(numbers, text);
+    return textNumbers(numbers, addsNew);
+  };
+  return {
+    fields: fixed(fieldNames, true),
+    types: fixed(entryTypes, false),
+    functions: textNumbers(numberings.functions, false),
+    keys: textNumbers(numberings.keys, true),
+    nodes: textNumbers(numberings.nodes, false),
+    errors: fixed([], true),
+    leads: [],
+  };
+}
+
+export const noRecord = (): QuickRecord => ({
+  has: 0,
+  type: 0,
+  process: 0,
+  f: 0,
+  key: absent,
+  value: 0,
+  node: absent,
+  error: '',
+  index: 0,
+  timeNs: 0,
+  time: 0,
+});
+
+/** Reads the record at the cursor and moves behind it; false if any of it is unusual. */
+export function readRecord(cursor: Cursor, tables: Tables, record: QuickRecord): boolean {
+  record.has = 0;
+  for (let place = 0; ; place++) {
+    const field = nextField(cursor, tables, record, place);
+    if (field < 0) return field === noField;
+    if (!readField(cursor, tables, record, field)) return false;
+  }
+}
+
+/** Moves to the next value, and returns its field; `noField` at the end, or `unknownField`. */
+function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, place: number): number {
+  const known = (tables.leads[place] ??= []);
+  for (let i = 0; i < known.length; i++) {
+    const lead = known[i]!;
+    if (!matches(lead, cursor.bytes, cursor.view, cursor.at)) continue;
+    cursor.at += lead.bytes.length;
+    if ((record.has & lead.has) !== 0) return unknownField;
+    record.has |= lead.has;
+    if ((lead.has & bits.type) !== 0) record.type = lead.type;
+    if ((lead.has & bits.f) !== 0) record.f = lead.f;
+    return lead.field;
+  }
+  const { at: from } = cursor;
+  const { has } = record;
+  const field = findField(cursor, tables, record, place === 0);
+  const bytes = cursor.bytes.subarray(from, cursor.at);
+  // A name without an end may be the beginning of another one.
+  const isComplete = field === noField || cursor.isJson || bytes.at(-1) === codes.space;
+  if (field !== unknownField && isComplete && known.length < leadsMax)
+    known.push(leadOf(bytes, { has: record.has ^ has, type: record.type, f: record.f, field }));
+  return field;
+}
+
+/** More of them would take longer to try than to read the names. */
+const leadsMax = 16;
+const unknownField = -2;
+
+/** Reads names, and the values of types and functions, up to the value of another field. */
+function findField(cursor: Cursor, tables: Tables, record: QuickRecord, isBegin: boolean): number {
+  if (isBegin) skipTag(cursor);
+  if (isBegin && cursor.bytes[cursor.at++] !== codes.openBrace) return unknownField;
+  for (let isFirst = isBegin; !closes(cursor, codes.closeBrace, isFirst); isFirst = false) {
+    const field = wordHere(cursor, tables.fields);
+    if (field < 0 || field > fieldsMax || (record.has & (1 << field)) !== 0) return unknownField;
+    if (!skipToValue(cursor)) return unknownField;
+    record.has |= 1 << field;
+    const name = fieldNames[field];
+    if (name === undefined && needsCompleteReader(tables.fields.numbering.values[field] as string))
+      return unknownField;
+    if (name !== 'type' && name !== 'f') return field;
+    if (!readField(cursor, tables, record, field)) return unknownField;
+  }
+  return noField;
+}
+
+const needsCompleteReader = (name: string): boolean =>
+  name === finalFlag || isFieldInOtherCase(name);
+
+/** Jepsen's histories may have `#jepsen.history.Op` before each map. */
+function skipTag(cursor: Cursor): void {
+  const { bytes, at, isJson } = cursor;
+  if (bytes[at] !== codes.hash || isJson || !isLetter(bytes[at + 1]!)) return;
+  while (isInKeyword(bytes[cursor.at]!)) cursor.at++;
+}
+
+const isLetter = (code: number): boolean => (code | 32) >= 97 && (code | 32) <= 122;
+
+function skipToValue(cursor: Cursor): boolean {
+  skipSpace(cursor);
+  if (!cursor.isJson) return true;
+  if (cursor.bytes[cursor.at++] !== codes.colon) return false;
+  skipSpace(cursor);
+  return true;
+}
+
+function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: number): boolean {
+  const name = fieldNames[field];
+  if (name === undefined) return skipsValue(cursor);
+  switch (name) {
+    case 'type':
+      return (record.type = wordHere(cursor, tables.types)) >= 0;
+    case 'process':
+      return (record.process = clientHere(cursor)) >= 0;
+    case 'f':
+      return (record.f = wordHere(cursor, tables.functions)) >= 0;
+    case 'key':
+      return (record.key = keyHere(cursor, tables.keys)) !== unusual;
+    case 'value':
+      return (record.value = valueHere(cursor)) !== unusual;
+    case 'error': {
+      const error = wordHere(cursor, tables.errors);
+      if (error === unusual) return false;
+      record.error = tables.errors.numbering.values[error] as string;
+      return record.error.length <= errorCharactersMax;
+    }
+    case 'index':
+      return !Number.isNaN((record.index = wholeNumber(cursor)));
+    case 'timeNs':
+      return !Number.isNaN((record.timeNs = wholeNumber(cursor)));
+    case 'node':
+      return (record.node = wordHere(cursor, tables.nodes)) >= 0;
+    case 'time':
+      return !Number.isNaN((record.time = wholeNumber(cursor)));
+  }
+}
+
+/** Passes over a value that is not a list. */
+function skipsValue(cursor: Cursor): boolean {
+  return wordHere(cursor) !== unusual || !Number.isNaN(wholeNumber(cursor)) || isConstant(cursor);
+}
+
+/** The number of a client; names stand for nemeses. */
+function clientHere(cursor: Cursor): number {
+  const client = wholeNumber(cursor);
+  return isSmall(client) ? numberOfSmall(cursor.columns.numberings.processes, client) : unusual;
+}
+
+function keyHere(cursor: Cursor, keys: TextNumbers): number {
+  const text = wordHere(cursor, keys);
+  if (text !== unusual) return text;
+  const key = wholeNumber(cursor);
+  return isSmall(key) ? numberOfSmall(cursor.columns.numberings.keys, key) : unusual;
+}

@@ -1,0 +1,178 @@
+/** Reads history files of any supported format, also from folders and archives. */
+import { closeSync, openSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { DspError, dataError, messageOf, usageError } from '../../core/errors.ts';
+import { nearest, nearestHint } from '../../core/text/nearest.ts';
+import { detectFormat, lookedAtMax } from './detect.ts';
+import { detectUnpaired } from './detect-unpaired.ts';
+import {
+  binaryRefusal,
+  candidatesIn,
+  historyAmong,
+  isJepsenBinary,
+  isOfEtcdClient,
+  testsIn,
+} from './folders.ts';
+import { historyBuilder, type ReadHistory } from './history-builder.ts';
+import type { Independent } from './independent.ts';
+import { peek, type Pieces, piecesOfFile, piecesOfText, withoutMark } from './pieces.ts';
+import { type FormatName, formatNames, formats } from './registry.ts';
+import type { Renames } from './rename.ts';
+import { DamagedArchive, unpacked } from './unpack.ts';
+
+/** The format of a history file; `auto` detects it. */
+export type FormatChoice = FormatName | 'auto';
+
+export const formatChoices: readonly FormatChoice[] = ['auto', ...formatNames];
+
+/** Throws a `usage` error for an unknown format. */
+export function formatChoice(name: string): FormatChoice {
+  if ((formatChoices as readonly string[]).includes(name)) return name as FormatChoice;
+  throw usageError(`--format: ${name} is not known`, nearestHint(name, formatChoices));
+}
+
+/** The options of `readHistoryFile`. */
+export interface ReadOptions {
+  /** Throws the first problem instead of noting it. */
+  readonly strict?: boolean;
+  readonly independent?: Independent;
+  readonly rename?: Renames;
+  /** `HistoryTooLarge` is thrown once the lists take more than about this. */
+  readonly memoryBytesMax?: number;
+}
+
+/** Names the standard input in place of a path; it can be read once. */
+export const standardInput = '-';
+
+/** Throws a `data` error with file and line. `-` is the standard input. */
+export function readHistoryFile(
+  path: string,
+  format: FormatChoice = 'auto',
+  options: ReadOptions = {},
+): ReadHistory {
+  try {
+    if (path === standardInput)
+      return readPieces(unpacked(piecesOfFile(0), path), path, format, options);
+    const files = filesOf(path);
+    const source = files.length === 1 ? files[0]! : path;
+    const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
+    const pieces = piecesOfFiles(files);
+    try {
+      const remark = choiceAmongTests(path, source);
+      return readPieces(unpacked(pieces, source), source, format, options, { bytes, remark });
+    } finally {
+      pieces.return?.();
+    }
+  } catch (thrown) {
+    if (thrown instanceof DamagedArchive) throw dataError(thrown.message);
+    throw thrown instanceof DspError || (thrown as { code?: unknown }).code === undefined
+      ? thrown
+      : refusalOf(path, thrown);
+  }
+}
+
+/** `source` names the text in errors. */
+export const parseHistory = (
+  text: string,
+  source: string,
+  format: FormatChoice = 'auto',
+  options: ReadOptions = {},
+): ReadHistory => readPieces(piecesOfText(text), source, format, options);
+
+interface Origin {
+  /** The size on disk. */
+  readonly bytes: number;
+  readonly remark: string | undefined;
+}
+
+function readPieces(
+  pieces: Pieces,
+  source: string,
+  format: FormatChoice,
+  {
+    strict = false,
+    independent = 'auto',
+    rename = {},
+    memoryBytesMax = Number.POSITIVE_INFINITY,
+  }: ReadOptions,
+  { bytes, remark }: Origin = { bytes: 0, remark: undefined },
+): ReadHistory {
+  const { head, all } = peek(withoutMark(pieces), lookedAtMax);
+  const room = roomFor(bytes, bytesPerEntry, roomMax);
+  const listRoom = roomFor(bytes, bytesPerItem, listRoomMax);
+  const builder = historyBuilder(source, {
+    strict,
+    independent,
+    rename,
+    room,
+    listRoom,
+    memoryBytesMax,
+  });
+  if (remark !== undefined) builder.log.remark(remark);
+  const name = format === 'auto' ? (detectUnpaired(head) ?? detectFormat(head, source)) : format;
+  formats[name].read(all, builder);
+  return builder.finish();
+}
+
+/** A generous estimate: unused room takes no physical memory. */
+const roomFor = (bytes: number, bytesEach: number, roomMax: number): number =>
+  Math.min(Math.max(Math.ceil(bytes / bytesEach), roomMin), roomMax);
+
+const [bytesPerEntry, bytesPerItem] = [48, 6];
+const [roomMin, roomMax, listRoomMax] = [2 ** 10, 2 ** 23, 2 ** 26];
+
+function filesOf(path: string): readonly string[] {
+  if (statSync(path).isDirectory()) {
+    const candidates = candidatesIn(path);
+    if (candidates.length === 0) throw dataError(`${path}: is a folder, not a history file`);
+    const headOf = (name: string): Buffer => headOfFile(join(path, name));
+    return historyAmong(candidates, path, headOf).map((name) => join(path, name));
+  }
+  if (isJepsenBinary(path)) throw binaryRefusal(path);
+  if (isOfEtcdClient(resolve(path)))
+    throw dataError(
+      `${path}: has the operations of only one client`,
+      `check the whole report: ${join(path, '../..')}`,
+    );
+  return [path];
+}
+
+/** A verdict on one test of many must not look like one on all of them. */
+function choiceAmongTests(path: string, source: string): string | undefined {
+  const count = source === path || dirname(source) === join(path, '.') ? 0 : testsIn(path).length;
+  if (count < 2) return undefined;
+  return `${path} has ${count} tests, and only ${dirname(source)} was checked; name their folders to check all`;
+}
+
+function headOfFile(file: string): Buffer {
+  const pieces = piecesOfFiles([file]);
+  const head = Buffer.from(pieces.next().value ?? []);
+  pieces.return?.();
+  return head;
+}
+
+function* piecesOfFiles(files: readonly string[]): Pieces {
+  for (const file of files) {
+    const descriptor = openSync(file, 'r');
+    try {
+      yield* Iterator.from(piecesOfFile(descriptor));
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+}
+
+function refusalOf(path: string, thrown: unknown): DspError {
+  const { code } = thrown as NodeJS.ErrnoException;
+  if (code === 'ENOENT') return dataError(`${path}: no such file`, sibling(path));
+  return dataError(`${path}: cannot be read: ${messageOf(thrown)}`, undefined, thrown);
+}
+
+function sibling(path: string): string | undefined {
+  try {
+    const meant = nearest(basename(path), readdirSync(dirname(path)));
+    return meant === undefined ? undefined : `did you mean ${meant}?`;
+  } catch {
+    return undefined;
+  }
+}

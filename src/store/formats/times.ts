@@ -1,0 +1,77 @@
+/**
+ * The times in other tools' histories. The order of the file says what came first; times only add
+ * durations. A history has them for every entry of a client, or not at all.
+ */
+import { clientsIn, type GrowingColumns } from '../../core/history/entry-columns.ts';
+import { nsPerMs, nsPerSecond } from '../../core/time.ts';
+
+/** The time of an entry that has none, until `settleTimes`. */
+export const noTime = Number.NaN;
+
+/** Converts the field `time`: nanoseconds, or a date. */
+export type TimeReader = (time: unknown) => number;
+
+export function timeReader(): TimeReader {
+  /** Nanoseconds since 1970 do not fit a number, so they are counted from the first. */
+  let origin: bigint | undefined;
+  return (time) => {
+    if (Number.isSafeInteger(time)) return time as number;
+    const ns = typeof time === 'string' ? nanosecondsIn(time) : largeNumber(time);
+    return ns === undefined ? noTime : Number(ns - (origin ??= ns));
+  };
+}
+
+const largeNumber = (time: unknown): bigint | undefined =>
+  Number.isInteger(time) ? BigInt(time as number) : undefined;
+
+function nanosecondsIn(text: string): bigint | undefined {
+  if (/^\d{1,30}$/.test(text)) return BigInt(text);
+  const [, day, clock, fraction = '', zone = 'Z'] = date.exec(text) ?? [];
+  const ms = Date.parse(`${day}T${clock}${zone}`);
+  if (Number.isNaN(ms)) return undefined;
+  return BigInt(ms) * BigInt(nsPerMs) + BigInt(fraction.padEnd(9, '0'));
+}
+
+/** Anywhere in a text, because a log has its level and logger around it. */
+const date = /(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:\d\d)?/;
+
+/** The date in the words before an operation of a log. Whole seconds are too coarse to use. */
+export const dateIn = (prefix: string): string | undefined =>
+  date.exec(prefix)?.[3] === undefined ? undefined : prefix;
+
+/**
+ * Makes the times grow strictly with the entries, as checkers expect, or removes them if they are
+ * incomplete or cannot be nanoseconds.
+ */
+export function settleTimes(columns: GrowingColumns): void {
+  const { length, process, timeNs } = columns;
+  if (timeNs === undefined) return;
+  columns.timeNs = undefined;
+  const isOfClient = clientsIn(columns);
+  let [first, latest] = [noTime, Number.NEGATIVE_INFINITY];
+  for (let place = 0; place < length; place++) {
+    const time = timeNs[place]!;
+    if (Number.isNaN(time) && isOfClient[process[place]!] === 0) continue;
+    if (!(time >= latest - disorderNsMax)) return;
+    if (Number.isNaN(first)) first = time;
+    latest = Math.max(latest, time);
+  }
+  const isInMicroseconds = first > microsecondsSince1970.from && first < microsecondsSince1970.to;
+  if (!(latest - first >= length * gapNsMin) || isInMicroseconds) return;
+  const origin = first < 0 || first > sinceStartNsMax ? first : 0;
+  let previous = first - origin - 1;
+  for (let place = 0; place < length; place++) {
+    const time = timeNs[place]! - origin;
+    timeNs[place] = previous = time > previous ? time : previous + 1;
+  }
+  columns.timeNs = timeNs;
+}
+
+/** Threads take the time a moment before they write their line. */
+const disorderNsMax = nsPerSecond;
+/** Entries that are closer on average are numbered, or timed in a larger unit. */
+const gapNsMin = 1000;
+/** Jepsen counts from the start of the test; a later first entry counts from something else. */
+const sinceStartNsMax = 3600 * nsPerSecond;
+/** The years 2008 to 2096. */
+const microsecondsSince1970 = { from: 1.2e15, to: 4e15 };

@@ -1,0 +1,39 @@
+/** Holds back completions for as long as no client of the file has invoked anything. */
+import { isClient } from '../../core/history/entry.ts';
+import type { Fields } from './foreign.ts';
+import type { InProgress } from './in-progress.ts';
+
+export interface Held {
+  readonly fields: Fields;
+  readonly line: number;
+}
+
+export interface Uninvoked {
+  /** Whether the operation is held back. */
+  holds(fields: Fields, line: number): boolean;
+  /** All completions of a file without invocations; none for any other file. */
+  release(): readonly Held[];
+}
+
+/** Once an invocation comes, those held back have lost theirs, and are noted as problems. */
+export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
+  const held: Held[] = [];
+  let [scanned, isInvoked] = [0, false];
+  // The quick reader adds invocations without the builder, so only the columns show them all.
+  const hasInvocations = (): boolean => {
+    while (!isInvoked && scanned < columns.length)
+      isInvoked = isClient(columns.processes[columns.process[scanned++]!]!);
+    if (isInvoked && held.length > 0)
+      for (const { fields, line } of held.splice(0)) admission.noteUninvoked(fields, line);
+    return isInvoked;
+  };
+  return {
+    holds(fields, line) {
+      isInvoked ||= fields.type === 'invoke' && isClient(fields.process);
+      if (hasInvocations() || !isClient(fields.process)) return false;
+      held.push({ fields, line });
+      return true;
+    },
+    release: () => (hasInvocations() ? [] : held),
+  };
+}

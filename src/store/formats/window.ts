@@ -1,0 +1,115 @@
+/**
+ * A window on a text that comes in pieces, for readers that do not work line by line. They read as
+ * if the text were complete; if that fails at the window's end, the window grows and they retry.
+ */
+import { DspError } from '../../core/errors.ts';
+import { bytesOfStart, byteWindow, endOfCharacters } from './byte-window.ts';
+import { type Scan, scanOf } from './edn-tokens.ts';
+import type { Pieces } from './pieces.ts';
+import type { QuickReader } from './quick/quick-reader.ts';
+
+export interface TextWindow {
+  readonly scan: Scan;
+  /** Reads one complete item; restores the position if `read` throws. */
+  read<T>(read: (scan: Scan) => T): T;
+  /** Lets the quick reader add the operations that it can. */
+  readQuickly(quick: QuickReader): void;
+  /** Moves to the next line that matches `beginning`, or to the end. */
+  skipToLine(beginning: RegExp): void;
+}
+
+export function textWindow(pieces: Pieces, source: string): TextWindow {
+  /** Its text is a copy of the first bytes in the window. */
+  const scan = scanOf('', source);
+  const window = byteWindow(pieces);
+  /** Whether the text goes on to the end of the file. */
+  let isLast = false;
+  /** Leaves the characters that were read, and forgets the text. */
+  const settle = (): void => {
+    window.from += bytesOfStart(scan.text, scan.at, window.bytes, window.from);
+    scan.text = '';
+    scan.at = 0;
+    isLast = false;
+  };
+  /** Doubles the unread text, so that a long record is retried only a few times. */
+  const widen = (): void => {
+    const wanted = Math.max(bytesMin, 2 * Buffer.byteLength(scan.text.slice(scan.at)));
+    settle();
+    while (window.to - window.from <= wanted && window.fill());
+    const { bytes, from, to } = window;
+    isLast = to - from <= wanted;
+    const end = isLast ? to : endOfCharacters(bytes, from, from + wanted);
+    scan.text = bytes.toString('utf8', from, end);
+  };
+  return {
+    scan,
+    readQuickly(quick) {
+      settle();
+      quick.line = scan.line;
+      for (;;) {
+        if (window.to - window.from < bytesKept) window.fill();
+        const at = quick.read(window.bytes, window.from, window.to);
+        if (at === window.from) break;
+        window.from = at;
+      }
+      scan.line = quick.line;
+    },
+    read(read) {
+      for (;;) {
+        const { at, line } = scan;
+        const isWhole = isLast || scan.text.length - at > recordCharactersMax;
+        try {
+          const result = read(scan);
+          // An item that ends with the window may continue beyond it.
+          if (scan.at < scan.text.length || isWhole) return result;
+        } catch (thrown) {
+          if (isWhole || !(thrown instanceof DspError)) {
+            goBack(scan, at, line);
+            throw thrown;
+          }
+        }
+        goBack(scan, at, line);
+        widen();
+      }
+    },
+    skipToLine(beginning) {
+      for (;;) {
+        const end = nextLine(scan, beginning);
+        if (end !== undefined) return advance(scan, end);
+        advance(scan, isLast ? scan.text.length : Math.max(scan.at, scan.text.lastIndexOf('\n')));
+        if (isLast) return;
+        if (scan.text[scan.at] !== '\n') scan.at = scan.text.length;
+        widen();
+      }
+    },
+  };
+}
+
+function goBack(scan: Scan, at: number, line: number): void {
+  scan.at = at;
+  scan.line = line;
+  scan.depth = 0;
+}
+
+function nextLine({ text, at }: Scan, beginning: RegExp): number | undefined {
+  for (let end = text.indexOf('\n', at); end >= 0; end = text.indexOf('\n', end + 1)) {
+    beginning.lastIndex = end + 1;
+    if (beginning.test(text)) return end + 1;
+  }
+  return undefined;
+}
+
+function advance(scan: Scan, to: number): void {
+  const { text } = scan;
+  for (let at = text.indexOf('\n', scan.at); at >= 0 && at < to; at = text.indexOf('\n', at + 1))
+    scan.line++;
+  scan.at = to;
+  scan.depth = 0;
+}
+
+/** The least text that is decoded, for one usual record. */
+const bytesMin = 1024;
+/** With fewer bytes left, the quick reader could stop at a record that is cut off. */
+const bytesKept = 2 ** 15;
+/** A longer record counts as unterminated. */
+const recordCharactersMax = 2 ** 24;

@@ -1,5 +1,0 @@
-/** A worker that counts the coverage of simulated nodes: it starts V8's counters first. */
-import { startCounting } from '../coverage/session.ts';
-
-await startCounting();
-await import('./worker-main.ts');
