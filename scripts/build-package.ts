@@ -24,7 +24,9 @@ const programs = '{src,nodes}/**/{main,*-main}.ts';
 
 /** Fills `folder`, which is the package's `dist`. */
 export async function buildPackage(folder: string): Promise<void> {
-  const options = ['-p', 'tsconfig.build.json', '--emitDeclarationOnly', '--outDir', folder];
+  // Types are checked by `npm run typecheck`. Each further thread would infer the same types again.
+  const flags = ['--emitDeclarationOnly', '--noCheck', '--singleThreaded'];
+  const options = ['-p', 'tsconfig.build.json', ...flags, '--outDir', folder];
   await Promise.all([
     execa('tsc', options, { cwd: root, preferLocal: true, stdio: 'inherit' }),
     bundle(folder),
