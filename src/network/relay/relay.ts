@@ -6,9 +6,10 @@
  */
 import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
-import { type HostPair, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
+import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
-import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
+import type { Connections } from '../../core/seams/connections.ts';
+import type { DroppedReplies, Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import { ReplyDropper } from './dropper.ts';
@@ -24,27 +25,15 @@ export interface Route {
   readonly probe: string;
 }
 
-export type RelayCall =
-  | { readonly do: 'open'; readonly routes: readonly Route[]; readonly seed: string }
-  | { readonly do: 'refuse'; readonly link: HostPair; readonly isRefused: boolean }
-  | { readonly do: 'start'; readonly links: readonly Link[]; readonly fault: ReplyFault }
-  | { readonly do: 'delay'; readonly pairs: readonly HostPair[]; readonly delayMs: number }
-  | { readonly do: 'vanish'; readonly node: NodeId; readonly staysHalfOpen: boolean }
-  | { readonly do: 'count' | 'stop' | 'count-late' | 'stop-late' | 'reappear' | 'count-messages' };
-
-/** The answer to `stop`. Its times are by the relay's clock, which read `nowNs` at the end. */
-export interface Stopped extends DroppedReplies {
-  readonly nowNs: number;
-}
-
-export type CallRelay = (call: RelayCall) => Promise<unknown>;
-
-export interface Relay extends Disposable {
-  readonly call: CallRelay;
+export interface RelayApi extends Connections, Replies {
+  open(routes: readonly Route[], seed: string): Promise<void>;
+  setRefused(link: HostPair, isRefused: boolean): Promise<void>;
+  /** Its times are by the relay's clock, which read `nowNs` at the end. */
+  heal(): Promise<DroppedReplies & { readonly nowNs: number }>;
 }
 
 /** A relay in this process, without routes. */
-export function createRelay(): Relay {
+export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
   const dropper = new ReplyDropper({
     nowNs: trueTimeNow,
@@ -62,41 +51,33 @@ export function createRelay(): Relay {
     else server.close();
   }
 
-  async function call(asked: RelayCall): Promise<unknown> {
-    switch (asked.do) {
-      case 'open':
-        random = seededRandom(asked.seed).fork('lost replies');
-        for (const route of asked.routes) servers.set(route, serverFor(route, state));
-        return Promise.all(asked.routes.map((route) => setListening(route, true)));
-      case 'refuse': {
-        const own = [...servers.keys()].filter((to) => linkName(to.link) === linkName(asked.link));
-        return Promise.all(own.map((route) => setListening(route, !asked.isRefused)));
-      }
-      case 'start':
-        return dropper.start(asked.links, asked.fault);
-      case 'count':
-        return dropper.count;
-      case 'stop':
-        return { ...dropper.stop(), nowNs: trueTimeNow() } satisfies Stopped;
-      case 'delay':
-        return late.start(asked.pairs, asked.delayMs);
-      case 'count-late':
-        return late.count;
-      case 'stop-late':
-        return late.stop(performance.now());
-      case 'vanish':
-        state.gone.add(asked.node);
-        return [...state.open].filter((each) => each.abandon(asked.node, asked.staysHalfOpen))
-          .length;
-      case 'reappear':
-        state.gone.clear();
-        return [...state.open].filter((each) => each.reappear()).length;
-      case 'count-messages':
-        return state.messages;
-    }
-  }
-
-  return { call, [Symbol.dispose]: () => servers.forEach((server) => server.close()) };
+  return {
+    async open(routes, seed) {
+      random = seededRandom(seed).fork('lost replies');
+      for (const route of routes) servers.set(route, serverFor(route, state));
+      await Promise.all(routes.map((route) => setListening(route, true)));
+    },
+    async setRefused(link, isRefused) {
+      const routes = [...servers.keys()].filter((to) => linkName(to.link) === linkName(link));
+      await Promise.all(routes.map((route) => setListening(route, !isRefused)));
+    },
+    lose: async (links, fault) => dropper.start(links, fault),
+    lostCount: async () => dropper.count,
+    heal: async () => ({ ...dropper.stop(), nowNs: trueTimeNow() }),
+    delay: async (pairs, delayMs) => late.start(pairs, delayMs),
+    lateCount: async () => late.count,
+    stopDelaying: async () => late.stop(performance.now()),
+    async vanish(node, staysHalfOpen) {
+      state.gone.add(node);
+      return [...state.open].filter((each) => each.abandon(node, staysHalfOpen)).length;
+    },
+    async reappear() {
+      state.gone.clear();
+      return [...state.open].filter((each) => each.reappear()).length;
+    },
+    messageCount: async () => state.messages,
+    [Symbol.dispose]: () => servers.forEach((server) => server.close()),
+  };
 }
 
 const socketOptions = { allowHalfOpen: true, noDelay: true };

@@ -1,15 +1,15 @@
 /** The controller's side of the relay, wherever that runs. */
 import type { HostPair, Link } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
-import type { Connections, LateTotals } from '../../core/seams/connections.ts';
+import type { Connections } from '../../core/seams/connections.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { ProbeScripts } from '../links/probe.ts';
-import type { CallRelay, Stopped } from './relay.ts';
+import type { RelayApi } from './relay.ts';
 
 export interface RelayOptions {
-  readonly call: CallRelay;
+  readonly api: RelayApi;
   readonly scripts: ProbeScripts;
   readonly seed: string;
 }
@@ -23,29 +23,21 @@ export interface Relayed {
 
 /** Makes the relay listen at each `listen`, and continue connections to `proxy`. */
 export async function openRoutes(
-  { call, scripts, seed }: RelayOptions,
+  { api, scripts, seed }: RelayOptions,
   ports: readonly { readonly link: Link; readonly listen: Address; readonly proxy: Address }[],
 ): Promise<Relayed> {
   const probeOf = (link: Link): string => Buffer.from(scripts(link).ask).toString('base64');
   const routes = ports.map((port) => ({ ...port, probe: probeOf(port.link) }));
-  await call({ do: 'open', routes, seed });
+  await api.open(routes, seed);
   return {
-    setRefused: async (link, isRefused) => void (await call({ do: 'refuse', link, isRefused })),
-    connections: {
-      delay: async (pairs, delayMs) => void (await call({ do: 'delay', pairs, delayMs })),
-      lateCount: async () => (await call({ do: 'count-late' })) as number,
-      stopDelaying: async () => (await call({ do: 'stop-late' })) as LateTotals,
-      vanish: async (node, staysHalfOpen) =>
-        (await call({ do: 'vanish', node, staysHalfOpen })) as number,
-      reappear: async () => (await call({ do: 'reappear' })) as number,
-      messageCount: async () => (await call({ do: 'count-messages' })) as number,
-    },
+    setRefused: (link, isRefused) => api.setRefused(link, isRefused),
+    connections: api,
     replies: {
-      lose: async (links, fault) => void (await call({ do: 'start', links, fault })),
-      lostCount: async () => (await call({ do: 'count' })) as number,
+      lose: (links, fault) => api.lose(links, fault),
+      lostCount: () => api.lostCount(),
       async heal() {
         const beforeNs = trueTimeNow();
-        const { count, listed, nowNs } = (await call({ do: 'stop' })) as Stopped;
+        const { count, listed, nowNs } = await api.heal();
         const afterNs = trueTimeNow();
         // The relay has this host's clock, unless Docker runs it in a virtual machine.
         const isSameClock = beforeNs <= nowNs && nowNs <= afterNs;

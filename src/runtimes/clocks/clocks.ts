@@ -50,7 +50,7 @@ export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessCl
     const { state, changes } = planned.get(node)!;
     return encodeSettings(state, changes);
   };
-  const set = (node: NodeId) => tracer.ask({ type: 'set', node, settings: settingsOf(node) });
+  const set = (node: NodeId) => tracer.api.set(node, settingsOf(node));
   await Promise.all(nodes.map(set));
 
   const change = async (node: NodeId, fault: (clock: NodeClock) => void): Promise<void> => {
@@ -66,14 +66,14 @@ export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessCl
     launcher: tracer.launcher,
     lost: tracer.lost,
     // `lost` reports a failure.
-    started: (node, leader) => void tracer.ask({ type: 'attach', node, leader }).catch(() => {}),
-    check: async () => refuseUnchangeable(await tracer.ask({ type: 'read' })),
+    started: (node, leader) => void tracer.api.attach(node, leader).catch(() => {}),
+    check: async () => refuseUnchangeable(await tracer.api.read()),
     offset: (node, offsetMs) => change(node, (clock) => clock.offset(offsetMs)),
     drift: (node, rate) => change(node, (clock) => clock.drift(rate)),
     strobe: (node, offsetMs, periodMs) => change(node, (clock) => clock.strobe(offsetMs, periodMs)),
     heal: (node) => change(node, (clock) => clock.heal()),
     async read(node) {
-      const running = (await tracer.ask({ type: 'read' })).filter((each) => each.node === node);
+      const running = (await tracer.api.read()).filter((each) => each.node === node);
       if (running.length === 0)
         return { ...readingOf(planned.get(node)!.state, trueMsNow()), isPlanned: true };
       // If the processes disagree, the reading must not confirm the plan.

@@ -5,11 +5,12 @@ import type { NodeId } from '../../core/model/ids.ts';
 export const launcherName = 'dsp-clocks';
 export const waitingName = 'dsp-waiting';
 
-/** Each request has one reply, in the same order. */
-export type Request =
-  | { readonly type: 'set'; readonly node: NodeId; readonly settings: Buffer }
-  | { readonly type: 'attach'; readonly node: NodeId; readonly leader: number }
-  | { readonly type: 'read' };
+/** Calls run one at a time, in order. */
+export interface TracerApi {
+  set(node: NodeId, settings: Buffer): void;
+  attach(node: NodeId, leader: number): Promise<void>;
+  read(): Promise<readonly ProcessClock[]>;
+}
 
 /** `denied`: this user may not trace it. `foreign`: it has no vDSO of 64 bits. */
 export type Obstacle = 'denied' | 'foreign';
@@ -23,10 +24,10 @@ export interface ProcessClock {
   readonly obstacle: Obstacle | undefined;
 }
 
-export type Message =
-  /** `processes` is empty except after `read`. */
-  | { readonly type: 'reply'; readonly processes: readonly ProcessClock[] }
-  /** The tracer cannot go on without making a node behave as it would on no real host. */
-  | { readonly type: 'failure'; readonly why: string; readonly hint: string };
+/** Sent when the tracer cannot continue without making a node behave as on no real host. */
+export interface TracerFailure {
+  readonly why: string;
+  readonly hint: string;
+}
 
 export const otherFaults = 'leave the nemesis clock out for this system';

@@ -3,7 +3,8 @@ import { fork } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError, harnessError } from '../../core/errors.ts';
-import type { Message, ProcessClock, Request } from './messages.ts';
+import { connectChild, type Remote } from '../../core/host/rpc.ts';
+import type { TracerApi, TracerFailure } from './messages.ts';
 import { nativeFile } from './native.ts';
 
 const program = fileURLToPath(new URL(`./tracer/main${extname(import.meta.url)}`, import.meta.url));
@@ -14,7 +15,7 @@ export interface TracerProcess extends AsyncDisposable {
   readonly launcher: readonly string[];
   /** Aborted when the tracer has failed or ended, and the nodes with it. */
   readonly lost: AbortSignal;
-  ask(request: Request): Promise<readonly ProcessClock[]>;
+  readonly api: Remote<TracerApi>;
 }
 
 export async function startTracer(): Promise<TracerProcess> {
@@ -29,37 +30,12 @@ export async function startTracer(): Promise<TracerProcess> {
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
-  const lost = new AbortController();
-  const waiting: PromiseWithResolvers<readonly ProcessClock[]>[] = [];
-  const lose = (error: Error): void => {
-    lost.abort(error);
-    for (const each of waiting.splice(0)) each.reject(lost.signal.reason);
-  };
-  child.on('message', (message: Message) => {
-    if (message.type === 'reply') waiting.shift()?.resolve(message.processes);
-    else lose(environmentError(message.why, message.hint));
+  const tracer = connectChild<TracerApi>(child, {
+    failed: environmentError,
+    exited: (how) => harnessError(`the process that changes the clocks of servers ended: ${how}`),
   });
-  const ended = new Promise<void>((resolve) => {
-    const end = (how: unknown): void => {
-      lose(harnessError(`the process that changes the clocks of servers ended: ${String(how)}`));
-      resolve();
-    };
-    child.on('exit', (code, signal) => end(signal ?? `exit code ${code}`)).on('error', end);
+  child.on('message', ({ why, hint }: Partial<TracerFailure>) => {
+    if (why !== undefined) tracer.lost.abort(environmentError(why, hint));
   });
-  return {
-    launcher: [native, String(child.pid)],
-    lost: lost.signal,
-    async ask(request) {
-      lost.signal.throwIfAborted();
-      const reply = Promise.withResolvers<readonly ProcessClock[]>();
-      waiting.push(reply);
-      // It cannot be sent only if the tracer has ended, which rejects the reply.
-      child.send(request, () => {});
-      return reply.promise;
-    },
-    async [Symbol.asyncDispose]() {
-      child.kill('SIGKILL');
-      await ended;
-    },
-  };
+  return { ...tracer, launcher: [native, String(child.pid)], lost: tracer.lost.signal };
 }

@@ -3,13 +3,14 @@
  * access to the nodes' disks, for everything that cannot be done from this host.
  */
 import { environmentError } from '../../core/errors.ts';
+import { remote } from '../../core/host/rpc.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
-import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import type { Clocks, Disks } from '../../core/seams/host-faults.ts';
+import type { ClusterSpec, LinkProbe } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import type { RelayCall } from '../../network/relay/relay.ts';
+import type { RelayApi } from '../../network/relay/relay.ts';
 import { createTransport } from '../../network/links/transport.ts';
-import type { HostCall } from './host-calls.ts';
 
 /** The agent's configuration at its start, as JSON. */
 export interface AgentConfig {
@@ -21,28 +22,24 @@ export interface AgentConfig {
     | null;
 }
 
-/** The agent's requests, by path. */
-export interface AgentQuestions {
-  readonly '/probe': {
-    readonly link: Link;
-    readonly address: Address;
-    readonly greets: boolean;
-    /** Base64. */
-    readonly ask: string;
-    readonly timeoutMs: number;
+/** Each is served at `POST /NAME`. */
+export interface AgentServices {
+  readonly prober: {
+    probe(link: Link, address: Address, script: JsonScript, timeoutMs: number): Promise<LinkProbe>;
+    accepts(address: Address, timeoutMs: number): Promise<boolean>;
   };
-  readonly '/accepts': { readonly address: Address; readonly timeoutMs: number };
-  readonly '/host': HostCall;
-  readonly '/relay': RelayCall;
-  readonly '/empty': { readonly node: NodeId };
+  readonly relay: RelayApi;
+  readonly clocks: Clocks;
+  readonly disks: Disks & { empty(node: NodeId): Promise<boolean> };
 }
 
-export interface Agent extends Disposable {
+interface JsonScript {
+  readonly greets: boolean;
+  readonly askBase64: string;
+}
+
+export interface Agent extends AgentServices, Disposable {
   isReady(): Promise<boolean>;
-  ask<Path extends keyof AgentQuestions>(
-    path: Path,
-    question: AgentQuestions[Path],
-  ): Promise<unknown>;
 }
 
 /** Added to the timeout of the request itself. */
@@ -53,18 +50,23 @@ const atOnceMax = 512;
 /** A client of the agent that listens at `url`. */
 export function agentAt(url: string): Agent {
   const transport = createTransport(answerMsMax, atOnceMax, "the agent in the run's network");
+  const service = <Name extends keyof AgentServices>(name: Name) =>
+    remote<AgentServices[Name]>(async (body) => {
+      const reply = await transport.send('POST', `${url}/${name}`, { body });
+      if (reply.status !== 200)
+        throw environmentError(`the agent in the run's network failed: ${reply.body}`);
+      return reply.body === '' ? undefined : JSON.parse(reply.body);
+    });
   return {
     isReady: () =>
       transport.send('GET', url).then(
         ({ status }) => status === 200,
         () => false,
       ),
-    async ask(path, body) {
-      const reply = await transport.send('POST', `${url}${path}`, { body });
-      if (reply.status !== 200)
-        throw environmentError(`the agent in the run's network failed: ${reply.body}`);
-      return reply.body === '' ? undefined : JSON.parse(reply.body);
-    },
+    prober: service('prober'),
+    relay: service('relay'),
+    clocks: service('clocks'),
+    disks: service('disks'),
     [Symbol.dispose]: () => transport[Symbol.dispose](),
   };
 }

@@ -4,7 +4,6 @@ import { probeScripts } from '../../core/model/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/model/topology.ts';
 import { openLinks, type OpenLinks } from '../../network/links/links.ts';
-import type { CallRelay } from '../../network/relay/relay.ts';
 import { needsRelay } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
@@ -44,7 +43,7 @@ export async function connectByGate(
   const gate = starting.use(await startGate(networked, containerOf, signal));
   const places = placesBehind(gate, networked);
   const closed = isClosed ? starting.use(await closeBridge(networked, places)) : undefined;
-  const call: CallRelay = (asked) => gate.agent.ask('/relay', asked);
+  const api = gate.agent.relay;
   const links = starting.use(
     await openLinks({
       server: gate,
@@ -52,7 +51,7 @@ export async function connectByGate(
       proxyAddresses: (link) => gate.proxyAddresses(link),
       prober: gate.prober,
       countsRefusals: true,
-      relay: needsRelay(spec) ? { call, scripts: probeScripts(spec), seed: spec.seed } : undefined,
+      relay: needsRelay(spec) ? { api, scripts: probeScripts(spec), seed: spec.seed } : undefined,
     }),
   );
   const started = starting.move();

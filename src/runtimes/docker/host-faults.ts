@@ -9,7 +9,6 @@
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostFaultInjector } from '../host-faults.ts';
 import type { Agent } from './agent.ts';
-import { calledBy } from './host-calls.ts';
 
 export interface ContainerFaults extends HostFaultInjector {
   /**
@@ -19,13 +18,17 @@ export interface ContainerFaults extends HostFaultInjector {
   examine(node: NodeId): Promise<void>;
 }
 
-export function containerFaults(agent: Agent): ContainerFaults {
-  const { clocks, disks } = calledBy((call) => agent.ask('/host', call));
+export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
   const faulty = new Set<NodeId>();
   return {
     clocks,
     disks: ({ whileDead, mayExit }) => ({
-      ...disks,
+      fail: (node, errors) => disks.fail(node, errors),
+      fill: (node) => disks.fill(node),
+      slow: (node, syncMs) => disks.slow(node, syncMs),
+      heal: (node) => disks.heal(node),
+      read: (node) => disks.read(node),
+      activity: (node) => disks.activity(node),
       free(node) {
         mayExit(node);
         return disks.free(node);
@@ -35,7 +38,7 @@ export function containerFaults(agent: Agent): ContainerFaults {
       repair: (node) => whileDead(node, () => disks.repair(node)),
     }),
     hasFaultyDisk: (node) => faulty.has(node),
-    emptyDisk: async (node) => (await agent.ask('/empty', { node })) === true,
+    emptyDisk: (node) => disks.empty(node),
     async examine(node) {
       const { errors, isFull, damage } = await disks.read(node);
       if (isFull || errors !== null || damage.length > 0) faulty.add(node);

@@ -1,11 +1,10 @@
 /** Starts the relay that loses replies as a process of this host. */
-import { createInterface } from 'node:readline';
+import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
-import { execa } from 'execa';
 import { environmentError } from '../../core/errors.ts';
-import { createMutex } from '../../network/links/mutex.ts';
-import type { CallRelay } from '../../network/relay/relay.ts';
+import { connectChild } from '../../core/host/rpc.ts';
+import type { RelayApi } from '../../network/relay/relay.ts';
 import { nodeFlags } from '../node-flags.ts';
 
 const program = fileURLToPath(
@@ -13,7 +12,7 @@ const program = fileURLToPath(
 );
 
 export interface RelayProcess extends AsyncDisposable {
-  readonly call: CallRelay;
+  readonly api: RelayApi;
 }
 
 /** `prefix` is what its command begins with, where it runs in another network. */
@@ -22,33 +21,14 @@ export function startReplyRelay(
   onSpawn: (pid: number) => void,
 ): RelayProcess {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-  const running = execa(file, args, {
-    stdin: 'pipe',
-    stderr: 'ignore',
-    buffer: false,
-    reject: false,
-    killDescendants: true,
+  const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'], detached: true });
+  const relay = connectChild<RelayApi>(child, {
+    failed: (message) => environmentError(`${name} failed: ${message}`),
+    exited: () => environmentError(`${name} has ended`),
   });
-  if (running.pid === undefined) throw environmentError(`${name} cannot be started`);
-  onSpawn(running.pid);
-  running.stdin.on('error', () => {});
-  const answers = createInterface(running.stdout)[Symbol.asyncIterator]();
-  const inTurn = createMutex();
-  return {
-    call: (call) =>
-      inTurn(async () => {
-        running.stdin.write(`${JSON.stringify(call)}\n`);
-        const line = await answers.next();
-        if (line.done) throw environmentError(`${name} has ended`);
-        const { result, error } = JSON.parse(line.value) as { result?: unknown; error?: string };
-        if (error !== undefined) throw environmentError(`${name} failed: ${error}`);
-        return result;
-      }),
-    async [Symbol.asyncDispose]() {
-      running.kill('SIGKILL');
-      await running;
-    },
-  };
+  if (child.pid === undefined) throw environmentError(`${name} cannot be started`);
+  onSpawn(child.pid);
+  return relay;
 }
 
 const name = 'the relay for faults of single connections';

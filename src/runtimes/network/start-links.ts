@@ -57,7 +57,7 @@ export async function startLinks(
     prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
     // In separate networks the firewall sees them.
     countsRefusals: network === undefined,
-    relay: relay && { call: relay.call, scripts, seed },
+    relay: relay && { api: relay.api, scripts, seed },
   });
   const links = starting.use(network ? withCuts(opened, network) : opened);
   const started = starting.move();

@@ -7,41 +7,34 @@
  * the kernel then kills every process that it traces.
  */
 import { messageOf } from '../../../core/errors.ts';
-import { type Message, otherFaults, type Request } from '../messages.ts';
+import { serveParent } from '../../../core/host/rpc.ts';
+import { otherFaults, type TracerApi, type TracerFailure } from '../messages.ts';
 import { loadNative } from './kernel.ts';
 import { Tracer } from './tracer.ts';
 
 const advanceMs = 50;
 
-const send = (message: Message): void => void process.send!(message, () => {});
-const fail = (why: string, hint = otherFaults): void => send({ type: 'failure', why, hint });
+const fail = (why: string, hint = otherFaults): void =>
+  void process.send!({ why, hint } satisfies TracerFailure, () => {});
+const onError = (error: unknown): void =>
+  fail(`the clocks of servers cannot be changed: ${messageOf(error)}`);
 const tracer = new Tracer(fail);
 
-async function answer(request: Request): Promise<void> {
-  if (request.type === 'set') tracer.set(request.node, request.settings);
-  if (request.type === 'attach') await tracer.attach(request.node, request.leader);
-  send({ type: 'reply', processes: request.type === 'read' ? await tracer.read() : [] });
-}
-
-function serve(): void {
+process.on('uncaughtException', onError);
+let lastCall: Promise<unknown> = Promise.resolve();
+serveParent(tracer satisfies TracerApi, (call) => {
+  // A call that throws is a failure of the tracer, and no later call runs.
+  lastCall = lastCall.then(call);
+  lastCall.catch(onError);
+  return lastCall;
+});
+try {
+  loadNative(process.argv[2]!);
   process.on('SIGCHLD', () => tracer.drain());
   setInterval(() => {
     tracer.drain();
     tracer.advance();
   }, advanceMs);
-  let answered = Promise.resolve();
-  process.on('message', (request: Request) => {
-    answered = answered.then(() => answer(request));
-  });
-}
-
-process.on('disconnect', () => process.exit());
-process.on('uncaughtException', (error) =>
-  fail(`the clocks of servers cannot be changed: ${messageOf(error)}`),
-);
-try {
-  loadNative(process.argv[2]!);
-  serve();
 } catch (error) {
   fail(
     `the code that changes clocks cannot be loaded: ${messageOf(error)}`,
