@@ -6,6 +6,7 @@
  * same link. A fault is indeterminate if a probe finds a link as good as before. Its healing is
  * indeterminate if a probe still detects the fault, or if none gets through.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { type Link, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
@@ -88,7 +89,7 @@ async function degrade<Fault extends LinkFault>(
   links: readonly Link[],
   { bytesToShow, isAffected }: Degradation<Fault>,
   fault: Fault,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const failures = await attemptAll(links.flatMap(bothDirections), (pair) =>
     cluster.links.install(pair, fault),
   );
@@ -122,7 +123,7 @@ async function healDegraded(
   cluster: Cluster,
   kind: LinkFaultKind,
   bytesMin: number,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const { probes, failures } = await healLinks(cluster, [kind], bytesMin);
   const namesOf = (result: ProbeResult) =>
     probes.filter(({ forward }) => forward === result).map(({ link }) => linkName(link));

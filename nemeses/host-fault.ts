@@ -3,6 +3,7 @@
  * changed, and which reading proves it. The node may be dead or frozen meanwhile; its clocks and
  * disk are changed anyway.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type {
@@ -51,7 +52,7 @@ export interface Injected<Fault, Reading> extends Evidence<Reading> {
   readonly targets: readonly NodeId[];
 }
 
-interface Evidence<Reading> {
+interface Evidence<Reading> extends FaultEvidence {
   readonly struck?: Readonly<Record<string, string>>;
   readonly after: Readonly<Record<string, Reading>>;
   readonly failures: readonly string[];

@@ -5,6 +5,7 @@
  * names a leader in time, the last known one is used as the most likely, but the fault does not
  * count as one of the leader.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Nodes } from '../src/core/seams/runtime.ts';
 import type { NodeStatus } from '../src/core/seams/system.ts';
@@ -62,8 +63,8 @@ export function leaderAmong(
 export const leaderEvidence = (
   { leader, isKnown }: Leadership,
   isMeantForLeader: boolean,
-): object => ({
-  leader: isKnown ? leader : 'unknown',
+): FaultEvidence => ({
+  leader: isKnown ? leader! : 'unknown',
   ...(isKnown || leader === undefined ? {} : { lastKnownLeader: leader }),
   ...(isMeantForLeader ? { hitsLeader: isKnown } : {}),
 });

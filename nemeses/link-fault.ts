@@ -6,6 +6,7 @@
  * counted as proof. If a probe gets through a cut link, or stays silent on a healed link between
  * live nodes, the fault is indeterminate.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { clientsHost, type HostId, type Link, linkName } from '../src/core/model/ids.ts';
 import type { FaultReport } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/seams/runtime.ts';
@@ -27,7 +28,7 @@ export async function cutLinks(
   cluster: Cluster,
   wanted: readonly Link[],
   fault: LinkFault,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const existing = new Set(strikableLinks(cluster).map(linkName));
   const links = wanted.filter((pair) => existing.has(linkName(pair)));
   const pairs = wanted.filter(

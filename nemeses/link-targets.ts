@@ -1,4 +1,5 @@
 /** Selects the links that a fault slows down or breaks. It affects both directions of each. */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { clientsHost, type HostPair, type Link, type NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
@@ -96,7 +97,7 @@ export async function resolveLinks(
   cluster: Cluster,
   kind: LinkFaultKind,
   findsLeader: 'always' | 'if targeted' = 'always',
-): Promise<{ readonly links: readonly Link[]; readonly evidence: object }> {
+): Promise<{ readonly links: readonly Link[]; readonly evidence: FaultEvidence }> {
   const linksOf = ({ target, order }: Aim<LinkTargetName>, leader?: NodeId) =>
     strikableLinks(cluster).filter((link) => linkTargets[target].hits(link, { order, leader }));
   const aim = await firstThatHits<Aim<LinkTargetName>>(

@@ -3,6 +3,7 @@
  * which state proves it, and how it is undone. A node that is not running when the fault begins is
  * skipped, and the evidence records that.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type {
@@ -111,7 +112,7 @@ async function applyToAll(
   { cluster, whole }: Readonly<Record<'cluster' | 'whole', Cluster>>,
   targets: readonly NodeId[],
   start: object,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const before = await statesOf(cluster.nodes, targets);
   const running = targets.filter((node) => before[node] === 'running');
   const struck: Record<string, object> = {};

@@ -6,6 +6,7 @@
  * arrives. Refusing (`disconnect`) closes them. Clients' links are not cut: a client can still
  * reach its own node, which is how stale reads are detected.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
@@ -92,7 +93,7 @@ async function cutShape(
   order: readonly NodeId[],
   kind: Mode,
   role?: string,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const leadership = await findLeader(restrict(cluster, role).nodes);
   const links = partitionShapes[shape].links({ order, leader: leadership.leader });
   if (links.length === 0) {

@@ -81,7 +81,7 @@ function graceSecondsIn(options: Readonly<Record<string, string>>): number | und
 }
 
 /** A node that is dead, paused or starting at its turn is left to the nemesis that struck it. */
-async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<FaultReport<object>> {
+async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<FaultReport> {
   const { clock, nodes } = cluster;
   const deadline = clock.now() + rollSecondsMax * nsPerSecond;
   const shutdowns: Record<string, Shutdown> = {};

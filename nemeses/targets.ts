@@ -2,6 +2,7 @@
  * Selects the nodes that a fault affects, by role and quorum. The order of nodes is drawn from the
  * seed beforehand; only the leader is determined when the fault is applied.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { majorityOf, type NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -116,7 +117,7 @@ export interface ResolvedTarget {
   /** The cluster, restricted to the role of the targets. */
   readonly within: Cluster;
   /** What the history records about the role and its leader. */
-  readonly evidence: object;
+  readonly evidence: FaultEvidence;
 }
 
 /** The nodes that a fault affects if it is applied now. */

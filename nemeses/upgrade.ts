@@ -5,6 +5,7 @@
  * when the cluster has settled, as an operator would wait. With `upgrade.back=no` the nodes stay at
  * the new version, for systems whose old version cannot read what the new one has written.
  */
+import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { harnessError, messageOf, usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type {
@@ -106,7 +107,7 @@ async function roll(
   cluster: Cluster,
   order: readonly NodeId[],
   version: Version,
-): Promise<FaultReport<object>> {
+): Promise<FaultReport<FaultEvidence>> {
   const { nodes } = cluster;
   const versions = versionsOf(cluster);
   const failures: string[] = [];

@@ -25,7 +25,7 @@ export function brokenRequestNotes(
   const broken = brokenBy(shutdowns, history);
   const own = new Set(marks.filter(({ process }) => process === restart).map(({ index }) => index));
   const others = disturbancesIn(marks, nodes).filter(
-    (each) => !own.has(each.index) && !each.missed,
+    (each) => !own.has(each.index) && !each.source?.miss,
   );
   const doubtful = broken.filter(([invoke, completion]) =>
     others.some(({ fromNs, toNs }) => fromNs <= completion.timeNs && invoke.timeNs <= toNs),

@@ -5,17 +5,11 @@
  * fault counts from its start until it is proved to be undone, for every node and link that its
  * evidence names.
  */
+import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { firedNames } from '../../src/core/model/assertions.ts';
-import { missedFaults } from '../../src/core/faults/fault-effect.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { aimOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
-import {
-  type Entry,
-  isNemesis,
-  phaseProcess,
-  type ProcessId,
-} from '../../src/core/history/entry.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
 import { nodeExited } from '../unexpected-exits.ts';
 import { fieldOf } from './marks.ts';
 
@@ -38,8 +32,8 @@ export interface Disturbance {
   readonly sides?: readonly (readonly string[])[];
   /** The leader when it started, according to the nodes. */
   readonly leader?: string;
-  /** It was found to have hit nothing. */
-  readonly missed?: true;
+  /** Absent for an exit. */
+  readonly source?: Fault;
 }
 
 /** In the order of their starts. `marks` are the entries of nemeses and phases. */
@@ -56,46 +50,30 @@ export function disturbancesIn(
       toNs: Number.POSITIVE_INFINITY,
       touched: new Set([String(fieldOf(mark, 'node'))]),
     }));
-  return [...exits, ...faultsIn(marks, nodes)].toSorted((a, b) => a.fromNs - b.fromNs);
+  // Of faults that start at the same instant, the one that completed last is listed first.
+  const completed = ({ start }: Fault) => start.completion?.index ?? Number.MAX_SAFE_INTEGER;
+  const faults = faultTimeline(marks)
+    .filter(({ outcome }) => outcome !== 'skipped')
+    .toSorted((a, b) => completed(a) - completed(b))
+    .map((fault) => disturbanceOf(fault, nodes));
+  return [...exits, ...faults.toReversed()].toSorted((a, b) => a.fromNs - b.fromNs);
 }
 
-/** From last to first: each fault lasts until the next healing by its nemesis. */
-function faultsIn(marks: readonly Entry[], nodes: readonly string[]): readonly Disturbance[] {
-  const faults: Disturbance[] = [];
-  const missed = missedFaults(marks);
-  const undoneNs = new Map<ProcessId, number>();
-  const fired = new Map<ProcessId, string>();
-  const actions = [...pairsOf(marks, ({ process }) => isNemesis(process))];
-  for (const [invoke, completion] of actions.toReversed()) {
-    const { f, process } = invoke;
-    if (f === 'stop' && completion?.type === 'ok') undoneNs.set(process, completion.timeNs);
-    if (f === 'stop') fired.set(process, firedNames(completion?.value));
-    // A skipped fault has changed nothing.
-    if (f !== 'start' || completion?.type === 'fail') continue;
-    const evidence = completion && fieldOf(completion, 'evidence');
-    const leader = (evidence as { leader?: unknown } | null | undefined)?.leader;
-    const sides = sidesOf(completion?.value);
-    faults.push({
-      index: invoke.index,
-      what: `${nameOf(invoke, completion)} ${fired.get(process) ?? ''}`.trimEnd(),
-      ...(sides && { sides }),
-      fromNs: invoke.timeNs,
-      toNs: undoneNs.get(process) ?? Number.POSITIVE_INFINITY,
-      touched: isOpaque(evidence) ? undefined : namedIn(evidence, nodes),
-      ...(typeof leader === 'string' && nodes.includes(leader) ? { leader } : {}),
-      ...(completion !== undefined && missed.has(completion.index) ? { missed: true } : {}),
-    });
-  }
-  return faults;
-}
-
-/** A user's nemesis may affect more than its targets. */
-const isOpaque = (evidence: unknown): boolean =>
-  evidence === undefined || fields(evidence)['custom'] === true;
-
-function nameOf(start: Entry, completion: Entry | undefined): string {
-  const aim = aimOf({ ...fields(completion?.value), ...fields(start.value) });
-  return [String(start.process).replace('nemesis:', ''), aim].join(' ').trim();
+function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {
+  const { invoke, completion } = fault.start;
+  const { leader, custom } = fault.evidence;
+  const aim = aimOf({ ...fields(completion?.value), ...fields(invoke.value) });
+  const sides = sidesOf(completion?.value);
+  return {
+    source: fault,
+    index: invoke.index,
+    what: [fault.family, aim, firedNames(fault.stop?.completion?.value)].filter(Boolean).join(' '),
+    ...(sides && { sides }),
+    fromNs: invoke.timeNs,
+    toNs: fault.healedNs,
+    touched: custom === true ? undefined : namedIn(fields(completion?.value)['evidence'], nodes),
+    ...(leader !== undefined && nodes.includes(leader) && { leader }),
+  };
 }
 
 /**

@@ -62,10 +62,10 @@ const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / n
 
 /** Whether the leader was down, or was cut off from a majority in either direction. */
 function isLoss(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
-  const { what, touched, missed } = fault;
+  const { what, touched, source } = fault;
   if (touched === undefined) return false;
   if (/^(?:kill|pause|vanish)\b/.test(what)) return touched.has(leader);
-  if (!what.startsWith('partition') || missed) return false;
+  if (!what.startsWith('partition') || source?.miss) return false;
   const reached = nodes.filter(
     (node) => !(touched.has(`${leader}→${node}`) && touched.has(`${node}→${leader}`)),
   );

@@ -4,17 +4,13 @@
  * strikes one node after the other says in its evidence that it was in force during its start, too.
  * A fault that hit nothing does not count.
  */
+import { evidenceOf } from '../../src/core/faults/evidence.ts';
+import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
+import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { missedFaults } from '../../src/core/faults/fault-effect.ts';
-import {
-  type Entry,
-  isNemesis,
-  nemesisProcess,
-  phaseProcess,
-  type ProcessId,
-} from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { present } from '../../src/core/data/present.ts';
-import { type IdleNemesis, idleNemeses, whySkipped } from './idle-nemeses.ts';
+import { type IdleNemesis, idleNemeses } from './idle-nemeses.ts';
 
 export interface FaultsInForce {
   /** The families that the run was made with. */
@@ -45,21 +41,23 @@ export function faultsInForce(
   operations: Iterable<Operation>,
 ): FaultsInForce {
   const starts = marks.filter(({ process, f }) => isNemesis(process) && f === 'start');
-  const missed = missedFaults(marks);
-  const spans = spansOf(marks.filter(({ index }) => !missed.has(index)));
+  const faults = faultTimeline(marks);
+  const heals = marks.filter(({ process, f }) => process === phaseProcess && f === 'heal');
+  const effective = faults.filter(({ miss }) => miss === undefined);
+  const spans = spansOf(effective, heals);
   const asked = askedFor(marks);
   const skippedWhy = starts.map(({ type, value }) =>
-    type === 'fail' ? whySkipped(value) : undefined,
+    type === 'fail' ? evidenceOf(value).why : undefined,
   );
   return {
     ...present({ skippedWhy: skippedWhy.find((why) => why !== undefined) }),
     nemeses: asked.nemeses,
-    planned: starts.filter(({ type }) => type === 'invoke').length,
-    installed: spansOf(marks).length,
+    planned: faults.length,
+    installed: spansOf(faults, heals).length,
     effective: spans.length,
     met: spans.length - unmet(spans, operations).length,
-    idle: idleNemeses(starts, missed),
-    leaderMissed: asked.leaderAskedBy.flatMap((nemesis) => leaderMissedBy(nemesis, starts)),
+    idle: idleNemeses(starts, missedFaults(marks)),
+    leaderMissed: asked.leaderAskedBy.flatMap((nemesis) => leaderMissedBy(nemesis, faults)),
   };
 }
 
@@ -84,18 +82,12 @@ function askedFor(entries: readonly Entry[]) {
   return { nemeses: names('nemeses'), leaderAskedBy: names('leaderAskedBy') };
 }
 
-function leaderMissedBy(nemesis: string, starts: readonly Entry[]): LeaderMissed[] {
-  const meant = starts
-    .filter(({ process }) => process === nemesisProcess(nemesis))
-    .map(({ type, value }) => ({ type, hitsLeader: hitsLeader(value) }));
-  if (meant.some(({ type, hitsLeader }) => type === 'ok' && hitsLeader === true)) return [];
-  const leaderUnknown = meant.filter(({ hitsLeader }) => hitsLeader === false).length;
+function leaderMissedBy(nemesis: string, faults: readonly Fault[]): LeaderMissed[] {
+  const own = faults.filter(({ family }) => family === nemesis);
+  if (own.some((each) => each.outcome === 'installed' && each.evidence.hitsLeader)) return [];
+  const leaderUnknown = own.filter(({ evidence }) => evidence.hitsLeader === false).length;
   return [{ nemesis, leaderUnknown }];
 }
-
-/** Part of the evidence of a fault that targets the leader. */
-const hitsLeader = (value: unknown): unknown =>
-  (value as { evidence?: { hitsLeader?: unknown } } | null)?.evidence?.hitsLeader;
 
 /** The indexes of the first and last entry. */
 interface Span {
@@ -106,28 +98,15 @@ interface Span {
 const wasOpenIn = ({ from, to }: Span, { invokeIndex, completeIndex }: Operation): boolean =>
   invokeIndex < to && (completeIndex ?? Number.POSITIVE_INFINITY) > from;
 
-const wasInForceDuringStart = (value: unknown): boolean =>
-  (value as { evidence?: { duringStart?: unknown } } | null)?.evidence?.duringStart === true;
-
-function spansOf(entries: readonly Entry[]): Span[] {
-  const spans: Span[] = [];
-  const open = new Map<ProcessId, number>();
-  const invoked = new Map<ProcessId, number>();
-  const close = (process: ProcessId, to: number) => {
-    const from = open.get(process);
-    if (from !== undefined) spans.push({ from, to });
-    open.delete(process);
-  };
-  for (const { index, process, type, f, value } of entries) {
-    if (isNemesis(process)) {
-      if (f === 'start' && type === 'invoke') invoked.set(process, index);
-      if (f === 'stop' && type === 'invoke') close(process, index);
-      if (f === 'start' && type === 'ok' && !open.has(process))
-        open.set(process, wasInForceDuringStart(value) ? (invoked.get(process) ?? index) : index);
-    } else if (process === phaseProcess && f === 'heal') {
-      for (const family of open.keys()) close(family, index);
-    }
-  }
-  for (const family of open.keys()) close(family, Number.POSITIVE_INFINITY);
-  return spans;
+/** Faults of one nemesis that end together count as one. */
+function spansOf(faults: readonly Fault[], heals: readonly Entry[]): Span[] {
+  const ends = new Map<string, number>();
+  return faults.flatMap(({ family, evidence, start: { invoke, completion }, stop }) => {
+    if (completion?.type !== 'ok') return [];
+    const heal = heals.find(({ index }) => index > completion.index);
+    const to = Math.min(stop?.invoke.index ?? Infinity, heal?.index ?? Infinity);
+    if (ends.get(family) === to) return [];
+    ends.set(family, to);
+    return { from: (evidence.duringStart === true ? invoke : completion).index, to };
+  });
 }

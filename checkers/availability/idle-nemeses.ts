@@ -6,8 +6,8 @@
  * elsewhere, out of reach of the fault, so a durability bug would pass. The links have no such
  * gap: members have no other way to each other.
  */
+import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import type { Miss } from '../../src/core/faults/fault-effect.ts';
-import { fields } from '../../src/core/data/fields.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 
@@ -32,7 +32,7 @@ export function idleNemeses(
       nemesis,
       entries: own.map(({ index }) => index),
       miss: own.map(({ index }) => missed.get(index)).findLast((miss) => miss !== undefined),
-      skippedWhy: own.map(({ value }) => whySkipped(value)).find((why) => why !== undefined),
+      skippedWhy: own.map(({ value }) => evidenceOf(value).why).find((why) => why !== undefined),
     }))
     .toSorted((a, b) => (a.nemesis < b.nemesis ? -1 : 1));
 }
@@ -59,8 +59,3 @@ export const idleNotes = (idle: readonly IdleNemesis[]): Finding[] =>
   }));
 
 const entriesMax = 50;
-
-export function whySkipped(value: unknown): string | undefined {
-  const { why } = fields(fields(value)['evidence']);
-  return typeof why === 'string' ? why : undefined;
-}

@@ -7,7 +7,8 @@
  * small share, because a server may be down for most of a run. Failures while a fault is active are
  * expected, and clients retry them at once, so they weigh less.
  */
-import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
+import { faultTimeline } from '../../src/core/faults/timeline.ts';
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
@@ -74,18 +75,12 @@ export function tooFewSuccesses(
 
 function faultSpans(marks: readonly Entry[]): readonly Span[] {
   const spans: Span[] = [];
-  const active = new Set<Entry['process']>();
-  let from = 0;
-  for (const { process, f, type, index } of marks) {
-    if (!isNemesis(process)) continue;
-    if (f === 'start' && type === 'invoke') {
-      if (active.size === 0) from = index;
-      active.add(process);
-    } else if (f === 'stop' && type !== 'invoke' && active.delete(process) && active.size === 0) {
-      spans.push({ from, to: index });
-    }
+  for (const { start, stop } of faultTimeline(marks)) {
+    const [from, to] = [start.invoke.index, stop?.completion?.index ?? Infinity];
+    const overlapping = from < (spans.at(-1)?.to ?? -1) ? spans.pop() : undefined;
+    spans.push({ from: overlapping?.from ?? from, to: Math.max(to, overlapping?.to ?? to) });
   }
-  return active.size === 0 ? spans : [...spans, { from, to: Infinity }];
+  return spans;
 }
 
 /** A comparison that finds another value was served, whatever a user's client calls that. */

@@ -15,9 +15,8 @@ export function clocksWrongTogether(
   errorMsMax: number,
 ): readonly string[] | undefined {
   const marks = marksIn(history);
-  const begun = new Map(marks.map((mark) => [mark.index, mark]));
   const faults = disturbancesIn(marks, nodes).filter(
-    ({ what, index }) => what.startsWith('clock') && errorMsOf(begun.get(index)!) > errorMsMax,
+    ({ what, source }) => what.startsWith('clock') && errorMsOf(source!.start.invoke) > errorMsMax,
   );
   const roles = rolesIn(marks, nodes);
   for (const { fromNs } of faults) {

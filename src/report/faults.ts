@@ -5,12 +5,12 @@
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
+import { evidenceOf } from '../core/faults/evidence.ts';
+import { type Fault, faultTimeline } from '../core/faults/timeline.ts';
 import { firedNames } from '../core/model/assertions.ts';
 import { aimOf } from '../core/faults/fault-aim.ts';
-import { type Miss, missedFaults } from '../core/faults/fault-effect.ts';
 import { fields } from '../core/data/fields.ts';
-import { type Entry, isNemesis } from '../core/history/entry.ts';
-import { pairsOf, toOperation } from '../core/history/operation.ts';
+import type { Entry } from '../core/history/entry.ts';
 import { cutOf, effectsOf, struckAmong } from './fault-effects.ts';
 import { toUs } from './micros.ts';
 import type { Fact, ReportFault, ReportPhase } from './model.ts';
@@ -28,88 +28,40 @@ export function faultsOf(
 ): ReportFault[] {
   // By then healing is complete, even if the history has no `stop`.
   const endUs = phases.find((phase) => phase.name === 'recover')?.startUs ?? lastUs;
-  const open = new Map<string, Action>();
-  const faults: ReportFault[] = [];
-  const finish = (start: Action, stop: Action | undefined) =>
-    faults.push({
-      ...toFault(start, stop, Math.max(endUs, toUs(start.endNs ?? start.callNs))),
-      ...(lanes.length > 0 &&
-        start.outcome !== 'fail' && { nodes: struckAmong(lanes, start.answered) }),
-    });
-  for (const action of actionsOf(marks)) {
-    const started = open.get(action.family);
-    if (action.f === 'stop') {
-      if (started !== undefined) finish(started, action);
-      open.delete(action.family);
-    } else if (action.f === 'start') {
-      if (started !== undefined) finish(started, action);
-      open.set(action.family, action);
-    }
-  }
-  for (const started of open.values()) finish(started, undefined);
-  return faults.toSorted((a, b) => a.startUs - b.startUs || a.entry - b.entry);
+  return faultTimeline(marks)
+    .map((fault) => bandOf(fault, endUs, lanes))
+    .toSorted((a, b) => a.startUs - b.startUs);
 }
 
-interface Action {
-  readonly family: string;
-  readonly f: string;
-  readonly entry: number;
-  readonly callNs: number;
-  readonly endNs: number | undefined;
-  readonly outcome: 'ok' | 'fail' | 'info';
-  readonly asked: unknown;
-  readonly answered: unknown;
-  readonly miss: Miss | undefined;
-}
-
-function actionsOf(marks: readonly Entry[]): Action[] {
-  const missed = missedFaults(marks);
-  const pairs = pairsOf(marks, (entry) => isNemesis(entry.process)).map(
-    ([invoke, completion]): Action => ({
-      family: String(invoke.process).slice('nemesis:'.length),
-      f: invoke.f,
-      entry: invoke.index,
-      callNs: invoke.timeNs,
-      endNs: completion?.timeNs,
-      outcome: toOperation(invoke, completion).outcome,
-      asked: invoke.value,
-      answered: completion?.value,
-      miss: completion && missed.get(completion.index),
-    }),
-  );
-  return pairs.toArray().toSorted((a, b) => a.entry - b.entry);
-}
-
-const outcomes = { ok: 'installed', fail: 'skipped', info: 'indeterminate' } as const;
-
-function toFault(start: Action, stop: Action | undefined, endUs: number): ReportFault {
-  const { miss } = start;
-  const outcome = start.outcome === 'ok' && miss ? 'ineffective' : outcomes[start.outcome];
-  const startUs = toUs(start.callNs);
-  const over = stop === undefined ? endUs : toUs(stop.endNs ?? stop.callNs);
-  const [cut, effects] = [cutOf(start.answered), effectsOf(start.answered)];
+function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFault {
+  const { start, next, miss } = fault;
+  const [request, result] = [start.invoke.value, start.completion?.value];
+  const outcome = fault.outcome === 'installed' && miss ? 'ineffective' : fault.outcome;
+  const startUs = toUs(start.invoke.timeNs);
+  const last = next ?? start;
+  const lastUs = toUs((last.completion ?? last.invoke).timeNs);
+  const over = next === undefined ? Math.max(endUs, lastUs) : lastUs;
+  const [cut, effects] = [cutOf(result), effectsOf(result)];
   return {
-    family: textOfLine(start.family, 40),
-    label: textOfLine(firedNames(stop?.answered), 80) || labelOf(start),
+    family: textOfLine(fault.family, 40),
+    label: textOfLine(firedNames(next?.completion?.value), 80) || labelOf(request, result),
     ...(cut === '' ? {} : { cut }),
     ...(effects.length === 0 ? {} : { effects }),
     outcome,
     ...(miss && { why: textOfLine(miss.why, evidenceLengthMax) }),
     startUs,
     endUs: outcome === 'skipped' ? startUs : over,
-    entry: start.entry,
-    evidence: [
-      ...factsOf(start.answered ?? start.asked, ''),
-      ...factsOf(stop?.answered, 'healing: '),
-    ],
+    entry: start.invoke.index,
+    evidence: [...factsOf(result ?? request, ''), ...factsOf(next?.completion?.value, 'healing: ')],
+    ...(lanes.length > 0 && outcome !== 'skipped' && { nodes: struckAmong(lanes, result) }),
   };
 }
 
 /** `halves, blackhole`, or `leader, n2`: the usual fields that the history has. */
-function labelOf({ asked, answered }: Action): string {
-  const words = { ...fields(asked), ...fields(answered), ...fields(fields(answered)['evidence']) };
+function labelOf(request: unknown, result: unknown): string {
+  const words = fields({ ...fields(request), ...fields(result), ...evidenceOf(result) });
   if (Array.isArray(words['termsMs'])) return successionLabel(words['evidence']);
-  const aim = aimOf({ ...fields(asked), ...fields(answered) });
+  const aim = aimOf({ ...fields(request), ...fields(result) });
   const named = [aim, words['mode'], words['node']].filter(
     (word) => typeof word === 'string' && word !== '',
   );

@@ -1,4 +1,5 @@
 /** What a fault aimed at, from the value of its entry in the history, which may have any shape. */
+import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 
 /**
@@ -7,7 +8,7 @@ import { fields } from '../data/fields.ts';
  */
 export function aimOf(value: unknown): string {
   const drawn = fields(value);
-  const { shape, target = shape, role } = { ...drawn, ...fields(drawn['evidence']) };
+  const { shape, target = shape, role } = fields({ ...drawn, ...evidenceOf(value) });
   const keyword = typeof target === 'string' ? target : '';
   if (typeof role !== 'string') return keyword;
   const { order } = [drawn, ...listOf(drawn['fallbacks']).map(fields)].find(
@@ -22,13 +23,13 @@ export function aimOf(value: unknown): string {
  * other faults, and for a shape such as a ring, which leaves no separate groups.
  */
 export function sidesOf(value: unknown): readonly (readonly string[])[] | undefined {
-  const { evidence, groups, order } = fields(value);
-  const { sides, order: members, cut } = fields(evidence);
-  const named = listOf(sides ?? groups).map(namesIn);
-  if (sides !== undefined) return named;
+  const { groups, order } = fields(value);
+  const { sides, order: members, cut = [] } = evidenceOf(value);
+  if (sides !== undefined) return sides;
+  const named = listOf(groups).map(namesIn);
   if (groups !== undefined)
     return named.flat().length === namesIn(order).length ? named : undefined;
-  return members === undefined ? undefined : groupsAmong(namesIn(members), namesIn(cut));
+  return members === undefined ? undefined : groupsAmong(members, cut);
 }
 
 /** Undefined unless the cut links divide the nodes into groups that are whole in themselves. */

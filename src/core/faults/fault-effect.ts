@@ -1,4 +1,5 @@
 /** What faults did, from the evidence in the history. */
+import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
 import { grouped } from '../text/numbers.ts';
@@ -37,8 +38,8 @@ export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> 
 
 /** By node, from the value of the entry that confirms the fault. */
 export function effectsIn(value: unknown): Record<string, unknown> {
-  const { after, struck } = fields(fields(value)['evidence']);
-  return { ...fields(after), ...fields(struck) };
+  const { after, struck } = evidenceOf(value);
+  return { ...after, ...struck };
 }
 
 /** Undefined for a mere state, such as `dead`, and for the evidence of a user's nemesis. */

@@ -1,4 +1,5 @@
 /** The shutdowns that the `restart` nemesis caused, as the history records them. */
+import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 import { type Entry, nemesisProcess } from '../history/entry.ts';
 import type { Terminated } from '../seams/runtime.ts';
@@ -36,7 +37,7 @@ export function shutdownsIn(entries: Iterable<Entry>): RecordedShutdown[] {
   return [...entries]
     .filter((entry) => entry.process === process && entry.type !== 'invoke')
     .flatMap(({ index, value }) =>
-      Object.entries(fields(fields(fields(value)['evidence'])['shutdowns']))
+      Object.entries(evidenceOf(value).shutdowns ?? {})
         .filter(([, shutdown]) => times.every((time) => Number.isFinite(fields(shutdown)[time])))
         .map(([node, shutdown]) => Object.assign({}, shutdown as Shutdown, { node, index })),
     );

@@ -5,6 +5,7 @@
  * cluster, such as which node leads, is resolved when a fault is applied and recorded in the
  * history.
  */
+import type { FaultEvidence } from '../faults/evidence.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
 import type { Topology } from '../model/topology.ts';
@@ -14,12 +15,13 @@ import type { Stability } from './stability.ts';
 import type { Address } from './system.ts';
 
 /** The outcome of injecting or healing a fault. The history records `ok`, `fail` or `info`. */
-export interface FaultReport<Evidence = unknown> {
+export interface FaultReport<Evidence = FaultEvidence | readonly { readonly leader: string }[]> {
   /**
    * `skipped`: it could not be applied, and nothing has changed. `indeterminate`: it may or may not
    * be active.
    */
   readonly outcome: 'installed' | 'skipped' | 'indeterminate';
+  /** A list for `succession`, with one item per leader. */
   readonly evidence: Evidence;
   /**
    * Reads back whether the fault has hit anything so far. Absent where installing it is the effect,

@@ -2,9 +2,8 @@
 import type { Disturbance } from '../../../checkers/availability/disturbances.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
-import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
-import { answerTo, faultInWords } from './circumstances.ts';
+import { faultInWords } from './circumstances.ts';
 import type { Call, Occurrence } from './occurrence.ts';
 
 const faultsMax = 3;
@@ -22,7 +21,7 @@ export function faultStory(
     fromNs,
     toNs,
   } = occurrence;
-  const name = (fault: Disturbance) => faultName(fault, nodes, input);
+  const name = (fault: Disturbance) => faultName(fault, nodes, input.nodes);
   const begun = all.filter((fault) => fault.fromNs < toNs);
   if (begun.length === 0)
     return all.some(({ what }) => what !== 'exit') ? ['It happened before the first fault.'] : [];
@@ -32,7 +31,7 @@ export function faultStory(
       (fault) => fault.toNs > fromNs || nodes.some((node) => fault.touched?.has(node)),
     );
     const named = (own.length > 0 ? own.slice(-faultsMax) : begun.slice(-1)).map(
-      (fault) => `${name(fault)}, ${progressAt(toNs, fault, input)}`,
+      (fault) => `${name(fault)}, ${progressAt(toNs, fault)}`,
     );
     return [`Faults until then: ${named.join('; ')}.`];
   }
@@ -61,13 +60,10 @@ export function faultStory(
 }
 
 /** Healing is a change too, such as the jump of a clock, and is confirmed only later. */
-function progressAt(timeNs: number, fault: Disturbance, { history }: CheckInput): string {
+function progressAt(timeNs: number, fault: Disturbance): string {
   if (fault.toNs < timeNs) return `ended ${offsetText(fault.toNs, timeNs)}`;
   const started = `started ${offsetText(fault.fromNs, timeNs)}`;
-  const { process } = eachEntry(history, fault.index).next().value!;
-  const stop = marksIn(history).find(
-    (mark) => mark.index > fault.index && mark.process === process && mark.f === 'stop',
-  );
+  const stop = fault.source?.stop?.invoke;
   if (stop === undefined || stop.timeNs > timeNs) return started;
   const healing = familyOf(fault) === 'clock' ? 'the clocks were set right' : 'its healing began';
   return `${started}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
@@ -93,11 +89,10 @@ const callName = ({ invoke, answer }: Call): string =>
 function faultName(
   fault: Disturbance,
   involved: readonly string[],
-  { history, nodes }: CheckInput,
+  nodes: readonly string[],
 ): string {
-  const start = eachEntry(history, fault.index).next().value!;
-  if (start.type !== 'invoke') return `exit of ${[...(fault.touched ?? [])].join(' ')}`;
-  const answer = answerTo(start, history);
+  if (fault.source === undefined) return `exit of ${[...(fault.touched ?? [])].join(' ')}`;
+  const answer = fault.source.start.completion;
   if (answer?.type !== 'ok') return `${fault.what} (unconfirmed)`;
   if (fault.what === 'succession') return 'succession (one leader after another is cut off)';
   const effects = effectsIn(answer.value);

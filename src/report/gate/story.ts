@@ -1,6 +1,8 @@
 /**
  * Describes a small run line by line: each operation and fault with its time and its outcome.
  */
+import { evidenceOf } from '../../core/faults/evidence.ts';
+import { faultOutcomes } from '../../core/faults/timeline.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import { pair, type Operation } from '../../core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
@@ -109,18 +111,10 @@ const linksMax = 6;
 
 /** The leader and the cut links are known only once the fault is applied. */
 function provedOf({ outcome }: Operation, answer: Entry | undefined): string {
-  const words = { ok: 'installed', fail: 'skipped', info: 'indeterminate' } as const;
-  const { leader, cut } = (answer?.value as { evidence?: Evidence } | null)?.evidence ?? {};
+  const { leader, cut } = evidenceOf(answer?.value);
   return [
-    words[outcome],
-    ...(typeof leader === 'string' ? [`leader ${leader}`] : []),
-    ...(Array.isArray(cut)
-      ? [`cut ${cut.length > linksMax ? `${cut.length} links` : cut.join(' ')}`]
-      : []),
+    faultOutcomes[outcome],
+    ...(leader === undefined ? [] : [`leader ${leader}`]),
+    ...(cut ? [`cut ${cut.length > linksMax ? `${cut.length} links` : cut.join(' ')}`] : []),
   ].join(', ');
-}
-
-interface Evidence {
-  readonly leader?: unknown;
-  readonly cut?: unknown;
 }

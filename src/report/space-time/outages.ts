@@ -6,6 +6,7 @@
  * kind of fault has been healed, or when any nemesis has found the node running; otherwise it lasts
  * until the end of the history.
  */
+import { evidenceOf } from '../../core/faults/evidence.ts';
 import { fields } from '../../core/data/fields.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/model/trace.ts';
@@ -51,8 +52,8 @@ export function struckBy(entry: Entry): [node: string, how: Outage['how']][] {
 }
 
 function statesAfter({ value }: Entry): [node: string, state: unknown][] {
-  const { after } = fields(fields(value)['evidence']);
-  return Object.entries(fields(after)).map(([node, reading]) => [
+  const { after = {} } = evidenceOf(value);
+  return Object.entries(after).map(([node, reading]) => [
     node,
     fields(reading)['state'] ?? reading,
   ]);

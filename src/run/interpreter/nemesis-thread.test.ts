@@ -30,7 +30,7 @@ async function applied(report: Promise<FaultReport>) {
 }
 
 describe('what a nemesis reports', () => {
-  const evidence = { links: 6 };
+  const evidence = { probes: 6 };
   const value = { shape: 'halves', evidence };
 
   test('installed is ok, with the evidence beside what was asked', async () => {
@@ -87,9 +87,9 @@ describe('the time of a nemesis', () => {
 describe('progress', () => {
   test('counts clients by outcome, and names the fault in force until it is known to be undone', async () => {
     const reports: FaultReport[] = [
-      { outcome: 'installed', evidence: 1 },
-      { outcome: 'indeterminate', evidence: 2 },
-      { outcome: 'installed', evidence: 3 },
+      { outcome: 'installed', evidence: { step: 1 } },
+      { outcome: 'indeterminate', evidence: { step: 2 } },
+      { outcome: 'installed', evidence: { step: 3 } },
     ];
     const { clock, interpreter } = withNemesis(() => Promise.resolve(reports.shift()!));
     const apply = (operation: OperationSpec) =>
@@ -97,7 +97,7 @@ describe('progress', () => {
     interpreter.markPhase('load');
     expect(interpreter.progress()).toMatchObject({ phase: 'load', operations: 0, faults: {} });
     await apply(start);
-    const fault = { value: { shape: 'halves', evidence: 1 }, sinceNs: 0, certain: true };
+    const fault = { value: { shape: 'halves', evidence: { step: 1 } }, sinceNs: 0, certain: true };
     expect(interpreter.progress().faults).toEqual({ partition: fault });
     await apply(stop);
     expect(interpreter.progress().faults).toEqual({ partition: { ...fault, certain: false } });

@@ -81,7 +81,7 @@ async function historyOf({ clientThreads, calls, opens, faults, interruptMs }: S
     },
     async applyNemesis() {
       await behave(it, faults[applied++ % faults.length]!);
-      return { outcome: 'installed', evidence: null };
+      return { outcome: 'installed', evidence: {} };
     },
   });
   const generator = any(

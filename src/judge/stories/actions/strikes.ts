@@ -45,7 +45,7 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
   const firings = firingsIn(marks).map((each) => ofFiring(each, history.header.originNs));
   const faults = disturbancesIn(marks, nodes)
-    .filter((fault) => fault.missed !== true && !isToldOtherwise(fault))
+    .filter((fault) => fault.source?.miss === undefined && !isToldOtherwise(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
       return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };

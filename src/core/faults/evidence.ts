@@ -1,0 +1,40 @@
+/** The evidence of a fault: one type for the nemeses that write it and the code that reads it. */
+import { fields } from '../data/fields.ts';
+
+/** The fields of `schema`, and any others, which the report lists as they are. */
+export type FaultEvidence = Readonly<Record<string, unknown>> & {
+  readonly [Name in keyof typeof schema]?: Guarded<(typeof schema)[Name]>;
+};
+type Guarded<Guard> = Guard extends ((value: unknown) => value is infer Type) ? Type : never;
+
+const isString = (value: unknown) => typeof value === 'string';
+const isBoolean = (value: unknown) => typeof value === 'boolean';
+const isByNode = (value: unknown): value is Record<string, unknown> => fields(value) === value;
+const isListOf =
+  <Item>(isItem: (value: unknown) => value is Item) =>
+  (value: unknown): value is readonly Item[] =>
+    Array.isArray(value) && value.every(isItem);
+
+const schema = {
+  why: isString, // Why it was skipped.
+  leader: isString, // A node, or `unknown`.
+  hitsLeader: isBoolean, // Only if it targets the leader.
+  duringStart: isBoolean, // It was active before its `start` completed, as a rolling restart is.
+  custom: isBoolean, // From a user's nemesis, which may affect more than its targets.
+  cut: isListOf(isString), // Links such as `n1→n2`.
+  links: isListOf(isString), // Links that are affected but not cut.
+  sides: isListOf(isListOf(isString)), // Of a partition, the isolated side first.
+  order: isListOf(isString), // The members of a role that is partitioned within itself.
+  after: isByNode, // A state such as `dead`, or a reading of a clock or disk.
+  struck: isByNode, // The damage, such as a `PowerLoss`.
+  versions: isByNode,
+  shutdowns: isByNode,
+};
+
+/** From the value of a completion. A history may be damaged: ill-typed fields are dropped. */
+export function evidenceOf(value: unknown): FaultEvidence {
+  const evidence = { ...fields(fields(value)['evidence']) };
+  for (const [name, isValid] of Object.entries(schema))
+    if (!isValid(evidence[name])) delete evidence[name];
+  return evidence;
+}

@@ -1,0 +1,55 @@
+/**
+ * The faults of a history: each `start` of a nemesis, paired with its healing.
+ *
+ * An installed fault is certainly active from `start.completion` to `stop.invoke`. Any fault that
+ * was not skipped may be active from `start.invoke` to `healedNs`.
+ */
+import { type Entry, isNemesis } from '../history/entry.ts';
+import { pairsOf, toOperation } from '../history/operation.ts';
+import { evidenceOf, type FaultEvidence } from './evidence.ts';
+import { type Miss, missedFaults } from './fault-effect.ts';
+
+export interface Fault {
+  readonly family: string;
+  readonly outcome: (typeof faultOutcomes)[keyof typeof faultOutcomes];
+  readonly evidence: FaultEvidence;
+  readonly miss: Miss | undefined;
+  readonly start: Step;
+  /** The first attempt to heal it. */
+  readonly stop?: Step;
+  /** The next step of its nemesis: `stop`, unless another `start` comes first. */
+  readonly next?: Step;
+  /** When a `stop` first succeeded; infinite if none did. */
+  readonly healedNs: number;
+}
+
+interface Step {
+  readonly invoke: Entry;
+  readonly completion: Entry | undefined;
+}
+
+export const faultOutcomes = { ok: 'installed', fail: 'skipped', info: 'indeterminate' } as const;
+
+/** In the order of their starts. Completions without an invocation, as Jepsen's, are ignored. */
+export function faultTimeline(marks: readonly Entry[]): Fault[] {
+  const missed = missedFaults(marks);
+  const faults: Fault[] = [];
+  const endings = new Map<string, Pick<Fault, 'stop' | 'next' | 'healedNs'>>();
+  const pairs = [...pairsOf(marks, ({ process }) => isNemesis(process))];
+  for (const [invoke, completion] of pairs.toReversed()) {
+    const family = String(invoke.process).slice('nemesis:'.length);
+    const step = { invoke, completion };
+    const ending = endings.get(family) ?? { healedNs: Infinity };
+    if (invoke.f === 'stop') {
+      const healedNs = completion?.type === 'ok' ? completion.timeNs : ending.healedNs;
+      endings.set(family, { stop: step, next: step, healedNs });
+    } else if (invoke.f === 'start') {
+      const outcome = faultOutcomes[toOperation(invoke, completion).outcome];
+      const evidence = evidenceOf(completion?.value);
+      const miss = completion && missed.get(completion.index);
+      faults.push({ family, outcome, evidence, miss, start: step, ...ending });
+      endings.set(family, { ...ending, next: step });
+    }
+  }
+  return faults.toSorted((a, b) => a.start.invoke.index - b.start.invoke.index);
+}
