@@ -80,13 +80,13 @@ export const counter = {
   generator: (context) =>
     route(
       readersApart,
-      rulesOf(context) >= 2
+      rulesOf(context).distinctAmounts
         ? distinctAmounts(context.random, amountsOf(context.options))
         : smallAmounts(context.random),
     ),
 
   recovery: (context, thread) =>
-    rulesOf(context) >= 2
+    rulesOf(context).distinctAmounts
       ? onFreshCounters(context.random, thread)
       : recoveryAttempts(context.random, context, thread, () => ({ f: 'add', value: 1 })),
 

@@ -127,7 +127,9 @@ function openBackend(
   const conditions = conditionsOf(spec.options, spec.seed);
   const onExit = new Map<NodeId, (how: string) => void>();
   const logs = new Map<NodeId, string[]>();
-  const assertions = rulesOf(spec) < 5 ? undefined : simulatedAssertions(time, spec.topology);
+  const assertions = rulesOf(spec).assertions
+    ? simulatedAssertions(time, spec.topology)
+    : undefined;
   const simulation = new Simulation({
     seed: `${spec.seed}/world`,
     program: programs.program,

@@ -48,13 +48,14 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const commands = await commandsOf(spec);
   const nodeNamed = nameResolver(spec);
   const lost = new AbortController();
-  const streams = { isOrderly: rulesOf(spec) < 4, splitShare: splitShareOf(spec.options) };
+  const [rules, splitShare] = [rulesOf(spec), splitShareOf(spec.options)];
   let simulation: Simulation;
   const place = (): SimulatedPlace => ({
     network: simulation.network,
     members: nodes,
     nodeNamed,
-    streams,
+    rules,
+    splitShare,
     refuse(what) {
       const error = refusalError(what, '--runtime sim: ');
       lost.abort(error);
@@ -87,7 +88,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     join(started, resources) {
       simulation = started;
       simulation.time.turnAfterEveryEvent();
-      clients.join(simulation.network, nodes, streams);
+      clients.join(place());
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
@@ -144,19 +145,19 @@ async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCo
       env: { ...inheritedBy(roleAt(spec, id)), ...environment },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
-    const mounts = rulesOf(spec) < 6 ? [] : (roleAt(spec, id).mounts?.(id) ?? []);
+    const mounts = rulesOf(spec).mounts ? (roleAt(spec, id).mounts?.(id) ?? []) : [];
     return [id, { bundle: await bundleFor(entry), ...parsed, cwd, mounts, ...folders }];
   });
   return new Map(await Promise.all(commands));
 }
 
-/** Sockets on one host of the simulation, for probes of its links. */
+/** Sockets on one host, for probes of its links. Under rules 1, each write is one read. */
 function surroundingsAt(place: SimulatedPlace, from: SimulatedHostId): Surroundings {
   const { time } = place.network;
   const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
   const host = simulatedHost(
     process,
-    { ...place, streams: { isOrderly: true, splitShare: 0 } },
+    { ...place, rules: rulesOf({ rules: 1 }), splitShare: 0 },
     {
       random: seededRandom('probes'),
       wallNow: () => time.nowMs,

@@ -1,6 +1,7 @@
 /** Node.js programs that speak on standard input and output, as the nodes of a simulation. */
 import type { Env } from '../../nodes/sdk/env.ts';
 import { usageError } from '../core/errors.ts';
+import { rulesOf } from '../core/model/rules.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { stdioCluster, stdioSettingsOf } from '../runtimes/stdio/cluster.ts';
@@ -42,7 +43,7 @@ export async function stdioNodes(
     network: simulation.network,
     members: spec.topology.nodes,
     nodeNamed: () => undefined,
-    streams: { isOrderly: false, splitShare: 0 },
+    rules: rulesOf(spec),
     refuse(what) {
       refused.abort(refusalError(what, '--runtime sim: '));
       return refused.signal.reason as ReturnType<typeof refusalError>;

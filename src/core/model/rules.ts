@@ -1,20 +1,32 @@
-/**
- * The version of the procedure that a run follows. A plan records it, so that a recorded simulated
- * run replays exactly after the procedure has changed (docs/adr/0021-rules.md).
- *
- * 1. Plans without a number. One successful operation starts the load and proves recovery, and a
- *    fault counts once it is installed.
- * 2. The load starts when writes work, recovery needs a success of every kind of operation, and a
- *    fault counts when it hit something.
- * 3. A power loss records all lost bytes and files, not only by how much the disk's content shrank.
- * 4. After a duplicate, `once` still waits for the actions that are missing. Simulated Node.js
- *    programs get merged and split reads, backpressure, resets and file calls out of order; their
- *    busy waits take time, and they exit when they are idle.
- * 5. The nodes' assertions are recorded and judged, and so are the bounds of a calm cluster. A node
- *    that answered none of the final reads is read once more.
- * 6. A run ends before its load if no role has used a database, and a simulation does not start if
- *    a role's definition names a database outside it. Simulated Compose services have mounts.
- */
-export const currentRules = 6;
+/** The versions of the run procedure, which let old runs replay (docs/adr/0021-rules.md). */
 
-export const rulesOf = ({ rules = 1 }: { readonly rules?: number | undefined }): number => rules;
+/** Each setting is on from this rules number. */
+const introducedIn = {
+  trials: 2, // The load waits until writes work, and recovery until every kind of operation does.
+  faultEffects: 2, // A fault counts when it hit something, not once it is installed.
+  endingFaults: 2, // A simulated load uses `endingFaults`, as a real one always does.
+  statusRetries: 2, // Real nodes are asked again for a lost status, as simulated ones always are.
+  exitErrors: 2, // An unexpected exit is recorded with its error.
+  distinctAmounts: 2, // The counter workload adds distinct amounts, and recovers on new counters.
+  detailedPowerLoss: 3, // All lost bytes and files are recorded, not only how much a disk shrank.
+  awaitsMissingActions: 4, // After a duplicate, `once` still waits for the missing actions.
+  tcpSemantics: 4, // Merged and split reads, backpressure, resets, loopback and rotating ports.
+  httpSemantics: 4, // Servers send dates and time out; `fetch` has its own error for a torn body.
+  eventLoop: 4, // Busy waits take time, file calls overtake, cleared timers stay cleared.
+  idleExit: 4, // An idle simulated program exits, even without a signal.
+  assertions: 5, // The nodes' assertions are recorded and judged.
+  calmBounds: 5, // So are the bounds of a calm cluster.
+  rereadsSilentNodes: 5, // A node that responded to no final read is read once more.
+  databaseChecks: 6, // An unused database ends a run, and an outside one refuses a simulation.
+  mounts: 6, // Simulated Compose services have mounts.
+};
+
+export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;
+
+export const currentRules = Math.max(...Object.values(introducedIn));
+
+export function rulesOf({ rules = 1 }: { readonly rules?: number | undefined }): Rules {
+  const settings = Object.entries(introducedIn).map(([name, first]) => [name, rules >= first]);
+  const version = { isCurrent: rules === currentRules, isKnown: rules <= currentRules };
+  return { ...Object.fromEntries(settings), ...version } as Rules;
+}

@@ -14,7 +14,7 @@ import { nsPerSecond, sleep } from '../../core/time.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 
 export const calmBoundsOf = (plan: Plan, system: System, isVirtual: boolean): CalmBounds =>
-  (rulesOf(plan) >= 5 && system.calm?.({ ...plan, isVirtual })) || {};
+  (rulesOf(plan).calmBounds && system.calm?.({ ...plan, isVirtual })) || {};
 
 /** For the mark of the load. */
 export function calmLoad(

@@ -129,7 +129,9 @@ export class Inspector {
 
   #hasBacklog(result: Result): boolean {
     const missing = ('missing' in result && result.missing) || 0;
-    return result.state === 'late' || (missing > 0 && rulesOf(this.#options.plan) >= 4);
+    return (
+      result.state === 'late' || (missing > 0 && rulesOf(this.#options.plan).awaitsMissingActions)
+    );
   }
 
   #endsWaiting(result: Result): boolean {

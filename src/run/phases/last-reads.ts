@@ -6,42 +6,24 @@
  * as a service does after a restart, finds it. So servers are also read on new sessions, at every
  * node. dsp's own nodes forward requests to their leader from any session.
  */
-import { type CalmBounds, firstReadsDone } from '../../core/model/calm.ts';
+import { firstReadsDone } from '../../core/model/calm.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
-import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
-import { rulesOf } from '../../core/model/rules.ts';
-import type { Generator } from '../../core/seams/generator.ts';
-import type { Cluster } from '../../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { untilCompletion } from '../../core/generator/until.ts';
-import type { Clients } from '../clients/clients.ts';
 import { readAtEveryNode, readEverywhere, type ReadAtNodes } from './final-reads.ts';
-import type { Interpreter } from '../interpreter/interpreter.ts';
+import { finalGenerator } from './generators.ts';
 import { specsOf } from '../verdict/judgements.ts';
-import type { Observations } from './observations.ts';
-import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-
-export interface LastReads {
-  readonly plan: Plan;
-  readonly cast: ResolvedPlan;
-  readonly cluster: Cluster;
-  readonly calm: CalmBounds;
-  readonly interpreter: Interpreter;
-  readonly clients: Clients;
-  readonly seen: Observations;
-  /** The workload's final reads of these keys. */
-  readonly finalReads: (keys: readonly Key[]) => Generator;
-  readonly signal: AbortSignal;
-}
+import type { Running } from './running.ts';
 
 /**
  * Any clients read first, then every node is read on new sessions. For a run that is judged by
  * convergence, clients instead read every node until the nodes agree.
  */
-export async function runFinalReads(reads: LastReads): Promise<void> {
-  const { plan, cast, cluster, interpreter, clients, seen, finalReads, signal } = reads;
+export async function runFinalReads(reads: Running): Promise<void> {
+  const { plan, cast, cluster, interpreter, clients, seen, signal } = reads;
+  const finalReads = (keys: readonly Key[]) => finalGenerator(plan, cast, keys);
   const { pooled } = cast.system.sessions;
   const renew = () => {
     clients.renew();
@@ -87,7 +69,7 @@ interface Comparing {
 }
 
 async function readUntilAgreed(
-  { plan, cast, cluster, calm, interpreter, seen, signal }: LastReads,
+  { plan, rules, cast, cluster, calm, interpreter, seen, signal }: Running,
   atNodes: ReadAtNodes,
   { leadership, anyOrder, renew }: Comparing,
 ): Promise<void> {
@@ -111,7 +93,7 @@ async function readUntilAgreed(
     interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
   };
   const keys = seen.keys();
-  const retriesSilent = rulesOf(plan) >= 5 && withoutClients === undefined;
+  const retriesSilent = rules.rereadsSilentNodes && withoutClients === undefined;
   return readEverywhere({
     ...atNodes,
     clock,

@@ -126,9 +126,9 @@ function lookUp<T>(
 }
 
 function refuseNewerRules(plan: Plan): void {
-  if (rulesOf(plan) > currentRules)
+  if (!rulesOf(plan).isKnown)
     throw usageError(
-      `the plan has rules ${rulesOf(plan)}, and this version of dsp runs up to ${currentRules}`,
+      `the plan has rules ${plan.rules!}, and this version of dsp runs up to ${currentRules}`,
       'upgrade dsp',
     );
 }

@@ -7,7 +7,7 @@ import { flagName } from '../../config/fields.ts';
 import { type ConfigKey, configSchema } from '../../config/schema.ts';
 import { checkSecondsOf, type Settings, settingsOf } from '../../config/settings.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { currentRules, rulesOf } from '../../core/model/rules.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { recheckCommand } from '../../store/run-commands.ts';
 import { settingsThatShow } from './bug-settings.ts';
@@ -59,7 +59,7 @@ const emptied: Readonly<Record<string, readonly string[]>> = {
 
 /** False for a schedule, and for a plan of another version, whose seed would give another run. */
 export const canRepeatByFlags = (plan: Plan): boolean =>
-  plan.schedule === undefined && rulesOf(plan) === currentRules;
+  plan.schedule === undefined && rulesOf(plan).isCurrent;
 
 /** The command that searches for a smaller run with the same failure. */
 export const shrinkCommand = (folder: string): string => `npx dsp shrink ${quoted(folder)}`;

@@ -26,7 +26,8 @@ export function specsOf(plan: Plan): readonly CheckerSpec[] {
 export function generalChecks(plan: Plan): readonly string[] {
   const { system, invariants } = plan;
   const patterns = ownEntry(builtIn.systems, system)?.patterns ?? [];
-  const newer = rulesOf(plan) >= 5 ? ['assertions', 'calm'] : [];
+  const { assertions, calmBounds } = rulesOf(plan);
+  const newer = [...(assertions ? ['assertions'] : []), ...(calmBounds ? ['calm'] : [])];
   return [...ofEveryRun, ...newer, ...(invariants ?? invariantNamesOf(patterns))];
 }
 

@@ -35,7 +35,7 @@ export function withAssertions(
   own: Environment,
   inherited: NodeJS.ProcessEnv = {},
 ): Environment {
-  if (rulesOf(spec) < 5) return own;
+  if (!rulesOf(spec).assertions) return own;
   const flags = own['NODE_OPTIONS'] ?? inherited['NODE_OPTIONS'] ?? '';
   const preload = `--require ${JSON.stringify(join(folder, recorderName))}`;
   return {

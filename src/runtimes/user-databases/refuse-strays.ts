@@ -27,7 +27,7 @@ export function refuseStrays(
   isolated: boolean,
 ): void {
   // A recorded simulation must replay, and can reach nothing.
-  if (!hasDatabaseRole(spec.system) || (runtime === 'sim' && rulesOf(spec) < 6)) return;
+  if (!hasDatabaseRole(spec.system) || (runtime === 'sim' && !rulesOf(spec).databaseChecks)) return;
   const found = straysOfRoles(spec, runtime);
   const isReachable = ({ address }: Found): boolean =>
     'path' in address ? runtime === 'process' : !isolated;

@@ -17,7 +17,7 @@ export function simulatedDisks(
     losePower: (node) =>
       whileDead(node, async () => {
         const { loss, bytesShrunk } = simulation.losePower(node);
-        return rulesOf(spec) >= 3 ? loss : { bytesLost: bytesShrunk };
+        return rulesOf(spec).detailedPowerLoss ? loss : { bytesLost: bytesShrunk };
       }),
     damage: (node) => whileDead(node, async () => simulation.disk(node).flipAnyBit(random)),
     async fail(node, errors) {

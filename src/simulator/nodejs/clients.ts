@@ -5,12 +5,12 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Socket } from 'node:net';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import { type VirtualTime, virtualEpochMs } from '../clock/virtual-time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkProcess } from '../network/medium.ts';
-import type { SimulatedNetwork } from '../network/network.ts';
 import { bundleFor } from './bundles.ts';
 import { withCpuTime } from './cpu-time.ts';
 import { abortSignalOf } from './globals.ts';
@@ -18,7 +18,7 @@ import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { guardBuiltIns } from './realm/built-ins.ts';
 import { refusalError } from './refusal-error.ts';
-import type { Streams } from './simulated-host.ts';
+import type { SimulatedPlace } from './simulated-host.ts';
 import { SimulatedSocket } from './socket.ts';
 import { timersOf } from './timers.ts';
 
@@ -29,7 +29,7 @@ export interface ClientsHost {
   /** Disposing of it undoes what programs have changed in built-in objects. */
   guard(): Disposable;
   /** Connects the clients to the cluster's network. */
-  join(network: SimulatedNetwork, members: readonly NodeId[], streams: Streams): void;
+  join(place: SimulatedPlace): void;
 }
 
 /** The name by which the controller reaches a node without the clients' link. */
@@ -37,22 +37,16 @@ export const directName = (node: NodeId): string => `${node}${directly}`;
 
 const directly = '.direct';
 
-interface Joined {
-  readonly network: SimulatedNetwork;
-  readonly members: readonly NodeId[];
-  readonly streams: Streams;
-}
-
 export function clientsHostIn(time: VirtualTime): ClientsHost {
-  let joined: Joined | undefined;
+  let joined: SimulatedPlace | undefined;
   const plain = hostOn(time, () => joined);
   const timed = withCpuTime(plain);
   // The rules of the run are known only when the configuration has been loaded.
-  const current = (): NodeJsHost => (joined?.streams.isOrderly === false ? timed : plain);
+  const current = (): NodeJsHost => (joined?.rules.eventLoop === true ? timed : plain);
   const host: NodeJsHost = {
     ...plain,
-    get isOrderly() {
-      return current() === plain;
+    get rules() {
+      return (joined ?? plain).rules;
     },
     wallNow: () => current().wallNow(),
     monotonicNow: () => current().monotonicNow(),
@@ -61,9 +55,7 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
   };
   const signals = abortSignalOf(timersOf(host).timers);
   return {
-    join(network, members, streams) {
-      joined = { network, members, streams };
-    },
+    join: (place) => void (joined = place),
     guard: () => guardBuiltIns(time),
     async load(file) {
       time.turnAfterEveryEvent();
@@ -77,14 +69,14 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
   };
 }
 
-function hostOn(time: VirtualTime, joined: () => Joined | undefined): NodeJsHost {
+function hostOn(time: VirtualTime, joined: () => SimulatedPlace | undefined): NodeJsHost {
   const from = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
   const refuse = (what: string): never => {
     throw refusalError(what);
   };
   return {
     id: clientsHost,
-    isOrderly: false,
+    rules: rulesOf({ rules: 1 }),
     random: seededRandom('clients'),
     wallNow: () => virtualEpochMs + time.nowMs,
     monotonicNow: () => time.nowMs,
@@ -99,7 +91,7 @@ function hostOn(time: VirtualTime, joined: () => Joined | undefined): NodeJsHost
         return refuse('a UDP socket of the clients');
       },
       get splitShare() {
-        return joined()?.streams.splitShare ?? 0;
+        return joined()?.splitShare ?? 0;
       },
       listen: () => refuse('a server of the clients'),
       isListening: () => false,

@@ -20,7 +20,6 @@ const busyMsMin = 0.0001;
 
 /** While the program is busy its clocks are ahead of the simulation, which then catches up. */
 export function withCpuTime(host: NodeJsHost): NodeJsHost {
-  if (host.isOrderly) return host;
   let busyUntilMs = 0;
   let [readAtMs, reads] = [-1, 0];
   let [turnAtMs, turns] = [-1, 0];

@@ -30,7 +30,7 @@ describe('a server without message framing', () => {
   });
 
   test('goes on under the rules of older runs', async () => {
-    expect(await endOf(exchange(unframed, together), { isOrderly: true })).toBeUndefined();
+    expect(await endOf(exchange(unframed, together), { rules: 3 })).toBeUndefined();
   });
 });
 
@@ -40,7 +40,7 @@ test('concurrent appends end in an order that depends on the seed', async () => 
     await Promise.all([...'abcdef'].map((letter) => fs.appendFile('/data/log', letter)));
     console.log(await fs.readFile('/data/log', 'utf8'));`;
   const logOf = async (options: ProgramOptions) => (await runSource(source, options)).log[0];
-  expect(await logOf({ isOrderly: true })).toBe('n1: abcdef');
+  expect(await logOf({ rules: 3 })).toBe('n1: abcdef');
   expect(await logOf({ seed: 1 })).toBe(await logOf({ seed: 1 }));
   expect(await logOf({ seed: 1 })).not.toBe(await logOf({ seed: 2 }));
 });

@@ -38,10 +38,10 @@ export function dnsOf(host: NodeJsHost): object {
   };
 }
 
-function asksOf({ network, isOrderly }: NodeJsHost): Readonly<Record<string, Ask>> {
+function asksOf({ network, rules }: NodeJsHost): Readonly<Record<string, Ask>> {
   const addressOf = (name: string, syscall: string): string => {
     if (isIP(name) !== 0) return name;
-    if (name === 'localhost' && !isOrderly) return '127.0.0.1';
+    if (name === 'localhost' && rules.tcpSemantics) return '127.0.0.1';
     const found = network.resolve(name);
     if (found === undefined) throw dnsError('ENOTFOUND', syscall, name);
     return network.addressOf(found);

@@ -68,14 +68,7 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
         const { statusCode: status = 0, headers: answered } = received;
         const next = redirects.has(status) && redirect !== 'manual' ? answered.location : undefined;
         if (next === undefined)
-          return resolve(
-            new SimulatedResponse(
-              received,
-              url,
-              followed > 0,
-              host.isOrderly,
-            ) as unknown as Response,
-          );
+          return resolve(new SimulatedResponse(received, url, followed > 0, host) as never);
         received.resume();
         if (redirect === 'error' || followed === redirectsMax)
           return reject(new TypeError('fetch failed', { cause: new Error('unexpected redirect') }));
@@ -182,20 +175,20 @@ class SimulatedResponse extends Base {
   readonly #message: Readable;
   readonly #url: URL;
   readonly #isRedirected: boolean;
-  readonly #isOrderly: boolean;
+  readonly #causeOf: typeof tornCauseOf;
   readonly #rawHeaders: readonly string[];
   #headers: Headers | undefined;
   #isUsed = false;
   #stream: ReadableStream<Uint8Array<ArrayBuffer>> | undefined;
 
-  constructor(message: IncomingMessage, url: URL, isRedirected: boolean, isOrderly: boolean) {
+  constructor(message: IncomingMessage, url: URL, isRedirected: boolean, { rules }: NodeJsHost) {
     const { statusCode: status = 200, statusMessage: statusText = '', rawHeaders } = message;
     super(null, { status, statusText });
     this.#rawHeaders = rawHeaders;
     this.#message = withoutBody.has(status) ? message : decoded(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
-    this.#isOrderly = isOrderly;
+    this.#causeOf = rules.httpSemantics ? tornCauseOf : (error) => error;
     // Without this, an error that arrives before the body is read would be uncaught.
     this.#message.on('error', () => undefined);
   }
@@ -268,24 +261,19 @@ class SimulatedResponse extends Base {
       return Promise.reject(new TypeError('Body is unusable: Body has already been read'));
     this.#isUsed = true;
     return this.#stream === undefined
-      ? collected(this.#message, this.#isOrderly)
+      ? collected(this.#message, this.#causeOf)
       : collectedWeb(this.#stream);
   }
 }
 
 const tornCauseOf = (error: Error): Error => (error.message === 'aborted' ? closedError() : error);
 
-/** Runs before rules 4 recorded the error of `node:http` for a truncated body. */
-const collected = (message: Readable, isOrderly: boolean): Promise<Buffer> =>
+const collected = (message: Readable, translate: typeof tornCauseOf): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     const fail = (cause: Error): void => {
       const isAborted = cause.name === 'AbortError' || cause.name === 'TimeoutError';
-      reject(
-        isAborted
-          ? cause
-          : new TypeError('terminated', { cause: isOrderly ? cause : tornCauseOf(cause) }),
-      );
+      reject(isAborted ? cause : new TypeError('terminated', { cause: translate(cause) }));
     };
     if (message.errored !== null) return fail(message.errored);
     message.on('data', (chunk: Buffer) => chunks.push(chunk));

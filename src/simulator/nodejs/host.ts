@@ -6,6 +6,7 @@
  */
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
 import type { Random } from '../../core/random.ts';
+import type { Rules } from '../../core/model/rules.ts';
 import type { Cancel } from '../../core/time.ts';
 import type { SimulatedDisk } from '../../runtimes/disks/model/disk.ts';
 import type { SimulatedHostId } from '../network/link.ts';
@@ -17,11 +18,7 @@ export interface NodeJsHost {
   readonly id: SimulatedHostId;
   readonly random: Random;
   readonly network: HostNetwork;
-  /**
-   * True under the rules before 4: each write is one read, nothing pushes back, file calls end in
-   * order, and only waiting takes time.
-   */
-  readonly isOrderly: boolean;
+  readonly rules: Rules;
   /** Undefined if the program uses the real files. */
   readonly disk?: SimulatedDisk;
   /** The date according to this host. */

@@ -61,7 +61,9 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
 function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMessage> {
   const storeHeader = datedHeaders(host);
   return class Server extends http.Server {
-    readonly #noteRequest = host.isOrderly ? undefined : watchRequestTimes(host, this as never);
+    readonly #noteRequest = host.rules.httpSemantics
+      ? watchRequestTimes(host, this as never)
+      : undefined;
 
     constructor(...given: readonly unknown[]) {
       super(...(given as [object]));
@@ -78,7 +80,7 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
       const [request, response] = given as [http.IncomingMessage, http.ServerResponse];
       if (response instanceof http.ServerResponse) {
         // Node.js would write the real date.
-        if (host.isOrderly) response.sendDate = false;
+        if (!host.rules.httpSemantics) response.sendDate = false;
         else (response as { _storeHeader?: StoreHeader })._storeHeader = storeHeader;
         this.#noteRequest?.(request);
         enterRequest(request);

@@ -43,7 +43,8 @@ export const nodeJsProgram =
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
     const { bundle, dataFolder, temporaryFolder, mounts = [], ...command } = commandOf(env.node);
-    const host = withHandles(withCpuTime(hostOf(env, process)));
+    const plain = hostOf(env, process);
+    const host = withHandles(plain.rules.eventLoop ? withCpuTime(plain) : plain);
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
     if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow());
@@ -59,15 +60,15 @@ export const nodeJsProgram =
     });
     if (pipes !== undefined) holdWhileRead(program.process.stdin, host.handles);
     const nodeJs = nodeJsOn(host, program, command.argv[1]!);
-    let isEvaluated = host.isOrderly;
+    let isEvaluated = !host.rules.idleExit;
     const ending = Object.create(program.process, {
       exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettled) },
     }) as typeof program.process;
-    const watchForEnd = exitWhenIdle(ending, host.handles, env, !host.isOrderly);
+    const watchForEnd = exitWhenIdle(ending, host.handles, env, host.rules.idleExit);
     process.onUncaught = uncaught;
-    // Many handlers only close the server. Before rules 4, only a signal enables the idle exit.
+    // Many handlers only close the server. Without `idleExit`, only a signal starts the watch.
     process.onSignal = signalHandler(program.process, watchForEnd);
-    if (!host.isOrderly) host.handles.onIdle = watchForEnd;
+    if (host.rules.idleExit) host.handles.onIdle = watchForEnd;
     const running = nodeJs.start(bundle, process);
     if (host.handles.isIdle) host.handles.onIdle?.();
     await running;

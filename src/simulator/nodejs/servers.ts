@@ -87,7 +87,8 @@ const lastFreePorts = new WeakMap<NodeJsHost, number>();
 
 /** A port is not given again soon, or clients would reuse connections to its last server. */
 function freePort(host: NodeJsHost): number {
-  let port = firstFreePort + (host.isOrderly ? 0 : ((lastFreePorts.get(host) ?? -1) + 1) % 20_000);
+  const last = host.rules.tcpSemantics ? (lastFreePorts.get(host) ?? -1) : -1;
+  let port = firstFreePort + ((last + 1) % 20_000);
   while (host.network.isListening(port)) port += 1;
   lastFreePorts.set(host, port - firstFreePort);
   return port;

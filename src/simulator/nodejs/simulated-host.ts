@@ -8,30 +8,28 @@ import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
 
 /** What a program shares with the rest of its simulation. */
-export interface SimulatedPlace {
+export interface SimulatedPlace extends Pick<NodeJsHost, 'rules'> {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
   /** Resolves the names of roles and their aliases too. */
   readonly nodeNamed?: (name: string) => NodeId | undefined;
-  readonly streams: Streams;
+  readonly splitShare?: number;
   /** Ends the run with this error. */
   readonly refuse: (what: string) => DspError;
 }
-
-export type Streams = Pick<NodeJsHost, 'isOrderly'> & Pick<HostNetwork, 'splitShare'>;
 
 type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'disk' | 'occupy'>;
 
 export function simulatedHost(
   process: NetworkProcess,
-  { network, members, nodeNamed, streams, refuse }: SimulatedPlace,
+  { network, members, nodeNamed, rules, splitShare = 0, refuse }: SimulatedPlace,
   own: Own,
 ): NodeJsHost {
   return {
     ...own,
     id: process.host,
-    isOrderly: streams.isOrderly,
-    network: { ...networkOf(process, network, members, nodeNamed), splitShare: streams.splitShare },
+    rules,
+    network: { ...networkOf(process, network, members, nodeNamed), splitShare },
     await: (work) => network.time.await(work),
     refuse(what) {
       throw refuse(what);

@@ -3,15 +3,18 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeIds } from '../../core/model/ids.ts';
+import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import { usageError } from '../../core/errors.ts';
 import { handleUncaughtErrors } from '../process/uncaught-errors.ts';
 import { Simulation } from '../simulation.ts';
 import { bundleOf } from './bundle.ts';
 import { nodeJsProgram } from './program.ts';
 import { guardBuiltIns } from './realm/built-ins.ts';
-import { simulatedHost, type Streams } from './simulated-host.ts';
+import { simulatedHost } from './simulated-host.ts';
 
-export interface ProgramOptions extends Partial<Streams> {
+export interface ProgramOptions {
+  readonly rules?: number;
+  readonly splitShare?: number;
   readonly nodes?: number;
   readonly seed?: number;
   /** How long it runs if it does not end by itself. */
@@ -41,10 +44,15 @@ export async function runSource(source: string, options?: ProgramOptions): Promi
 
 export async function runProgram(
   file: string,
-  { nodes = 1, seed = 1, forMs = 60_000, isOrderly = false, splitShare = 0 }: ProgramOptions = {},
+  {
+    nodes = 1,
+    seed = 1,
+    forMs = 60_000,
+    rules = currentRules,
+    splitShare = 0,
+  }: ProgramOptions = {},
 ): Promise<ProgramRun> {
   const bundle = await bundleOf({ file });
-  const streams = { isOrderly, splitShare };
   const members = nodeIds(nodes);
   const [ends, refused]: [string[], string[]] = [[], []];
   const over = Promise.withResolvers<void>();
@@ -71,7 +79,7 @@ export async function runProgram(
       (env, process) =>
         simulatedHost(
           process,
-          { network: simulation.network, members, refuse, streams },
+          { network: simulation.network, members, refuse, splitShare, rules: rulesOf({ rules }) },
           { ...env, disk: simulation.disk(env.node), occupy: (ms) => process.occupy(ms) },
         ),
     ),

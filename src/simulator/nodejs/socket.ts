@@ -192,13 +192,13 @@ export class SimulatedSocket extends Duplex {
   }
 
   resetAndDestroy(): this {
-    if (!this.#host.isOrderly) this.#signal({ isLast: false, isReset: true });
+    if (this.#host.rules.tcpSemantics) this.#signal({ isLast: false, isReset: true });
     return this.destroy();
   }
 
   override write(...given: readonly unknown[]): boolean {
-    if (!this.writableEnded || !this.readableEnded || this.allowHalfOpen || this.#host.isOrderly)
-      return super.write(...(given as [unknown]));
+    const isEnded = this.writableEnded && this.readableEnded && !this.allowHalfOpen;
+    if (!isEnded || !this.#host.rules.tcpSemantics) return super.write(...(given as [unknown]));
     const error = codedError(Error, 'EPIPE', 'This socket has been ended by the other party');
     const callback = given.find((each) => typeof each === 'function');
     if (callback !== undefined) process.nextTick(callback, error);
@@ -272,7 +272,7 @@ export class SimulatedSocket extends Duplex {
       frame: (part) => context.runInAsyncScope(watched.frame, undefined, part),
       closed: (why) => context.runInAsyncScope(watched.closed, undefined, why),
     };
-    if (this.#host.isOrderly) return events;
+    if (!this.#host.rules.tcpSemantics) return events;
     const segments = new Segments(this.#host, events);
     return {
       ...events,
@@ -300,7 +300,7 @@ export class SimulatedSocket extends Duplex {
     attempt.hasPeerEnded = true;
     this.push(null);
     // Emits `end` even if the program does not read.
-    if (!this.#host.isOrderly) this.read(0);
+    if (this.#host.rules.tcpSemantics) this.read(0);
   }
 
   /** The other end has closed or died, or the network has reset the connection. */
@@ -309,7 +309,7 @@ export class SimulatedSocket extends Duplex {
     attempt.isPeerGone = true;
     // An operating system resets a connection that is closed with unread data.
     const isUnread =
-      attempt.window.unreadBytes > 0 && !attempt.hasPeerEnded && !this.#host.isOrderly;
+      attempt.window.unreadBytes > 0 && !attempt.hasPeerEnded && this.#host.rules.tcpSemantics;
     if (why === 'reset' || isUnread) this.destroy(systemError('ECONNRESET', 'read'));
     else if (!this.readableEnded) this.#ended(attempt);
     unblock(attempt);
@@ -325,7 +325,7 @@ export class SimulatedSocket extends Duplex {
   #send(attempt: Attempt, all: Buffer, done: Done): void {
     if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
     const { window: sender, context, connection } = attempt;
-    const fits = this.#host.isOrderly || all.length <= sender.freeBytes;
+    const fits = !this.#host.rules.tcpSemantics || all.length <= sender.freeBytes;
     const bytes = fits ? all : all.subarray(0, sender.freeBytes);
     this.#active();
     sender.sentBytes += bytes.length;
@@ -344,8 +344,8 @@ export class SimulatedSocket extends Duplex {
   }
 
   #addressOf(remote: SimulatedHostId, of = remote): string {
-    const { network, id, isOrderly } = this.#host;
-    return remote === id && !isOrderly ? '127.0.0.1' : network.addressOf(of);
+    const { network, id, rules } = this.#host;
+    return remote === id && rules.tcpSemantics ? '127.0.0.1' : network.addressOf(of);
   }
 
   #setAddresses(remote: SimulatedHostId, remotePort: number, localPort: number): void {
@@ -360,7 +360,7 @@ export class SimulatedSocket extends Duplex {
   #active(): void {
     if (!this.timeout) return;
     this.#activeMs = this.#host.monotonicNow();
-    if (this.#cancelTimeout === undefined && !this.#host.isOrderly)
+    if (this.#cancelTimeout === undefined && this.#host.rules.tcpSemantics)
       this.#watchTimeout(this.timeout);
   }
 

@@ -33,7 +33,7 @@ class Timer {
 
   refresh(): this {
     const { host, delayMs, repeats, callback } = this.#spec;
-    if (this.#isCleared && !host.isOrderly) return this;
+    if (this.#isCleared && host.rules.eventLoop) return this;
     this.#cancel?.();
     this.#cancel = host.after(
       delayMs,

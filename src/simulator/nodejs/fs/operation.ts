@@ -38,11 +38,11 @@ export interface Scheduler {
 const threadDelayMs = (fraction: number): number => fraction ** 4 / 2;
 
 export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'random'> &
-  Partial<Pick<NodeJsHost, 'isOrderly'>>;
+  Partial<Pick<NodeJsHost, 'rules'>>;
 
 export function schedulerOn(host: HostOfScheduler): Scheduler {
   const freeAtMs = new WeakMap<SimulatedFile, number>();
-  const threads = host.isOrderly === false ? host.random.fork('file threads') : undefined;
+  const threads = host.rules?.eventLoop === true ? host.random.fork('file threads') : undefined;
   const work = ({ ms, file }: Work, next: () => void): void => {
     const nowMs = host.monotonicNow();
     const endMs = Math.max(nowMs, (file && freeAtMs.get(file)) ?? 0) + ms;
