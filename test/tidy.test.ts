@@ -154,6 +154,11 @@ const banned: readonly {
     except: /\/env-bypass(\.test)?\.ts$|\/simulator\/nodejs\//,
   },
   {
+    what: "a comparison of a runtime's name: use `traitsOf`",
+    pattern: /\bruntime(\.name)? [!=]== '/,
+    in: /^src\/(?!runtimes\/|core\/model\/runtime-traits)/,
+  },
+  {
     what: 'a default export',
     pattern: /^export default /,
     in: /^(src|nodes|workloads|checkers|nemeses)\//,

@@ -4,6 +4,7 @@
  */
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { System } from '../core/seams/system.ts';
 import { calmBoundsOf } from '../run/phases/calm-cluster.ts';
 import { builtIn, type Definitions } from '../run/plan/definitions.ts';
@@ -13,7 +14,6 @@ import type { Plan } from '../core/model/plan.ts';
 import { runName } from '../report/gate/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
-import { isVirtual } from './runtime.ts';
 import { pairsOf, variationOf, type IsFree } from './variation.ts';
 import { type Widening, wideVariation } from './wide-variation.ts';
 
@@ -108,7 +108,8 @@ function pairsFor(own: readonly string[], all: readonly string[]): readonly (rea
 /** The short time before the first fault says little about these bounds. */
 function hasCalmBounds(plan: Plan | undefined, system: System | undefined): boolean {
   if (plan === undefined || system === undefined) return false;
-  const { responseMsMax, failureShareMax } = calmBoundsOf(plan, system, isVirtual(plan));
+  const { isVirtual } = traitsOf(plan.runtime);
+  const { responseMsMax, failureShareMax } = calmBoundsOf(plan, system, isVirtual);
   return (responseMsMax ?? failureShareMax) !== undefined;
 }
 

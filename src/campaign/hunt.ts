@@ -3,9 +3,9 @@
  * reports a finding that identifies the bug.
  */
 import { replayCommand } from '../run/plan/replay.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { BriefVerdict, TaskOutcome, Task } from './workers/task.ts';
 import type { Worker } from './workers/worker.ts';
-import { isVirtual } from './runtime.ts';
 import { plansOfHunt, type Hunt } from './selftest.ts';
 
 export interface HuntResult {
@@ -48,7 +48,7 @@ export async function hunt(
   const otherwise = new Set<string>();
   const found = { ...result };
   for (const plan of plansOfHunt(quarry)) {
-    const mode: Task['mode'] = isVirtual(plan) ? 'simulate' : 'run';
+    const mode: Task['mode'] = traitsOf(plan.runtime).isVirtual ? 'simulate' : 'run';
     const outcome = await worker.run({ mode, plan, secondsMax }, signal);
     if (wasStopped(outcome)) return undefined;
     onRun();

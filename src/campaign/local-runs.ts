@@ -3,11 +3,12 @@
  * verdict `error`, and a new worker makes the next run.
  */
 import { openWorker, type Worker } from './workers/worker.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { plannedRun, type Campaign } from './campaign.ts';
 import { makeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
-import { isVirtual, memoryMegabytesOf } from './runtime.ts';
+import { memoryMegabytesOf } from './runtime.ts';
 
 export const localRuns =
   (workers: number): RowSource =>
@@ -24,6 +25,6 @@ export const localRuns =
 
 export const openWorkerFor = ({ cells, coverage }: Campaign): Worker =>
   openWorker({
-    countsCoverage: coverage === true && isVirtual(cells[0]!.plan),
+    countsCoverage: coverage === true && traitsOf(cells[0]!.plan.runtime).isVirtual,
     memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))),
   });

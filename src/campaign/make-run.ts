@@ -8,12 +8,12 @@
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { messageOf } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { verdictWords } from '../report/gate/judged-run.ts';
 import { writeGateFiles } from '../report/gate/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
 import type { Judged, TaskOutcome, Task } from './workers/task.ts';
 import type { Worker } from './workers/worker.ts';
-import { isVirtual } from './runtime.ts';
 import { type Campaign, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { rounded, rowOf, type Row } from './row.ts';
@@ -64,7 +64,7 @@ async function makeOnce(
     secondsMax,
     ...(keep === 'none' ? {} : { outFolder: join(folder, campaignFiles.runs) }),
   };
-  if (!isVirtual(plan) || keep === 'all') {
+  if (!traitsOf(plan.runtime).isVirtual || keep === 'all') {
     const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
     return await kept(rowOf(run, outcome), outcome, options);
   }

@@ -1,20 +1,14 @@
 /** Limits of a campaign that depend on its runtime. */
 import { availableParallelism } from 'node:os';
 import type { Plan } from '../core/model/plan.ts';
-import { runtimes, type RuntimeEntry } from '../run/plan/runtimes.ts';
-
-const known: Readonly<Record<string, RuntimeEntry>> = runtimes;
-
-/** Whether a seed repeats its runs exactly, and concurrent runs do not affect each other. */
-export const isVirtual = ({ runtime }: Pick<Plan, 'runtime'>): boolean =>
-  known[runtime]?.isVirtual ?? false;
+import { traitsOf } from '../core/model/runtime-traits.ts';
 
 /**
  * The default number of workers: one for each core under the simulator. Otherwise only one, because
  * concurrent runs slow each other down, which looks like a fault.
  */
 export const workersFor = (plan: Pick<Plan, 'runtime'>): number =>
-  isVirtual(plan) ? availableParallelism() : 1;
+  traitsOf(plan.runtime).isVirtual ? availableParallelism() : 1;
 
 /**
  * The time limit of a run: twice its planned duration, the time limit of a check, and some time to

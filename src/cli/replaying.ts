@@ -4,6 +4,7 @@
  * operations and faults is replayed, and whether the run fails again depends on the machine.
  */
 import type { Plan } from '../core/model/plan.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { scheduleOf } from '../core/model/schedule.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import { readHistory } from '../store/read-history.ts';
@@ -23,7 +24,7 @@ export async function replay(
   { times, ...options }: ReplayOptions,
 ): Promise<number> {
   const history = readHistory(folder);
-  const exact = plan.runtime === 'sim';
+  const exact = traitsOf(plan.runtime).isVirtual;
   const again: Plan =
     exact || plan.schedule !== undefined
       ? plan

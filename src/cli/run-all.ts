@@ -8,6 +8,7 @@ import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
 import type { Policy } from '../campaign/policy.ts';
 import { binFlagOf } from '../core/text/bin-flag.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -75,7 +76,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       groups.add(gated.run);
       gate?.add(gated.run);
       hasFailed = gated.hasFailed;
-      if (hasFailed && verdict.verdict === 'invalid' && plan.runtime === 'sim')
+      if (hasFailed && verdict.verdict === 'invalid' && traitsOf(plan.runtime).isVirtual)
         toShrink ??= { folder: result.folder, plan, finding: gated.newFinding };
       if (policy === undefined) status = worstStatus([status, statusOf(verdict)]);
       status = worstStatus([status, await writeReports(result.folder, gated.junitPolicy)]);

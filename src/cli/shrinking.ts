@@ -7,6 +7,7 @@
  */
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { closingText } from '../report/gate/terminal.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
 import { storyOf } from '../report/gate/story.ts';
@@ -49,7 +50,7 @@ export async function shrinkRecorded(
   if (shrunk === undefined)
     throw usageError(
       `there is nothing to shrink: ${recorded.folder} does not fail any more`,
-      recorded.plan.runtime === 'sim'
+      traitsOf(recorded.plan.runtime).isVirtual
         ? 'the code has changed since; dsp replay says from where on it differs'
         : 'it fails now and then only; more --trials find it more often',
     );
@@ -72,7 +73,7 @@ const onSecond = 'stopping at once';
  * A candidate takes a moment under the simulator. In other runtimes it takes at least the time to
  * start its processes.
  */
-const budgetSecondsOf = (runtime: string): number => (runtime === 'sim' ? 120 : 900);
+const budgetSecondsOf = (runtime: string): number => (traitsOf(runtime).isVirtual ? 120 : 900);
 
 async function search(
   { folder, plan, definitions }: RecordedRun,

@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
 import { findConfig } from '../config/load.ts';
 import { resolveConfig } from '../config/resolve.ts';
 import { type DspError, usageError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import { toxiproxyChoices } from '../network/links/server-program.ts';
@@ -23,8 +24,9 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
   );
   const { toxiproxy, image } = flags;
   const namesProgram =
-    plan.runtime === 'process' && !toxiproxyChoices.some((choice) => choice === plan.toxiproxy);
-  const images = plan.runtime === 'docker' ? Object.entries(plan.images) : [];
+    traitsOf(plan.runtime).hasHostProxies &&
+    !toxiproxyChoices.some((choice) => choice === plan.toxiproxy);
+  const images = traitsOf(plan.runtime).usesImages ? Object.entries(plan.images) : [];
   if (!namesProgram && images.length === 0 && toxiproxy === undefined && image === undefined)
     return plan;
   const own = await resolveConfig({

@@ -8,6 +8,7 @@
  */
 import { join } from 'node:path';
 import { firstFailure, harnessError, messageOf } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { phaseProcess } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { redactRecord } from '../core/redaction/records.ts';
@@ -77,7 +78,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   using _ = interceptUncaughtErrors();
   log.say(`seed ${plan.seed}`);
   await removeLeftovers((line) => log.say(line));
-  const deliveries = keepDeliveries(plan.runtime === 'sim');
+  const deliveries = keepDeliveries(traitsOf(plan.runtime).isVirtual);
   await using judge = openJudge(budgetOf(plan));
   const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
   const failure = await live(plan, folder, options, log, hooks).then(() => undefined, firstFailure);
@@ -109,7 +110,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   log.say(`verdict ${verdict.verdict}: ${verdict.summary}`);
   if (!verdict.interrupted && failure === undefined) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
-    if (plan.runtime === 'sim') verdict = await withCalls(verdict, folder, plan, options);
+    if (traitsOf(plan.runtime).isVirtual) verdict = await withCalls(verdict, folder, plan, options);
   }
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
   writeVerdict(folder, verdict);

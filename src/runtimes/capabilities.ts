@@ -3,6 +3,8 @@
  * no cluster do not load the runtimes.
  */
 import { usesEnv } from '../core/model/roles.ts';
+import { type RuntimeTraits, traitsOf } from '../core/model/runtime-traits.ts';
+import type { RuntimeName } from '../core/seams/role.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 
@@ -55,34 +57,30 @@ export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
 export const needsRelay = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => relayCapabilities.includes(each));
 
-export interface RuntimeTraits {
+export interface RuntimeProfile extends RuntimeTraits {
   readonly capabilities: ReadonlySet<Capability>;
   /** Additional capabilities for nodes that are programs written against Env. */
   readonly programCapabilities: ReadonlySet<Capability>;
   /** Additional capabilities for servers. */
   readonly serverCapabilities: ReadonlySet<Capability>;
-  /**
-   * Whether time is virtual. If so, a seed repeats a run exactly, and concurrent runs do not affect
-   * each other.
-   */
-  readonly isVirtual: boolean;
 }
 
-const ofRealNodes: RuntimeTraits = {
+const ofRealNodes = {
   capabilities: new Set(commonCapabilities),
   programCapabilities: new Set(hostCapabilities),
-  serverCapabilities: new Set(['nodes.upgrade', ...hostCapabilities]),
-  isVirtual: false,
+  serverCapabilities: new Set<Capability>(['nodes.upgrade', ...hostCapabilities]),
 };
 
-const ofSimulator: RuntimeTraits = {
-  capabilities: new Set([...commonCapabilities, ...hostCapabilities]),
-  programCapabilities: new Set(),
-  serverCapabilities: new Set(),
-  isVirtual: true,
+export const runtimeProfiles: Readonly<Record<RuntimeName, RuntimeProfile>> = {
+  process: { ...traitsOf('process'), ...ofRealNodes },
+  docker: { ...traitsOf('docker'), ...ofRealNodes },
+  sim: {
+    ...traitsOf('sim'),
+    capabilities: new Set([...commonCapabilities, ...hostCapabilities]),
+    programCapabilities: new Set(),
+    serverCapabilities: new Set(),
+  },
 };
-
-export const runtimeTraits = { process: ofRealNodes, docker: ofRealNodes, sim: ofSimulator };
 
 /** Whether nodes are programs written against Env, or unmodified servers. */
 export type NodeKind = 'program' | 'server';
@@ -95,7 +93,7 @@ const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
 
 /** The faults among these that the runtime cannot inject into this system or kind of node. */
 export const missingCapabilities = (
-  { capabilities, programCapabilities, serverCapabilities, isVirtual }: RuntimeTraits,
+  { capabilities, programCapabilities, serverCapabilities, isVirtual }: RuntimeProfile,
   target: NodeKind | System,
   needs: readonly Capability[],
 ): readonly Capability[] => {

@@ -16,7 +16,7 @@ import type { Cluster, ClusterSpec, Links, Runtime } from '../core/seams/runtime
 import type { System } from '../core/seams/system.ts';
 import type { WithDatabases } from '../core/seams/with-databases.ts';
 import { topologyOf } from '../core/model/topology.ts';
-import { needsRelay, runtimeTraits } from '../runtimes/capabilities.ts';
+import { needsRelay } from '../runtimes/capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../runtimes/cluster.ts';
 import type { HealthChecks } from '../runtimes/health.ts';
 import type { Launch } from '../runtimes/running-node.ts';
@@ -91,7 +91,6 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   };
   return {
     name: 'sim',
-    capabilities: runtimeTraits.sim.capabilities,
     clock: virtualClock(time),
     isVirtual: true,
     date: () => new Date(virtualEpochMs + time.nowMs),

@@ -2,6 +2,7 @@
 import type { Cell } from '../campaign.ts';
 import { withNemeses } from '../variation.ts';
 import { usageError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { definitionsFor } from '../../run/plan/definitions.ts';
 import { resolvePlan, checkPlan } from '../../run/plan/plan.ts';
@@ -23,7 +24,7 @@ export async function admit(json: string, trust: Trust): Promise<Offer> {
   const cells: Cell[] = [];
   for (const cell of offer.campaign.cells) {
     const plan = await trust(cell.plan);
-    if (plan.runtime === 'docker') refuseOther(plan.images, cell.plan.images, 'image for ');
+    if (traitsOf(plan.runtime).usesImages) refuseOther(plan.images, cell.plan.images, 'image for ');
     cells.push({ ...cell, plan });
   }
   const campaign = { ...offer.campaign, cells };

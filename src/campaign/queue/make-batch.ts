@@ -6,8 +6,8 @@ import { campaignFiles } from '../campaign-folder.ts';
 import { withoutFolder } from '../foreign-run.ts';
 import { makeRun } from '../make-run.ts';
 import type { Row } from '../row.ts';
-import { isVirtual } from '../runtime.ts';
 import { messageOf } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import type { Worker } from '../workers/worker.ts';
 import { packFolder } from './archive.ts';
@@ -43,7 +43,8 @@ export async function* makeBatch(
     if (row === undefined || options.stopNow.aborted) return;
     // The signal may have killed the run's processes, or cut its folder short. Another worker
     // repeats the run, unless it has a violation that may not show again.
-    if (signal.aborted && (isVirtual(planned.plan) || row.verdict !== 'invalid')) return;
+    if (signal.aborted && (traitsOf(planned.plan.runtime).isVirtual || row.verdict !== 'invalid'))
+      return;
     yield await withArchive(row, scratch.path, options);
     if (performance.now() > endMs) return;
   }

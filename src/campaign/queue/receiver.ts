@@ -3,8 +3,8 @@ import { plannedRun } from '../campaign.ts';
 import { adoptRun, withoutFolder } from '../foreign-run.ts';
 import { rowOf, type Row } from '../row.ts';
 import type { Work } from '../run-campaign.ts';
-import { isVirtual } from '../runtime.ts';
 import { messageOf } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { unpackFolder } from './archive.ts';
 import type { Backlog } from './backlog.ts';
@@ -39,7 +39,8 @@ export function openReceiver(
       return await adoptRun(work.folder, row, (path) => unpackFolder(bytes, path));
     } catch (thrown) {
       // Only a simulated run is sure to show its violation again.
-      if (isVirtual(plannedRun(campaign, run).plan) && backlog.isolate(run)) return undefined;
+      if (traitsOf(plannedRun(campaign, run).plan.runtime).isVirtual && backlog.isolate(run))
+        return undefined;
       onNote(`the folder of ${row.cell} seed ${row.seed} is left out: ${messageOf(thrown)}`);
       return withoutFolder(row);
     }

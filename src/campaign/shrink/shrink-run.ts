@@ -1,5 +1,6 @@
 /** Reduces a recorded run that failed to the smallest plan with the same failure. */
 import { usageError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasSteppedRoles } from '../../core/model/roles.ts';
 import { isFault, scheduleOf } from '../../core/model/schedule.ts';
@@ -76,14 +77,14 @@ export async function shrinkWith(
   const { failure, start } = failed;
   const { system, workload } = checkPlan(start, definitions);
   const trial = { worker, failure, trials, signal: ended };
+  const { isVirtual } = traitsOf(start.runtime);
   // With a database even a small run takes a second, so other seeds are spent on the guesses.
   const isSlow = hasSteppedRoles(system);
   // Every client makes a trial after the load. Those of idle clients would race with each other,
   // and the search would end with twenty trials in place of two actions.
-  const dropsIdleClients = start.runtime === 'sim' && workload.inspections !== undefined;
+  const dropsIdleClients = isVirtual && workload.inspections !== undefined;
   const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
-  const part =
-    start.runtime === 'sim' ? await failingPart(failed, asRun, isSlow, trial) : undefined;
+  const part = isVirtual ? await failingPart(failed, asRun, isSlow, trial) : undefined;
   const often = part === undefined ? await howOften(start, trial) : 'mostly';
   if (often === undefined) return undefined;
   const signal =

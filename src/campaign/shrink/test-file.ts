@@ -5,6 +5,7 @@
  * It needs only dsp-harness and vitest, so it can be moved to the other tests.
  */
 import type { Entry } from '../../core/history/entry.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
@@ -25,8 +26,8 @@ export interface ShrunkFailure {
 export function testFile(found: ShrunkFailure): string {
   const { plan, finding, summary, replay, trials } = found;
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
-  const chance = plan.runtime === 'sim' ? '' : chanceLines(plan.runtime);
-  const repeats = plan.runtime === 'sim' ? '' : `, repeats: ${trials - 1}`;
+  const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime);
+  const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${trials - 1}`;
   return `/**
  * ${comment(title)}
  *
@@ -64,6 +65,6 @@ const comment = (text: string): string =>
 
 /** Generous, because the run's duration depends on the machine. */
 const timeoutMs = (plan: Plan): number =>
-  plan.runtime === 'sim'
+  traitsOf(plan.runtime).isVirtual
     ? 60_000
     : (120 + plan.timeLimitSeconds + plan.recoveryBoundSeconds + plan.quietSeconds) * 1000;

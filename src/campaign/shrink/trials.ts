@@ -9,6 +9,7 @@
  * again. That weaker rule is only used if the original run itself fails rarely.
  */
 import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Worker } from '../workers/worker.ts';
 import { failsAs, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
@@ -37,7 +38,7 @@ export async function howOften(
   const failing = async (often: HowOften): Promise<boolean> =>
     (await tryCandidate(start, often, options)) === start;
   if (await failing('mostly')) return 'mostly';
-  return start.runtime !== 'sim' && (await failing('once')) ? 'once' : undefined;
+  return !traitsOf(start.runtime).isVirtual && (await failing('once')) ? 'once' : undefined;
 }
 
 /** The failing plan, or undefined. Stops as soon as the result is certain. */
@@ -46,7 +47,7 @@ export async function tryCandidate(
   often: HowOften,
   { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: Trials,
 ): Promise<ScheduledPlan | undefined> {
-  const simulated = candidate.runtime === 'sim';
+  const simulated = traitsOf(candidate.runtime).isVirtual;
   const mode = simulated ? 'simulate' : 'run';
   const others = isWorthMore(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
   const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
@@ -86,7 +87,7 @@ const graceSeconds = 60;
 
 /** A run that takes longer hangs, which is a different failure. */
 function secondsMax(plan: Plan): number {
-  if (plan.runtime === 'sim') return plan.checkBudgetSeconds + graceSeconds;
+  if (traitsOf(plan.runtime).isVirtual) return plan.checkBudgetSeconds + graceSeconds;
   return (
     plan.readyTimeoutMs / 1000 +
     plan.timeLimitSeconds +

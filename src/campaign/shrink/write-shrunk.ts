@@ -1,6 +1,7 @@
 /** Repeats the smallest run in a folder of its own, and writes the test that replays it. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
@@ -34,7 +35,7 @@ export async function writeShrunk(
   options: WriteOptions,
 ): Promise<WrittenRun> {
   const { trials } = options;
-  let runsLeft = plan.runtime === 'sim' ? 1 : trials * attemptsPerTrial;
+  let runsLeft = traitsOf(plan.runtime).isVirtual ? 1 : trials * attemptsPerTrial;
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
     rmSync(result.folder, { recursive: true, force: true });

@@ -1,5 +1,6 @@
 /** Performs one task in this process. Crashes and hangs are handled by the parent process. */
 import { childrenCpuSeconds } from '../../core/host/children-cpu.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { present } from '../../core/data/present.ts';
 import { takeCounts } from '../../runtimes/coverage/session.ts';
 import { type Definitions, definitionsFor } from '../../run/plan/definitions.ts';
@@ -64,7 +65,7 @@ async function runIn(task: Task, definitions: Definitions, stops: Stops): Promis
       stopOnViolation: task.stopOnViolation === true,
       ...stops,
     });
-    const ofRealNodes = task.plan.runtime === 'sim' ? undefined : folder;
+    const ofRealNodes = traitsOf(task.plan.runtime).isVirtual ? undefined : folder;
     return { verdict, folder, coverage: await coverageOf(task, definitions, ofRealNodes) };
   };
   if (task.outFolder !== undefined) return run(task.outFolder);

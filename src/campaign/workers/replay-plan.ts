@@ -1,5 +1,6 @@
 /** Replays a plan from a program. Used by the regression test that `dsp shrink` writes. */
 import { harnessError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { planSchema } from '../../store/plan-schema.ts';
 import { checked } from '../../store/read-json.ts';
@@ -19,7 +20,7 @@ export async function replayPlan(given: Plan): Promise<PlayedPlan> {
   // Imported here, because a configuration file that imports dsp-harness does not need it.
   const { perform } = await import('./perform.ts');
   const never = new AbortController().signal;
-  const mode = plan.runtime === 'sim' ? 'simulate' : 'run';
+  const mode = traitsOf(plan.runtime).isVirtual ? 'simulate' : 'run';
   const task = { mode, plan, secondsMax: Number.POSITIVE_INFINITY } as const;
   const { verdict } = await perform(task, { signal: never, stopNow: never });
   if (verdict.error !== undefined && verdict.verdict === 'error')

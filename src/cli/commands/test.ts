@@ -8,6 +8,7 @@ import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { summaries } from './summaries.ts';
 
@@ -70,7 +71,7 @@ export class Test extends DspCommand {
       return exitStatus.valid;
     }
     const checkDeterminism = flags['check-determinism'];
-    if (checkDeterminism && config.runtime !== 'sim')
+    if (checkDeterminism && !traitsOf(config.runtime).isVirtual)
       throw usageError(
         `--check-determinism: runs of --runtime ${config.runtime} do not repeat exactly`,
         '--runtime sim',

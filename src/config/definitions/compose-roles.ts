@@ -9,6 +9,7 @@ import { listeningOf } from '../compose/listening.ts';
 import { readProject, type ComposeSource, type Project } from '../compose/project.ts';
 import { at, own, unique } from '../compose/values.ts';
 import { usageError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
 import { clusterRole, overridden } from './compose/combine.ts';
@@ -91,7 +92,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project) {
   const ignoredIn = (runtime: RuntimeName): string[] => [
     ...unique(
       converted.flatMap(({ ignored }) =>
-        runtime === 'docker' ? ignored.inContainers : ignored.onHost,
+        traitsOf(runtime).usesImages ? ignored.inContainers : ignored.onHost,
       ),
     ),
     ...allAliases.filter((alias) => !aliases.includes(alias)).map((alias) => `host name ${alias}`),

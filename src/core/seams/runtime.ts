@@ -60,7 +60,6 @@ export interface ClusterSpec {
 
 export interface Runtime<Started extends Cluster = Cluster> {
   readonly name: string;
-  readonly capabilities: ReadonlySet<Capability>;
   /** The clock of the whole run. It runs before the cluster is started. */
   readonly clock: Clock;
   /**

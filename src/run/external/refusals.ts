@@ -26,7 +26,7 @@ export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
   previewOf(plan, cast);
   if (!hasExternalRoles(system)) return;
   const running = `${system.name} has nodes that already run`;
-  if (plan.runtime !== 'process')
+  if (!runtime.hasHostProxies)
     throw usageError(`--runtime ${plan.runtime}: ${running}`, '--runtime process');
   if (plan.network === 'own')
     throw usageError(

@@ -6,7 +6,7 @@ import type { Workload } from '../../core/seams/workload.ts';
 import type { PlannedRole } from '../../core/model/topology.ts';
 import {
   hasHostFaults,
-  runtimeTraits,
+  runtimeProfiles,
   missingCapabilities,
   type NodeKind,
 } from '../../runtimes/capabilities.ts';
@@ -25,13 +25,11 @@ export function familiesOf(
   workload?: Workload,
   custom: readonly Nemesis[] = [],
 ): string[] {
-  const entry = Object.hasOwn(runtimeTraits, runtime)
-    ? runtimeTraits[runtime as keyof typeof runtimeTraits]
-    : undefined;
-  return [...Object.values<Nemesis>(nemeses), ...(entry?.isVirtual ? [] : custom)]
+  if (!Object.hasOwn(runtimeProfiles, runtime)) return [];
+  const entry = runtimeProfiles[runtime as keyof typeof runtimeProfiles];
+  return [...Object.values<Nemesis>(nemeses), ...(entry.isVirtual ? [] : custom)]
     .filter(
       (nemesis) =>
-        entry !== undefined &&
         missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0 &&
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
         (kind === 'server' || nemesis.isForServers !== true) &&

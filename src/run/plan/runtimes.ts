@@ -2,7 +2,7 @@
 import type { Plan } from '../../core/model/plan.ts';
 import type { Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
-import { runtimeTraits, type RuntimeTraits } from '../../runtimes/capabilities.ts';
+import { runtimeProfiles, type RuntimeProfile } from '../../runtimes/capabilities.ts';
 import { dockerRuntime, notAContainer } from '../../runtimes/docker/runtime.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 import { notSimulated, simRuntime } from '../../simulator/runtime.ts';
@@ -10,7 +10,7 @@ import { simOptions, conditionsOf } from '../../simulator/options.ts';
 import { notAProcess, processRuntime } from '../../runtimes/process/runtime.ts';
 import { withStdioNodes } from '../../runtimes/stdio/processes.ts';
 
-export interface RuntimeEntry extends RuntimeTraits {
+export interface RuntimeEntry extends RuntimeProfile {
   readonly description: string;
   /** Names and descriptions for `--option NAME=VALUE`. */
   readonly options: Readonly<Record<string, string>>;
@@ -23,14 +23,14 @@ export interface RuntimeEntry extends RuntimeTraits {
 export const runtimes = {
   process: {
     description: 'every node is a process of this host, every link a Toxiproxy proxy on loopback',
-    ...runtimeTraits.process,
+    ...runtimeProfiles.process,
     options: {},
     refuses: (system, plan) => (system.stdio ? undefined : notAProcess(system, plan)),
     make: (plan, onDelivery) => withStdioNodes(processRuntime(plan), onDelivery),
   },
   docker: {
     description: 'every node is a container, every link a proxy of a Toxiproxy container',
-    ...runtimeTraits.docker,
+    ...runtimeProfiles.docker,
     options: {},
     refuses: (system, plan) =>
       system.stdio
@@ -41,7 +41,7 @@ export const runtimes = {
   sim: {
     description:
       'every node and every link simulated in one process, in virtual time: a seed repeats a run exactly',
-    ...runtimeTraits.sim,
+    ...runtimeProfiles.sim,
     options: simOptions,
     refuses(system, { options, seed }) {
       conditionsOf(options, seed);
@@ -51,4 +51,4 @@ export const runtimes = {
     },
     make: (_, onDelivery) => simRuntime({ onDelivery }),
   },
-} satisfies Record<keyof typeof runtimeTraits, RuntimeEntry>;
+} satisfies Record<keyof typeof runtimeProfiles, RuntimeEntry>;

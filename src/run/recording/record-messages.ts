@@ -5,6 +5,7 @@
  * same messages; any other keeps its first and its last ones.
  */
 import type { ProcessId, RecordedHistory } from '../../core/history/entry.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { HostId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactRecord } from '../../core/redaction/records.ts';
@@ -54,7 +55,7 @@ export async function recordMessages(
 ): Promise<void> {
   if (
     findings.every(({ kind }) => kind === 'note') ||
-    (plan.runtime !== 'sim' && kept?.length === 0)
+    (!traitsOf(plan.runtime).isVirtual && kept?.length === 0)
   )
     return;
   const history = readHistory(folder);

@@ -11,7 +11,7 @@ import { usesEnv, nameOfRole } from '../../core/model/roles.ts';
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
+import { hasHostFaults } from '../capabilities.ts';
 import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
@@ -61,7 +61,6 @@ type Planned = Partial<Pick<Plan, 'network'>>;
 /** Uses this machine's Docker daemon. The plan may replace every image. */
 export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<AddressedCluster> => ({
   name: 'docker',
-  capabilities: runtimeTraits.docker.capabilities,
   clock: hostClock,
   isVirtual: false,
   date: hostDate,

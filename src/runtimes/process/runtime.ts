@@ -16,7 +16,7 @@ import {
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
-import { hasHostFaults, runtimeTraits } from '../capabilities.ts';
+import { hasHostFaults } from '../capabilities.ts';
 import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { clientsBy } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
@@ -70,7 +70,6 @@ type Planned = Pick<Plan, 'toxiproxy'> & Partial<Pick<Plan, 'concurrency' | 'net
 export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
   return {
     name: 'process',
-    capabilities: runtimeTraits.process.capabilities,
     clock: hostClock,
     isVirtual: false,
     date: hostDate,

@@ -7,6 +7,7 @@ import { basename, delimiter, join, posix } from 'node:path';
 import type { Stage } from '../../compose/dockerfile.ts';
 import type { Service } from '../../compose/service.ts';
 import { plainWords } from '../../../core/text/shell-words.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { mapValues } from '../../compose/values.ts';
 import { fields } from '../../../core/data/fields.ts';
 import { isWithin } from '../../../core/host/paths.ts';
@@ -44,7 +45,7 @@ export function builtOnHost(
   return {
     workingFolder,
     command: (node) =>
-      unwrap(written, node.runtime === 'sim' ? workingFolder : undefined).map((word) =>
+      unwrap(written, traitsOf(node.runtime).isVirtual ? workingFolder : undefined).map((word) =>
         translate(word, node),
       ),
     environment: (node) => ({

@@ -9,6 +9,7 @@ import { knownImage, readyMadeFor } from '../../compose/images.ts';
 import type { Project } from '../../compose/project.ts';
 import type { Service } from '../../compose/service.ts';
 import { isWithin } from '../../../core/host/paths.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { present } from '../../../core/data/present.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { valueFor } from './combine.ts';
@@ -55,7 +56,7 @@ export function serviceRole(
       }),
       ...(!service.build && knownImage(service.image) && { readyMade: true }),
       environment: (node) =>
-        node.runtime === 'docker'
+        traitsOf(node.runtime).usesImages
           ? environment
           : valueFor(onHost?.environment ?? environment, node),
     },

@@ -1,5 +1,6 @@
 /** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
 import { usageError } from '../../../core/errors.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initMounts } from './init-files.ts';
@@ -62,7 +63,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
         ],
       };
     }),
-    environment: ({ runtime }) => (runtime === 'docker' ? variablesOf(accounts) : {}),
+    environment: ({ runtime }) => (traitsOf(runtime).usesImages ? variablesOf(accounts) : {}),
     // Given only flags, each image starts its own server: mysqld or mariadbd.
     container: ({ options }) => ({
       command: flagsOf(settingsOf(given, options)),

@@ -1,5 +1,6 @@
 /** `postgres()`: a ready-made role with one PostgreSQL server. */
 import { asOtherUser } from '../../../core/host/other-user.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { ServerNode } from '../../../core/seams/role.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
@@ -64,7 +65,7 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     }),
     // PGDATA is explicit because its default differs between versions of the image.
     environment: ({ runtime, dataFolder }) =>
-      runtime === 'docker' ? { ...variablesOf(account), PGDATA: `${dataFolder}/db` } : {},
+      traitsOf(runtime).usesImages ? { ...variablesOf(account), PGDATA: `${dataFolder}/db` } : {},
     container: ({ options }) => ({
       command: ['postgres', ...flagsOf(settingsOf(given, options))],
       files: initMounts(init),

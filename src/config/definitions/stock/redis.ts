@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { environmentError, messageOf, usageError } from '../../../core/errors.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { installedPaths } from '../../../core/host/installed.ts';
 import type { Address, OptionValues } from '../../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
@@ -44,16 +45,16 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
       prepared: () => ({ version }),
     },
     async prepare({ runtime, signal }) {
-      if (runtime === 'docker') return;
+      if (traitsOf(runtime).usesImages) return;
       const server = findRedis(given.image);
-      if (runtime !== 'sim') return;
+      if (!traitsOf(runtime).isVirtual) return;
       refuseUnsteppable(server);
       version = shortVersion(await versionOf(server, signal), 'Redis');
     },
     command({ runtime, options, listenHost, dataFolder }) {
-      if (runtime === 'docker') return [];
+      if (traitsOf(runtime).usesImages) return [];
       const own = { ...ownSettings, port, bind: listenHost, dir: dataFolder };
-      const flags = flagsOf(runtime === 'sim' ? { ...own, ...whenStepped } : own);
+      const flags = flagsOf(traitsOf(runtime).isVirtual ? { ...own, ...whenStepped } : own);
       return [findRedis(given.image), ...argumentsFor(options), ...flags];
     },
     // Given only arguments, each image starts its own server: redis-server or valkey-server.

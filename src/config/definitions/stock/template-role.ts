@@ -1,6 +1,7 @@
 /** `prepare` and `command` of a role whose nodes start from a copy of a template. */
 import { join } from 'node:path';
 import { harnessError } from '../../../core/errors.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { Confine, RuntimeName, ServerNode, SteppedServer } from '../../../core/seams/role.ts';
 import type { OptionValues } from '../../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
@@ -45,14 +46,15 @@ export function fromTemplate(
     async prepare({ runtime, options, signal, confine }) {
       initFiles(given.init);
       const settings = settingsOf(given, options);
-      if (runtime === 'docker') return;
-      const prepared = await prepare({ settings, isSimulated: runtime === 'sim', signal, confine });
+      const { usesImages, isVirtual } = traitsOf(runtime);
+      if (usesImages) return;
+      const prepared = await prepare({ settings, isSimulated: isVirtual, signal, confine });
       all.set(keyOf(runtime, options), prepared);
     },
     command(node) {
-      if (node.runtime === 'docker') return [];
+      if (traitsOf(node.runtime).usesImages) return [];
       const prepared = preparedFor(node.runtime, node.options);
-      if (node.runtime === 'sim') return prepared.command(node, node.dataFolder);
+      if (traitsOf(node.runtime).isVirtual) return prepared.command(node, node.dataFolder);
       const copy = join(node.dataFolder, 'db');
       return ['sh', '-c', copyOnce, 'sh', prepared.template, copy, ...prepared.command(node, copy)];
     },
