@@ -34,6 +34,8 @@ export interface Hunt {
   readonly plan: Plan;
   /** The settings that each seed draws. */
   readonly variation: Variation;
+  /** It has exposed the bug before, and is tried first. */
+  readonly recordedSeed?: string | undefined;
   readonly seedsMax: number;
   readonly runSecondsMax: number;
 }
@@ -153,9 +155,12 @@ const leftOutOf = (system: System, settings: Settings): LeftOut[] =>
       why: `${settings.runtime} cannot do ${shows.under.join(', ')}`,
     }));
 
-export function* plansOfHunt({ plan, seedsMax, variation }: Hunt): Generator<Plan> {
-  for (let ordinal = 1; ordinal <= seedsMax; ordinal++)
-    yield variedPlan({ ...plan, seed: seedOfRun(plan.seed, ordinal) }, variation);
+export function* plansOfHunt({ plan, seedsMax, variation, recordedSeed }: Hunt): Generator<Plan> {
+  if (recordedSeed !== undefined) yield variedPlan({ ...plan, seed: recordedSeed }, variation);
+  for (let ordinal = 1; ordinal <= seedsMax; ordinal++) {
+    const seed = seedOfRun(plan.seed, ordinal);
+    if (seed !== recordedSeed) yield variedPlan({ ...plan, seed }, variation);
+  }
 }
 
 /**

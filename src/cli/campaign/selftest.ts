@@ -8,6 +8,7 @@ import {
   type SelftestProgress,
   type SelftestSummary,
 } from '../../campaign/run-selftest.ts';
+import { recordSeeds, withRecordedSeeds } from '../../campaign/recorded-seeds.ts';
 import { selftestOf, type Selftest } from '../../campaign/selftest.ts';
 import { seedsMax } from '../../campaign/campaign.ts';
 import { workersFor } from '../../campaign/runtime.ts';
@@ -28,6 +29,7 @@ export interface OpenedSelftest {
   readonly selftest: Selftest;
   readonly workers: number;
   readonly title: string;
+  readonly seedsFile: string | undefined;
 }
 
 export interface SelftestTexts {
@@ -35,6 +37,7 @@ export interface SelftestTexts {
   readonly seeds: string | undefined;
   readonly rightSeeds: string | undefined;
   readonly workers: string | undefined;
+  readonly seedsFile?: string | undefined;
 }
 
 export const seedsDefault = 200;
@@ -67,7 +70,9 @@ export async function openSelftest(
     ...(isAsked('workload') ? { workload: config.workload } : {}),
     ...variableSettings(flags, given),
   };
-  const selftest = selftestOf(settings, size, definitionsWith(file));
+  const { seedsFile } = texts;
+  const selected = selftestOf(settings, size, definitionsWith(file));
+  const selftest = seedsFile === undefined ? selected : withRecordedSeeds(selected, seedsFile);
   const workers =
     texts.workers === undefined
       ? workersFor(settings)
@@ -78,7 +83,7 @@ export async function openSelftest(
     `${bugs} bugs, at most ${seeds} seeds under each nemesis; right systems, ${rightSeeds} seeds under each`,
     `${settings.nodes} nodes, ${settings.timeLimitSeconds} s, ${runtime}, ${workers} workers`,
   ].join(' · ');
-  return { selftest, workers, title };
+  return { selftest, workers, title, seedsFile };
 }
 
 /** Throws a usage error for a pattern without planted bugs. */
@@ -95,7 +100,7 @@ const numberOf = (flag: string, text: string | undefined, min: number, otherwise
   text === undefined ? otherwise : wholeNumber(flag, text, min, seedsMax);
 
 export async function conductSelftest(
-  { selftest, workers, title }: OpenedSelftest,
+  { selftest, workers, title, seedsFile }: OpenedSelftest,
   { json, quiet, stopAtFirst }: Readonly<Record<'json' | 'quiet' | 'stopAtFirst', boolean>>,
 ): Promise<number> {
   const { summary, interruptedBy } = await followed(
@@ -106,6 +111,7 @@ export async function conductSelftest(
   );
   if (json) printJson(summary);
   else print(selftestTable(summary));
+  if (seedsFile !== undefined) recordSeeds(seedsFile, summary.hunts);
   return interruptedBy ?? (summary.passed ? exitStatus.valid : exitStatus.invalid);
 }
 

@@ -28,6 +28,10 @@ export class Selftest extends DspCommand {
       summary: 'number of seeds for each correct system and nemesis, 0 for none [5]',
     }),
     'stop-at-first': Flags.boolean({ summary: 'once a bug is found, skip its other nemeses' }),
+    'seeds-file': Flags.string({
+      helpValue: 'FILE',
+      summary: 'try the seeds in this file first, and record there the seed that finds each bug',
+    }),
     ...settingFlagsWithout('system', 'nemesis', 'out'),
     runtime: Flags.string({
       multiple: true,
@@ -51,7 +55,8 @@ export class Selftest extends DspCommand {
     const { openSelftest, conductSelftest } = await import('../campaign/selftest.ts');
     const { config, seeds, workers, json, quiet } = flags;
     const rightSeeds = flags['right-seeds'];
-    const opened = await openSelftest(flags, { config, seeds, rightSeeds, workers });
+    const seedsFile = flags['seeds-file'];
+    const opened = await openSelftest(flags, { config, seeds, rightSeeds, workers, seedsFile });
     return conductSelftest(opened, { json, quiet, stopAtFirst: flags['stop-at-first'] });
   }
 }

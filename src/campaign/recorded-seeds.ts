@@ -1,0 +1,52 @@
+/** The file of `dsp selftest --seeds-file`: the nemesis and seed that exposed each planted bug. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { messageOf, usageError } from '../core/errors.ts';
+import { decodeText } from '../core/text/decode-text.ts';
+import type { HuntResult } from './hunt.ts';
+import type { Selftest } from './selftest.ts';
+
+/** Moves the recorded searches to the front, each starting with its seed. */
+export function withRecordedSeeds(selftest: Selftest, path: string): Selftest {
+  const seeds = readSeeds(path);
+  const hunts = Array.from(selftest.hunts, (hunt) => ({
+    ...hunt,
+    recordedSeed: seeds.get(`${hunt.system} ${hunt.bug.id} ${hunt.nemesis}`),
+  }));
+  const sorted = [
+    ...Map.groupBy(hunts, ({ system, bug }) => `${system} ${bug.id}`).values(),
+  ].flatMap((own) => own.toSorted((a, b) => Number(!a.recordedSeed) - Number(!b.recordedSeed)));
+  return { ...selftest, hunts: sorted };
+}
+
+/** Keeps the lines of searches that were not made. */
+export function recordSeeds(path: string, results: readonly HuntResult[]): void {
+  const seeds = readSeeds(path);
+  for (const { system, bug, nemesis, seed } of results) {
+    const key = `${system} ${bug} ${nemesis}`;
+    if (seed === undefined) seeds.delete(key);
+    else seeds.set(key, seed);
+  }
+  const lines = Array.from(seeds, ([key, seed]) => `${key} ${seed}\n`);
+  accessing(() => writeFileSync(path, lines.toSorted().join('')));
+}
+
+function readSeeds(path: string): Map<string, string> {
+  const text = existsSync(path) ? accessing(() => decodeText(readFileSync(path))) : '';
+  const seeds = new Map<string, string>();
+  for (const [index, line] of text.split('\n').entries()) {
+    if (line.trim() === '') continue;
+    const words = line.trim().split(/\s+/);
+    if (words.length !== 4)
+      throw usageError(`${path}:${index + 1}: expected SYSTEM BUG NEMESIS SEED`);
+    seeds.set(words.slice(0, 3).join(' '), words[3]!);
+  }
+  return seeds;
+}
+
+function accessing<T>(access: () => T): T {
+  try {
+    return access();
+  } catch (cause) {
+    throw usageError(`--seeds-file: ${messageOf(cause)}`);
+  }
+}
