@@ -50,6 +50,8 @@ export default defineConfig({
           // A fresh process for each file would take longer than most files: a test leaves its
           // process as it was.
           isolate: false,
+          // Node runs the sources itself, which saves Vite's transform and a getter on each import.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
           maxWorkers: '100%',
         },
       },

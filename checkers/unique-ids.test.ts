@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../test/support/size.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
 import type { CheckResult } from '../src/core/findings/verdict.ts';
 import { claimChecker } from './claims/claim.ts';
@@ -109,6 +110,6 @@ describe('unique-ids', () => {
         const found = findings.map(({ entries }) => new Set(entries));
         expect(found).toEqual([new Set([one, other].map((each) => operationOf(entries, each)))]);
       }),
-      { numRuns: 300 },
+      { numRuns: scaled(300) },
     ));
 });

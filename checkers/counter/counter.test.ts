@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import { phaseProcess, type History } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import {
@@ -154,7 +155,7 @@ test('a correct counter never fails, and a last read off by more than all unknow
         ]);
       }
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ));
 
 /**

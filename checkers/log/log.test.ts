@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import {
   historyOfReference,
@@ -199,7 +200,7 @@ test.each([{}, alone])('a correct log never fails, %j', (options) =>
         /^(valid|unknown \(vacuous\))$/,
       );
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ),
 );
 
@@ -225,7 +226,7 @@ test('a record that is taken out of every poll, though others follow it, is name
         expect.stringContaining(`lost-record the record at offset ${gone} `) as string,
       ]);
     }),
-    { numRuns: 300 },
+    { numRuns: scaled(300) },
   ));
 
 type Placed = readonly [offset: number, value: number];
@@ -285,7 +286,7 @@ test('small logs are judged as trying all logs judges them', async () => {
         expect(verdict.verdict).toBe(expected);
       },
     ),
-    { numRuns: 5000 },
+    { numRuns: scaled(5000) },
   );
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(100);
 });
@@ -356,7 +357,7 @@ test('consumers alone are judged as following each through every log judges them
         expect(verdict.verdict).toBe(expected);
       },
     ),
-    { numRuns: 5000 },
+    { numRuns: scaled(5000) },
   );
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(300);
 });

@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
 import type { CheckResult } from '../../src/core/findings/verdict.ts';
@@ -48,7 +49,7 @@ describe.each(['causal', 'sequential', 'session-guarantees'])('%s', (checker) =>
         );
         verdicts[expected[0].verdict]++;
       }),
-      { numRuns: 600 },
+      { numRuns: scaled(600) },
     );
     expect(Math.min(verdicts.valid, verdicts.invalid)).toBeGreaterThan(20);
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import {
   historyOfReference,
   judged,
@@ -145,7 +146,7 @@ test.each([
         /^(valid|unknown \(vacuous\))$/,
       );
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ),
 );
 
@@ -168,7 +169,7 @@ test.each(['set', 'set-full'])(
           `element ${String(value)},`,
         );
       }),
-      { numRuns: 300 },
+      { numRuns: scaled(300) },
     ),
 );
 

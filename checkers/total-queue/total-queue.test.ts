@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import {
@@ -124,7 +125,7 @@ test.each([{}, once])('a correct queue never fails, %j', (options) =>
       const verdict = await verdictOf('total-queue', correct(tape), options);
       expect(verdict).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ),
 );
 
@@ -144,7 +145,7 @@ test('more elements taken from the last drain than unknown dequeues could have a
       const planted = historyOf(entries.with(drain.index, { ...drain, value: [] }));
       expect(await verdictOf('total-queue', planted)).toMatch(/^invalid.*lost-element/);
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ));
 
 /**

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { scaled } from '../../test/support/size.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { judged, tapes, verdictOf } from '../claims/reference.fixture.ts';
 import { historyOf } from '../linearizability/histories.fixture.ts';
@@ -194,7 +195,7 @@ test('correct watches never fail, and an event taken out of the middle of one is
           expect.stringMatching(`missing-event .* misses revision ${revision} `) as string,
         );
     }),
-    { numRuns: 500 },
+    { numRuns: scaled(500) },
   ));
 
 const offsets = [null, 1, 2, 3];
@@ -252,7 +253,7 @@ test('small histories are judged as trying all logs judges them', async () => {
         expect(verdict.verdict).toBe(expected);
       },
     ),
-    { numRuns: 5000 },
+    { numRuns: scaled(5000) },
   );
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(50);
 });
