@@ -2,11 +2,16 @@ name: CI
 on:
   push:
     branches: [main]
+    # A release is published once the run of its tag is green.
+    tags: ['v*']
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 permissions:
   contents: read
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   ci:
@@ -36,8 +41,10 @@ jobs:
       - name: Give the checkout to root
         run: sudo chown -R root:root . && sudo chmod o+x "$HOME"
       # The public histories are not in the repository.
-      - name: Run all checks
-        run: sudo env "PATH=$PATH:$RUNNER_TEMP/bin" DSP_TEST_WITHOUT=histories bash .ci/run
+      - name: Run the checks
+        env:
+          FULL: ${{ (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'yes' || '' }}
+        run: sudo env "PATH=$PATH:$RUNNER_TEMP/bin" DSP_TEST_WITHOUT=histories bash .ci/run ${FULL:+--full}
       - name: Return the checkout, for the actions' clean-up
         if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .

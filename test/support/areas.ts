@@ -1,0 +1,60 @@
+/** Which tests `.ci/run` runs besides `npm test`: the quick ones, one area, or all. */
+import { globSync } from 'node:fs';
+
+const e2e = (names: string): string => `test/e2e/{${names.trim().split(/\s+/).join(',')}}.test.ts`;
+const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**/*.test.ts`;
+
+/** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
+const areas: Readonly<Record<string, readonly string[]>> = {
+  drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel')],
+  docker: ['src/runtimes/docker/**/*.test.ts', 'test/e2e/docker*.test.ts'],
+  checkers: [
+    below('checkers workloads src/store src/judge'),
+    e2e('clues live-judge own-checkers released-runs torn-traces workloads'),
+    'test/*.long.test.ts',
+  ],
+  demo: [below('nodes nemeses'), e2e('calm *nemes* fault-effects main-job new-pattern')],
+  campaign: ['src/campaign/**/*.test.ts', e2e('*campaign* *shrink* all-runs coverage queue')],
+  simulator: ['src/simulator/**/*.test.ts', e2e('simulat* rules')],
+  report: ['src/report/**/*.test.ts', e2e('*report* first-screen space-time')],
+  services: [
+    below('src/config src/assert'),
+    e2e(`actions* assertions compose databases gallery lost-reply maelstrom own-database restart
+      role* secrets tutorial`),
+  ],
+  cli: [
+    below('src/cli test/fuzz'),
+    e2e(`code-blocks command-line* configuration finished-runs init installation npx package
+      public-types usage*`),
+    'test/*.test.ts',
+  ],
+  runtimes: [below('src test/e2e')],
+};
+
+/**
+ * With `npm test` and the selftest, these have a passing and a failing case of every checker,
+ * nemesis and runtime. A file that joins them must fit into the 20 minutes.
+ */
+const quick = [
+  e2e(`actions assertions calm command-line disk-habits docker every-nemesis first-screen gallery
+    maelstrom main-job nemeses outside own-database package private-files public-types restart rules
+    lost-reply secrets simulated-files upgrade usage-errors`),
+  'checkers/linearizability/recorded.long.test.ts',
+  'src/report/make-report.long.test.ts',
+  'test/posted-histories.long.test.ts',
+  'workloads/workloads.long.test.ts',
+];
+
+export const areaNames: readonly string[] = Object.keys(areas);
+
+/** Paths from the root of the checkout. `selection` is `quick`, `all` or the name of an area. */
+export function testFilesOf(selection: string): string[] {
+  const find = (patterns: readonly string[]): Set<string> =>
+    new Set(globSync([...patterns], { cwd: new URL('../..', import.meta.url) }));
+  const patterns = Object.values(areas);
+  if (selection === 'quick') return [...find(quick)];
+  if (selection === 'all') return [...find(patterns.flat())];
+  const index = areaNames.indexOf(selection);
+  if (index < 0) throw new Error(`${selection} is not an area: ${areaNames.join(', ')}`);
+  return [...find(patterns[index]!).difference(find(patterns.slice(0, index).flat()))];
+}
