@@ -1,4 +1,4 @@
-/** The command line as the package has it. In a checkout, `bin/dsp.js` runs the sources instead. */
+/** The command line as the package has it. After an edit, `bin/dsp.js` runs the sources. */
 const main = new URL('../dist/src/cli/main.js', import.meta.url).href;
 const program = `await (await import(${JSON.stringify(main)})).main(process.argv.slice(1));`;
 

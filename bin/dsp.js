@@ -3,6 +3,7 @@
 import { existsSync, lstatSync, mkdirSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { fileURLToPath } from 'url';
 
 // Of the harness's failure: only a command that has come to its end leaves another.
 process.exitCode = 70;
@@ -23,9 +24,6 @@ if (major < needed) {
   );
   process.exitCode = 69;
 } else {
-  // In a checkout the sources run as they are; Node refuses to run TypeScript under node_modules, so the package has them built.
-  var source = new URL('../src/cli/main.ts', import.meta.url);
-  var built = new URL('../dist/src/cli/main.js', import.meta.url);
   void import('node:module')
     .then(function (nodeModule) {
       // Nodes, Toxiproxy and checks are processes of their own: with the same cache they start in half the time.
@@ -35,7 +33,10 @@ if (major < needed) {
         if (cache.status === nodeModule.constants.compileCacheStatus.ENABLED)
           process.env.NODE_COMPILE_CACHE = cache.directory;
       }
-      return import((existsSync(source) ? source : built).href);
+      return mainModule();
+    })
+    .then(function (url) {
+      return import(url.href);
     })
     .then(function (main) {
       return main.main();
@@ -46,6 +47,17 @@ if (major < needed) {
       );
       process.exitCode = 70;
     });
+}
+
+// The build starts faster, so a checkout runs its sources only when they differ from it.
+function mainModule() {
+  var root = new URL('..', import.meta.url);
+  var source = new URL('src/cli/main.ts', root);
+  var built = new URL('dist/src/cli/main.js', root);
+  if (!existsSync(source)) return built;
+  return import(new URL('src/cli/build-stamp.ts', root).href).then(function (stamp) {
+    return stamp.isBuildCurrent(fileURLToPath(root)) ? built : source;
+  });
 }
 
 // Node's own choice could have been filled by another user, whose code would then run here. And where no folder can be

@@ -1,11 +1,12 @@
 /**
  * Loads oclif's configuration from package.json, with paths changed to the sources when dsp runs
- * from a checkout.
+ * from them.
  */
 import { readFileSync } from 'node:fs';
 import { Config, settings, type Interfaces } from '@oclif/core';
+import { runsFromSources } from '../core/host/origin.ts';
 import { loadCommands } from './commands/index.ts';
-import { packageFolder, runsFromSources } from './package-folder.ts';
+import { packageFolder } from './package-folder.ts';
 
 /** Without `argv`, with all commands. */
 export async function loadOclif(argv?: readonly string[]): Promise<Config> {

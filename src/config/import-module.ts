@@ -3,8 +3,10 @@
  * await a module that awaits it in turn. Node.js would then hang, or exit with the status of
  * success.
  */
-import { registerHooks } from 'node:module';
+import { registerHooks, type ResolveHookSync } from 'node:module';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { usageError, type DspError } from '../core/errors.ts';
+import { inRunningCopy, runsFromSources } from '../core/host/origin.ts';
 import { stopLoopAfter } from './stop-loop.ts';
 import { refuseExit } from './sudden-exit.ts';
 import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
@@ -17,6 +19,7 @@ import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
 export async function importModule(url: string, name: string): Promise<Record<string, unknown>> {
   using _ = refuseExit();
   const hooks = registerHooks({
+    ...(runsFromSources && { resolve: resolveToSources }),
     load: (each, context, next) =>
       next(each, each === url && url.endsWith('.ts') ? { ...context, format } : context),
   });
@@ -44,6 +47,12 @@ export async function importModule(url: string, name: string): Promise<Record<st
 }
 
 const format = 'module-typescript';
+
+const resolveToSources: ResolveHookSync = (specifier, context, next) => {
+  const resolved = next(specifier, context);
+  if (specifier !== 'dsp-harness') return resolved;
+  return { url: pathToFileURL(inRunningCopy(fileURLToPath(resolved.url))).href };
+};
 
 const neverLoaded = (name: string): DspError =>
   usageError(

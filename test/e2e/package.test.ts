@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { filesIn } from '../support/document.ts';
+import { fromCache, packInto, pinVersions } from '../support/npm.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -23,18 +24,9 @@ let packed: readonly string[];
 
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), 'dsp-package-'));
-  // The set-up of these tests has built `dist/`, and other tests are using it.
-  const { stdout } = await execa(
-    'npm',
-    ['pack', '--ignore-scripts', '--json', '--pack-destination', project],
-    {
-      cwd: root,
-    },
-  );
-  const [tarball] = JSON.parse(stdout.slice(stdout.indexOf('\n[') + 1)) as [
-    { filename: string; files: { path: string }[] },
-  ];
-  packed = tarball.files.map(({ path }) => path);
+  const tarball = await packInto(project);
+  const { stdout } = await execa('tar', ['-tzf', tarball], { lines: true });
+  packed = stdout.map((path) => path.slice('package/'.length));
   // npm here passes its strictness on: a user who is as strict says no to the optional parts of
   // others, and dsp does without.
   const allowScripts = {
@@ -45,7 +37,9 @@ beforeAll(async () => {
     protobufjs: false,
   };
   writeFileSync(join(project, 'package.json'), JSON.stringify({ allowScripts }));
-  await inProject('npm', 'install', `./${tarball.filename}`, `node@${devDependencies.node}`);
+  pinVersions(project);
+  const { node, express } = devDependencies;
+  await inProject('npm', 'install', tarball, `node@${node}`, `express@${express}`);
 });
 
 afterAll(() => rmSync(project, { recursive: true, force: true }));
@@ -54,7 +48,12 @@ afterAll(() => rmSync(project, { recursive: true, force: true }));
 const inProject = (command: string, ...args: readonly string[]) =>
   execa(command, args, {
     cwd: project,
-    env: { PATH: outsidePath(), CI: 'true', DSP_IMAGE: process.env['DSP_IMAGE'] ?? '' },
+    env: {
+      ...fromCache,
+      PATH: outsidePath(),
+      CI: 'true',
+      DSP_IMAGE: process.env['DSP_IMAGE'] ?? '',
+    },
     stdin: 'ignore',
   });
 
@@ -107,7 +106,6 @@ describe('the packed package', () => {
   });
 
   test('simulates a service with its npm packages, and finds its stale reads', async () => {
-    await inProject('npm', 'install', `express@${devDependencies.express}`);
     writeFileSync(join(project, 'server.js'), expressServer);
     writeFileSync(
       join(project, 'dsp.config.mts'),

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { hasDatabases } from '../support/database-project.ts';
+import { fromCache, packInto, pinVersions } from '../support/npm.ts';
 
 const root = join(import.meta.dirname, '../..');
 const page = readFileSync(join(root, 'docs/tutorial.md'), 'utf8');
@@ -14,6 +15,7 @@ const env = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(npm_|DSP_|VITEST|NODE_ENV)/.test(name)),
   ),
+  ...fromCache,
   PATH: process.env['PATH']!.split(':')
     .filter((folder) => !folder.includes('node_modules'))
     .join(':'),
@@ -56,10 +58,8 @@ test.runIf(hasDatabases())(
   { timeout: 900_000 },
   async () => {
     using project = mkdtempDisposableSync(join(tmpdir(), 'dsp-tutorial-'));
-    // The set-up of these tests has built `dist/`, and other tests are using it.
-    await execa('npm', ['pack', '--ignore-scripts', '--pack-destination', project.path], {
-      cwd: root,
-    });
+    await packInto(project.path);
+    pinVersions(project.path);
     for (const [, language, text = ''] of page.matchAll(/^```(\w*)\n([^]*?)^```/gm)) {
       if (language === 'ts') writeFileSync(join(project.path, 'dsp.config.mts'), text);
       if (language === 'diff') applyDiff(text, join(project.path, 'server.mjs'));

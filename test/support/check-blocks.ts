@@ -1,18 +1,11 @@
 /** Type-checks the TypeScript blocks of pages in one program, which has the packed package. */
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { type CodeBlock, codeBlocksOf, type Page, root } from '../../scripts/reference/pages.ts';
 import { fileNameOf, headerLines, partsOf, type Source } from './block-sources.ts';
+import { packInto } from './npm.ts';
 
 interface File extends Source {
   readonly name: string;
@@ -104,10 +97,7 @@ const canary = { name: 'canary.ts', text: `export const wrong: number = '';`, is
 
 async function unpackPackage(folder: string): Promise<void> {
   mkdirSync(folder);
-  // The set-up of these tests has built `dist/`, and other tests are using it.
-  const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
-  await execa('npm', pack, { cwd: root });
-  await execa('tar', ['-xzf', readdirSync(folder)[0]!, '--strip-components=1'], { cwd: folder });
+  await execa('tar', ['-xzf', await packInto(folder), '--strip-components=1'], { cwd: folder });
 }
 
 /** The checkout's other packages are above the project. */

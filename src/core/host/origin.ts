@@ -2,9 +2,12 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+/** Whether the TypeScript sources are running, as in an edited checkout, and not the build. */
+export const runsFromSources = import.meta.url.endsWith('.ts');
+
 /** The folder of dsp's package: above `src/` in a checkout, above `dist/` in the package. */
 const packageFolder = fileURLToPath(
-  new URL(import.meta.url.endsWith('.ts') ? '../../../' : '../../../../', import.meta.url),
+  new URL(runsFromSources ? '../../../' : '../../../../', import.meta.url),
 );
 
 /** A checkout also has tests and examples, which count as a user's code. */
@@ -39,6 +42,16 @@ export const isFileOfDsp = (path: string): boolean =>
 /** `nodes/kit/retries.ts` for a file of dsp, wherever it is installed. */
 export const pathInDsp = (path: string): string | undefined =>
   isFileOfDsp(path) ? path.slice(packageFolder.length) : undefined;
+
+/**
+ * Maps the file that `dsp-harness` resolves to, which is in `dist`, to the running copy of dsp. A
+ * second copy has its own classes and state: its `redis()` would probe a simulated server through
+ * real sockets. `dsp-harness/assert` is built to work as a separate copy.
+ */
+export const inRunningCopy = (path: string): string =>
+  runsFromSources && path === `${packageFolder}dist/src/index.js`
+    ? `${packageFolder}src/index.ts`
+    : path;
 
 /** The frames of the stack, without those of Node.js itself. */
 function framesOf(thrown: unknown): Frame[] {

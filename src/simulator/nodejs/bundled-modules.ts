@@ -3,7 +3,7 @@ import { builtinModules } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'rolldown';
-import { isFileOfDsp } from '../../core/host/origin.ts';
+import { inRunningCopy, isFileOfDsp } from '../../core/host/origin.ts';
 import type { Entry } from './program-entry.ts';
 
 export const entryId = '\0dsp:program';
@@ -118,8 +118,9 @@ export const sharedWithDsp = (found: Set<string>): Plugin => ({
     async handler(id, importer, options) {
       const resolved = await this.resolve(id, importer, { ...options, skipSelf: true });
       if (resolved === null || !(id === 'dsp-harness' || isFileOfDsp(resolved.id))) return resolved;
-      found.add(resolved.id);
-      return sharedPrefix + resolved.id;
+      const path = inRunningCopy(resolved.id);
+      found.add(path);
+      return sharedPrefix + path;
     },
   },
   load: {
