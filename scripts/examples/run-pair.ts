@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { exitStatus } from '../../src/core/errors.ts';
 import { commandOf, type ExampleFinding } from '../../src/cli/init/examples.ts';
+import { installLocked } from '../../test/support/locked-packages.ts';
 
 export interface Run {
   readonly setting: string;
@@ -13,12 +14,10 @@ export interface Run {
   readonly output: string;
 }
 
+/** Like the reader's `npm install`, with locked versions. */
 export async function install(folder: URL): Promise<void> {
-  // `npm run` hands on the checkout's settings, which a reader of the example does not have.
-  await execa('npm', ['install'], {
-    cwd: fileURLToPath(folder),
-    env: { npm_config_strict_allow_scripts: 'false' },
-  });
+  const path = fileURLToPath(folder);
+  await installLocked(path, path, fileURLToPath(new URL('../..', import.meta.url)));
 }
 
 export async function* runPair(folder: URL, finding: ExampleFinding): AsyncGenerator<Run> {

@@ -5,7 +5,9 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
+import { builtPackage } from '../support/built.ts';
 import * as servers from '../support/driver-servers.ts';
+import { installLocked } from '../support/locked-packages.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
 
 const [aboutMembers, aboutRetries] = readFileSync('docs/drivers.md', 'utf8').split(
@@ -121,10 +123,7 @@ beforeAll(async () => {
   project = folder.path;
   cpSync('test/fixtures/drivers', project, { recursive: true });
   cpSync('src/network/links/member-lookup.ts', join(project, 'member-lookup.ts'));
-  await execa('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund'], {
-    cwd: project,
-    env: { npm_config_strict_allow_scripts: 'false' },
-  });
+  await installLocked('test/fixtures/drivers', project, builtPackage);
   return () => folder[Symbol.dispose]();
 });
 

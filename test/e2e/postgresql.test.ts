@@ -2,15 +2,15 @@
  * What examples/postgresql promises beside its findings, which `npm run examples` shows: snapshot
  * isolation, no memory left behind, and a sentence for each mistake.
  */
-import { globSync, readdirSync, rmSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { cpSync, globSync, readdirSync, rmSync } from 'node:fs';
+import { basename } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
-import { freshFolder } from '../support/dsp.ts';
+import { builtPackage } from '../support/built.ts';
+import { freshFolder, launcher } from '../support/dsp.ts';
+import { installLocked } from '../support/locked-packages.ts';
 import { isAvailable } from '../support/needs.ts';
-
-const folder = fileURLToPath(new URL('../../examples/postgresql', import.meta.url));
 
 const programs = '/usr/lib/postgresql/*/bin/initdb';
 const isInstalled = isAvailable(
@@ -18,21 +18,21 @@ const isInstalled = isAvailable(
   globSync(programs).length > 0 ? undefined : `${programs} is missing`,
 );
 
-let out: string;
+let folder: string;
 beforeAll(async () => {
-  out = freshFolder();
-  // `npm run` hands on the checkout's settings, which a reader of the example does not have.
-  const env = { npm_config_strict_allow_scripts: 'false' };
-  await execa('npm', ['install'], { cwd: folder, env });
+  folder = freshFolder();
+  const filter = (path: string): boolean => !['node_modules', 'results'].includes(basename(path));
+  cpSync('examples/postgresql', folder, { recursive: true, filter });
+  await installLocked('examples/postgresql', folder, builtPackage);
 });
-afterAll(() => rmSync(out, { recursive: true, force: true }));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const run = (command: string, env: Readonly<Record<string, string>> = {}) =>
-  execa('sh', ['-c', `${command} --out '${out}' --json --quiet`], {
+const run = (flags: string) =>
+  execa(process.execPath, [launcher, 'test', ...flags.split(' '), '--json', '--quiet'], {
     cwd: folder,
     reject: false,
     stdin: 'ignore',
-    env: { CI: 'true', NO_COLOR: '1', ...env },
+    env: { CI: 'true', NO_COLOR: '1' },
   });
 
 const sharedMemory = () => readdirSync('/dev/shm').filter((name) => name.startsWith('PostgreSQL'));
@@ -41,7 +41,7 @@ describe.runIf(isInstalled)('PostgreSQL', () => {
   test('keeps snapshot isolation at REPEATABLE READ, and its memory is given back', async () => {
     const shared = sharedMemory();
     const levels = '--option isolation=repeatable-read --option consistency=snapshot-isolation';
-    const { stdout } = await run(`npx dsp test --time-limit 10 --workload append ${levels}`);
+    const { stdout } = await run(`--time-limit 10 --workload append ${levels}`);
     expect(JSON.parse(stdout) as VerdictFile).toMatchObject({ verdict: 'valid' });
     // Another test file may be building a template, which has such memory for a few seconds.
     const added = () => sharedMemory().filter((name) => !shared.includes(name));
@@ -62,7 +62,7 @@ describe('one sentence says', () => {
       'consistency: the isolation level serialisable is not known',
     ],
   ])('%s', async (_, option, sentence) => {
-    const { exitCode, stderr } = await run(`npx dsp test --option ${option}`);
+    const { exitCode, stderr } = await run(`--option ${option}`);
     expect(stderr).toContain(sentence);
     expect(exitCode).toBe(64);
   });

@@ -1,31 +1,22 @@
-/** Real databases under the simulator. `DSP_TEST_SIZE=50` makes 100 seeds of each. */
-import { globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { execa } from 'execa';
+/** Real databases under the simulator. `DSP_TEST_SIZE=100` makes 100 seeds of each. */
+import { globSync, mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
-import type { Finding } from '../../src/core/findings/verdict.ts';
-import { condaPrograms, databaseProject, hasDatabases } from '../support/database-project.ts';
-import { launcher } from '../support/dsp.ts';
+import {
+  commandsIn,
+  databaseProject,
+  expectLostUpdate,
+  expectRepeatable,
+  hasDatabases,
+} from '../support/database-project.ts';
 import type { OwnProject } from '../support/own-project.ts';
 import { processesIn } from '../support/processes-in.ts';
-import { scaled } from '../support/size.ts';
 
 let project: OwnProject;
-const conda = condaPrograms();
-const ofConda = { PATH: [conda, process.env['PATH']].join(delimiter), DATABASE_IMAGE: 'valkey' };
 const words = (text: string): string[] => text.split(' ');
-const start = (args: readonly string[], env: Record<string, string> = {}) =>
-  execa(process.execPath, [launcher, ...args], {
-    cwd: project.folder,
-    reject: false,
-    all: true,
-    env,
-  });
-const run = (flags: string, env?: Record<string, string>) =>
-  start(words(`test --seed 1 --quiet ${flags}`), env);
-const latest = (name = ''): string => join(project.folder, 'results/latest', name);
-const lines = (name: string) => readFileSync(latest(name), 'utf8').trim().split('\n');
+const commands = commandsIn(() => project);
+const { start, run, lines } = commands;
 const alone = '--config servers.config.ts --system';
 
 const runScript = (system: string, statements: readonly string[], more = '') => {
@@ -43,26 +34,15 @@ async function resultsOf(system: string, ...statements: readonly string[]): Prom
 }
 
 describe.skipIf(!hasDatabases())('a database in the simulator', () => {
-  beforeAll(async () => void (project = await databaseProject()), 600_000);
+  beforeAll(async () => void (project = await databaseProject('basic-drivers')), 600_000);
   afterAll(() => project[Symbol.dispose]());
 
-  const faults = '--nemesis kill,pause,lost-reply,clock,restart --option restart.target=db';
   test.for([
-    ['postgres', 'PostgreSQL', {}],
-    ['redis', 'Redis', {}],
-    ['mysql', 'MariaDB', {}],
-    ['postgres', 'PostgreSQL', ofConda],
-    ['redis', 'Valkey', ofConda],
-  ] as const)(
-    'repeats its runs under faults: %s, %s',
-    { timeout: 1_800_000 },
-    async ([system, name, env], { skip }) => {
-      skip(env === ofConda && conda === undefined);
-      const flags = `--workload ${system}-mix --rate 50 ${faults} --check-determinism`;
-      const { exitCode, all } = await run(`${alone} ${system} ${flags} --repeat ${scaled(2)}`, env);
-      expect(exitCode, all).toBe(0);
-      expect(lines('history.jsonl').join()).toMatch(new RegExp(`"servers":\\["db: ${name} \\d`));
-    },
+    ['postgres', 'PostgreSQL'],
+    ['redis', 'Redis'],
+    ['mysql', 'MariaDB'],
+  ] as const)('repeats its runs under faults: %s, %s', { timeout: 1_800_000 }, ([system, name]) =>
+    expectRepeatable(commands, system, name),
   );
 
   test('PostgreSQL has virtual timeouts, a template of the same day, and large results', async () => {
@@ -127,42 +107,19 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     expect([exitCode, all]).toEqual([1, expect.stringContaining('acknowledged and is lost')]);
   });
 
-  test.each(words('pg postgres knex drizzle typeorm prisma mysql2 ioredis redis'))(
+  test.each(['mysql2', 'ioredis'])(
     'shows the statements of a lost update through %s, and no password',
-    async (driver) => {
-      const flags = '--nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2';
-      const { exitCode, all } = await run(`--system with-${driver} ${flags}`);
-      expect(exitCode, all).toBe(1);
-      const verdict = JSON.parse(lines('verdict.json').join('')) as { findings: Finding[] };
-      const { columns, rows } = verdict.findings[0]!.interleaving!;
-      expect(columns.length).toBeGreaterThan(1);
-      const write = rows.find(({ text }) => /^(UPDATE |H?SET (?!TRANSACTION))/i.test(text))!;
-      expect(`${write.text} ${write.parameters}`).toMatch(/'(\d+ )+'/);
-      expect(rows.map(({ place }) => place).join()).toContain(`drivers/${driver}.js:`);
-      const files = globSync(`${latest()}/**`).filter((path) => statSync(path).isFile());
-      expect(files.filter((path) => readFileSync(path, 'utf8').includes('hunter2'))).toEqual([]);
-    },
+    (driver) => expectLostUpdate(commands, driver),
   );
 
-  test.each(words('pg-boss graphile-worker bullmq redis-semaphore'))('runs %s', async (library) => {
-    const flags = `--system with-${library} --nemesis pause --check-determinism --time-limit 1.5`;
-    const { exitCode, all } = await run(flags);
-    expect(exitCode, all).toBe(0);
-  });
-
-  test('a failure shrinks to two requests, whose replay names another version', async () => {
-    await run(
-      '--system with-pg --nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2',
-    );
+  test('a lost update through pg shows its statements, shrinks to two requests and replays', async () => {
+    await expectLostUpdate(commands, 'pg');
     const { all } = await start(words('shrink latest --quiet'));
     expect(all).toMatch(/after +0 faults, [0-2] operations?,/);
     expect(lines('history.jsonl').filter((line) => line.includes('"invoke"')).length).toBeLessThan(
       8,
     );
     expect((await start(words('replay latest --quiet'))).all).toContain('the same byte for byte');
-    if (conda === undefined) return;
-    const other = await start(words('replay latest --quiet'), ofConda);
-    expect(other.all).toMatch(/recorded with db: PostgreSQL [\d.]+, and replayed with db: Post/);
   });
 
   test.each([

@@ -1,28 +1,19 @@
 /**
- * Services on common frameworks, unchanged, under the simulator. `DSP_TEST_SIZE=25` makes 50 seeds.
+ * Services on common frameworks, unchanged, under the simulator. `DSP_TEST_SIZE=50` makes 50 seeds.
  */
-import { cpSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { builtPackage } from '../support/built.ts';
+import { installLocked } from '../support/locked-packages.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 import { scaled } from '../support/size.ts';
 
 let project: OwnProject;
 beforeAll(async () => {
   project = await ownProject([]);
-  const links = ['dsp-harness', '@types/node'].map((name) =>
-    join(project.folder, 'node_modules', name),
-  );
-  // npm must not take these links for packages of its own.
-  for (const link of links) unlinkSync(link);
   cpSync('test/fixtures/services', project.folder, { recursive: true });
-  await execa('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund'], {
-    cwd: project.folder,
-    env: { npm_config_strict_allow_scripts: 'false' },
-  });
-  symlinkSync(builtPackage, links[0]!);
+  await installLocked('test/fixtures/services', project.folder, builtPackage);
 });
 afterAll(() => project[Symbol.dispose]());
 
@@ -32,7 +23,7 @@ test.each(['nest --nodes 3', 'koa', 'socket-io', 'y-websocket', 'mqtt'])(
   '%s is valid, and each seed repeats',
   { timeout: 900_000 },
   async (system) => {
-    const flags = `--system ${system} --nemesis pause --check-determinism --repeat ${scaled(2)}`;
+    const flags = `--system ${system} --nemesis pause --check-determinism --repeat ${scaled(1)}`;
     const { exitCode, stdout, stderr } = await run(flags);
     expect(exitCode, stdout + stderr).toBe(0);
   },

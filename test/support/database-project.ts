@@ -1,11 +1,16 @@
 /** A user's project with the services and drivers of `test/fixtures/databases`. */
-import { cpSync, existsSync, symlinkSync, unlinkSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { expect } from 'vitest';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import { installedPaths } from '../../src/core/host/installed.ts';
 import { builtPackage } from './built.ts';
+import { launcher } from './dsp.ts';
+import { installLocked } from './locked-packages.ts';
 import { hasProgram, isAvailable, type Need } from './needs.ts';
 import { ownProject, type OwnProject } from './own-project.ts';
+import { scaled } from './size.ts';
 
 const isInstalled = (need: Need, program: string): boolean =>
   isAvailable(need, installedPaths(program).length > 0 ? undefined : `${program} is missing`);
@@ -26,22 +31,67 @@ export function condaPrograms(): string | undefined {
   return isAvailable('conda', isThere ? undefined : whyNot) ? folder : undefined;
 }
 
-export async function databaseProject(): Promise<OwnProject> {
+/** `packages` is the fixture whose dependencies are installed. */
+export async function databaseProject(
+  packages: 'basic-drivers' | 'databases',
+): Promise<OwnProject> {
   const project = await ownProject([]);
-  const { folder: cwd } = project;
-  const links = ['dsp-harness', '@types/node'].map((name) => join(cwd, 'node_modules', name));
-  // npm must not take these links for packages of its own.
-  for (const link of links) unlinkSync(link);
-  cpSync('test/fixtures/databases', cwd, { recursive: true });
-  await execa('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund'], {
-    cwd,
-    env: { npm_config_strict_allow_scripts: 'false' },
-  });
-  symlinkSync(builtPackage, links[0]!);
-  // Generating needs no engine, but Prisma would download one, and check for updates.
-  await execa(process.execPath, ['node_modules/prisma/build/index.js', 'generate'], {
-    cwd,
-    env: { PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true', CHECKPOINT_DISABLE: '1' },
-  });
+  cpSync('test/fixtures/databases', project.folder, { recursive: true });
+  await installLocked(`test/fixtures/${packages}`, project.folder, builtPackage);
   return project;
+}
+
+type Environment = Readonly<Record<string, string>>;
+
+export const lostUpdate =
+  '--nemesis none --option lock=no --time-limit 1 --recovery-bound-seconds 2';
+
+/** Commands in a project that `beforeAll` creates later. */
+export function commandsIn(project: () => OwnProject) {
+  const start = (args: readonly string[], env: Environment = {}) =>
+    execa(process.execPath, [launcher, ...args], {
+      cwd: project().folder,
+      reject: false,
+      all: true,
+      env,
+    });
+  const run = (flags: string, env?: Environment) =>
+    start(`test --seed 1 --quiet ${flags}`.split(' '), env);
+  const latest = (name = ''): string => join(project().folder, 'results/latest', name);
+  const lines = (name: string): string[] => readFileSync(latest(name), 'utf8').trim().split('\n');
+  return { start, run, latest, lines };
+}
+
+type Commands = ReturnType<typeof commandsIn>;
+
+export async function expectRepeatable(
+  { run, lines }: Commands,
+  system: string,
+  name: string,
+  env?: Environment,
+): Promise<void> {
+  const load = `--config servers.config.ts --system ${system} --workload ${system}-mix --rate 50`;
+  const faults = '--nemesis kill,pause,lost-reply,clock,restart --option restart.target=db';
+  const { exitCode, all } = await run(
+    `${load} ${faults} --check-determinism --repeat ${scaled(1)}`,
+    env,
+  );
+  expect(exitCode, all).toBe(0);
+  expect(lines('history.jsonl').join()).toMatch(new RegExp(`"servers":\\["db: ${name} \\d`));
+}
+
+export async function expectLostUpdate(
+  { run, lines, latest }: Commands,
+  driver: string,
+): Promise<void> {
+  const { exitCode, all } = await run(`--system with-${driver} ${lostUpdate}`);
+  expect(exitCode, all).toBe(1);
+  const verdict = JSON.parse(lines('verdict.json').join('')) as { findings: Finding[] };
+  const { columns, rows } = verdict.findings[0]!.interleaving!;
+  expect(columns.length).toBeGreaterThan(1);
+  const write = rows.find(({ text }) => /^(UPDATE |H?SET (?!TRANSACTION))/i.test(text))!;
+  expect(`${write.text} ${write.parameters}`).toMatch(/'(\d+ )+'/);
+  expect(rows.map(({ place }) => place).join()).toContain(`drivers/${driver}.js:`);
+  const files = globSync(`${latest()}/**`).filter((path) => statSync(path).isFile());
+  expect(files.filter((path) => readFileSync(path, 'utf8').includes('hunter2'))).toEqual([]);
 }
