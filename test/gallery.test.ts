@@ -73,7 +73,7 @@ describe('the command line', () => {
     expect(select('kafka')).toMatchObject({ names: ['kafka'], services: [] });
     expect(select('services').services).toHaveLength(gallery.length);
     expect(select('write-skew')).toMatchObject({ names: [], services: ['write-skew'] });
-    expect(select('--fast').services).toHaveLength(2);
+    expect(select('--fast')).toMatchObject({ names: ['kafka'], services: [] });
   });
 
   test('repeats a fix as often as its bug, unless told otherwise', () => {

@@ -6,15 +6,11 @@ export interface Service {
   readonly folder: URL;
   /** Programs that must be on PATH. */
   readonly needs: readonly string[];
-  readonly fast: boolean;
 }
 
 export const galleryFolder = new URL('../../examples/services/', import.meta.url);
 
 export const commands = { bug: 'npx dsp test', fix: 'npx dsp test --option fixed=true' } as const;
-
-/** CI runs these: their bugs show many times in every run. */
-const fastServices: ReadonlySet<string> = new Set(['lost-update', 'no-idempotency-key']);
 
 const programsOfImages = { postgres: 'initdb', redis: 'redis-server|valkey-server' };
 
@@ -28,7 +24,7 @@ export const readGallery = (): readonly Service[] =>
       const needs = Object.entries(programsOfImages)
         .filter(([image]) => compose.includes(`image: ${image}`))
         .map(([, program]) => program);
-      return { name, folder, needs, fast: fastServices.has(name) };
+      return { name, folder, needs };
     });
 
 /** Every planted bug breaks safety: a service that crashed or stalled has not shown its bug. */

@@ -40,10 +40,12 @@ export function selection(
     return Number(text);
   };
   const { fast, write } = values;
-  const services = gallery.filter(
-    (service) => (isChosen('services') || isChosen(service.name)) && (!fast || service.fast),
-  );
+  // In CI, test/e2e/gallery.test.ts runs the gallery.
+  const services =
+    fast && positionals.length === 0
+      ? []
+      : gallery.filter(({ name }) => isChosen('services') || isChosen(name));
   const bug = count('runs', 1);
   const runs = { bug, fix: count('fix-runs', bug) };
-  return { names, services, fast, write, runs, jobs: count('jobs', fast ? 2 : 1) };
+  return { names, services, fast, write, runs, jobs: count('jobs', 1) };
 }
