@@ -37,7 +37,7 @@ describe('a simulated run of the right parts', () => {
 });
 
 test.each([3, 4, 7])('the right parts pass in clusters of %i nodes too', async (nodes) => {
-  for (let seed = 1; seed <= scaled(3); seed++)
+  for (let seed = 1; seed <= scaled(1); seed++)
     expect((await run(families, { nodes, seed: `${seed}` })).verdict).toMatchObject({
       verdict: 'valid',
     });

@@ -18,7 +18,10 @@ describe('a system with immutable frames makes the same run whether or not they 
     .filter(([, { system }]) => simulatedSystems[system]?.hasImmutableFrames === true)
     .flatMap(([name, pattern]) => Object.keys(pattern.bugs).map((bug) => `${name}/${bug}`));
 
-  test.each(bugs)('with the settings that expose %s', async (id) => {
+  // The bugs are not planted here, so those with the same settings would repeat one run.
+  const bySettings = new Map(bugs.map((id) => [JSON.stringify(settingsThatShow([id], 'sim')), id]));
+
+  test.each([...bySettings.values()])('with the settings that expose %s', async (id) => {
     const settings = settingsThatShow([id], 'sim')!;
     const nemesis = [...new Set([...settings.nemesis, 'power-loss'])];
     const plan = planOf({ ...settings, nemesis, seed: '1', timeLimit: 8 });

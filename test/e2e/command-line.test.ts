@@ -1,5 +1,6 @@
 /**
  * The command line as a person meets it: real runs of the launcher, none of which starts a cluster.
+ * Most usage errors are in `usage-errors.test.ts`.
  */
 import {
   chownSync,
@@ -36,61 +37,13 @@ const oneSentence = /^dsp: [^\n]+(\n {2}hint: [^\n]+)?$/;
 describe('what bad input gets: one sentence, the nearest valid value, the right exit status', () => {
   test.each([
     [['tset'], 64, /unknown command tset\n.*did you mean test\?/],
-    [['help', 'tset'], 64, /unknown command tset\n.*did you mean test\?/],
-    [['--nemsis'], 64, /unknown flag --nemsis\n.*--help/],
     [['test', '--nemsis', 'kill'], 64, /unknown flag --nemsis\n.*did you mean --nemesis\?/],
-    [['test', '--nemesis'], 64, /--nemesis needs a value/],
-    [['test', 'partition'], 64, /unexpected argument partition/],
-    [['test', '-q', '-v'], 64, /--verbose and --quiet cannot be combined/],
-    [['test', '--seed', '1', '--seed', '2'], 64, /--seed is given 2 times/],
-    [['test', '--system', 'replicated-logs'], 64, /--system: .*\n.*did you mean replicated-log\?/],
-    [['test', '--workload', 'registers'], 64, /--workload: .*\n.*did you mean register\?/],
-    [['test', '--nemesis', 'partitoin'], 64, /--nemesis: .*\n.*did you mean partition\?/],
-    [['test', '--runtime', 'proces'], 64, /--runtime: .*\n.*did you mean process\?/],
-    [['test', '--bug', 'quorum/half'], 64, /--bug: quorum\/half .*\n.*quorum\/half-is-enough/],
-    [['test', '--pattern', 'quorums'], 64, /--pattern: quorums is .*\n.*did you mean quorum\?/],
-    [['test', '--pattern', 'quorum', '--system', 'etcd'], 64, /quorum: .*etcd does not use it/],
-    [['test', '--pattern', 'quorum', '--system', 'etdc'], 64, /--system: etdc .*\n.*mean etcd\?/],
-    [['test', '--nodes', '0'], 64, /--nodes is 0; it must be at least 1\n.*is 1$/],
-    [['test', '--rate', '0'], 64, /--rate is 0; it must be more than 0/],
-    [['test', '--time-limit', '0'], 64, /--time-limit is 0; it must be more than 0/],
-    [['test', '--concurrency', 'two'], 64, /--concurrency is "two"; it must be a whole number/],
-    [['test', '--option', 'partition.shpe=one'], 64, /partition\.shpe/],
-    [['test', '--config', 'nowhere.ts'], 64, /--config: no file nowhere\.ts/],
-    [['list', 'bogs'], 64, /bogs is not known\n.*did you mean bugs\?/],
-    [['init', '/nowhere'], 64, /there is no folder \/nowhere/],
-    [['show', 'no-such-run', '--out', '/nowhere'], 64, /unknown run no-such-run/],
-    [['show', '--out', 'package.json'], 64, /the results folder package\.json is a file/],
-    [['clean', '--out', 'package.json'], 64, /the results folder package\.json is a file/],
     [['test', '--out', 'package.json'], 69, /the results folder package\.json cannot be written/],
     [['campaign', '--out', 'package.json'], 69, /package\.json.* cannot be written/],
     [['check', 'src'], 65, /src is not a run's folder: it has no plan\.json/],
-    [['replay', 'no-such-run', '--out', '/nowhere'], 64, /unknown run no-such-run/],
-    [['replay', '--times', '0'], 64, /--times is 0; it must be a whole number above 0/],
-    [['replay', '--times', '1.5'], 64, /--times is 1\.5; it must be a whole number above 0/],
-    [['shrink', 'docs', '--out', '/nowhere'], 64, /unknown run docs/],
-    [['shrink', '--budget-seconds', 'x'], 64, /--budget-seconds is x; it must be a number above 0/],
-    [['shrink', '--trials', '-1'], 64, /--trials/],
-    [['check'], 64, /the argument .* is missing/],
     [['check', '/nowhere/a.log', '--model', 'kv'], 65, /\/nowhere\/a\.log: no such file/],
     [['check', 'package.json', '--model', 'kv'], 65, /package\.json/],
-    [['check', 'package.json'], 64, /needs a model\n.*register\|cas-register\|kv/],
-    [['check', 'package.json', '--model', 'kw'], 64, /kw"? is not known\n.*did you mean kv\?/],
-    [['check', 'a.log', '--model', 'kv', '--engine', 'porc'], 64, /porc .*\n.*mean porcupine\?/],
-    [['check', 'package.json', '--checker', 'linear'], 64, /linear .*\n.*linearizable/],
-    [['check', 'package.json', '--format', 'json'], 64, /json is not known\n.*jsonl/],
-    [['check', 'a.log', 'b.log', '--report', 'r.html'], 64, /--report takes only one history file/],
-    [
-      ['check', '-', '/dev/stdin'],
-      64,
-      /standard input can be read only once\n.*write it to a file/,
-    ],
-    [['check', '-', '--report', 'r.html'], 64, /standard input can be read only once/],
     [['check', '-', '--model', 'kv'], 65, /-: is empty/],
-    [['check', 'src', '--report', 'r.html'], 64, /--report takes only one .*\n.*dsp report/],
-    [['check', 'package.json', '--budget-seconds', '0'], 64, /--budget-seconds is 0/],
-    [['check', 'package.json', '--budget-megabytes', 'x'], 64, /--budget-megabytes is x/],
-    [['toxiproxy', '--port', '70000'], 64, /--port is 70000.*\n.*is 65535$/],
   ])('dsp %j', async (args, status, sentence) => {
     const { exitCode, stdout, stderr } = await dsp(args);
     expect(stderr).toMatch(oneSentence);
@@ -347,12 +300,8 @@ describe('help', () => {
       [...command.split(' '), '--help'].filter(Boolean),
     );
     expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 });
+    if (command === 'test') expect(stdout).toMatch(/EXAMPLES.*USAGE/s);
     await expect(stdout).toMatchFileSnapshot(`../fixtures/help/${command || 'dsp'}.txt`);
-  });
-
-  test('shows examples before anything else, in every command', async () => {
-    const { stdout } = await dsp(['test', '--help']);
-    expect(stdout.indexOf('EXAMPLES')).toBeLessThan(stdout.indexOf('USAGE'));
   });
 
   test('--version says which dsp and which Node', async () => {

@@ -96,11 +96,17 @@ describe.runIf(docker !== undefined)('however a run in containers ends, nothing 
     expect([0, 2]).toContain(judged.exitCode);
   });
 
-  test('two runs at once do not meet', async () => {
-    const both = await Promise.all(
-      ['1', '2'].map((seed) => run('--nodes', '3', '--time-limit', '5', '--seed', seed)),
+  test('of two runs at once, the correct system is valid and a planted bug is found', async () => {
+    const powerLoss = '--nemesis power-loss --option power-loss.target=all --fault-seconds 1';
+    const [correct, buggy] = await Promise.all(
+      [
+        '--nemesis clock,power-loss,slow-disk,disk-damage,disk-error --seed 3',
+        `--bug write-ahead-log/ack-before-fsync ${powerLoss} --seed 2`,
+      ].map((flags) => run('--nodes', '3', '--time-limit', '10', ...flags.split(' '))),
     );
-    expect(both.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+    expect(correct!.stdout, correct!.stderr).toMatch(/^valid/);
+    expect(buggy!.stdout, buggy!.stderr).toMatch(/^invalid \(safety\)/);
+    expect([correct!.exitCode, buggy!.exitCode]).toEqual([0, 1]);
     expect(await left()).toEqual([]);
   });
 });

@@ -38,14 +38,16 @@ describe.runIf(runtimes.length > 0).each(runtimes)('etcd under --runtime %s', (r
     expect(statSync(join(out, 'latest', 'nodes', 'n1', 'stderr.log')).size).toBeGreaterThan(0);
   });
 
-  test('its serializable reads are not: some are stale', async () => {
-    const stale = ['--option', 'serializable-reads', '--option', 'partition.shape=leader-alone'];
-    const args = ['--nemesis', 'partition', ...shortly, ...stale];
-    const { exitCode, stdout, stderr } = await run(...args);
-    expect(exitCode, stdout + stderr).toBe(1);
-    expect(verdict()).toMatchObject({ verdict: 'invalid', kind: 'safety' });
-    expect(verdict().findings[0]?.summary).toContain('read');
-  });
+  // The finding does not depend on the runtime.
+  if (runtime === runtimes[0])
+    test('its serializable reads are not: some are stale', async () => {
+      const stale = ['--option', 'serializable-reads', '--option', 'partition.shape=leader-alone'];
+      const args = ['--nemesis', 'partition', ...shortly, ...stale];
+      const { exitCode, stdout, stderr } = await run(...args);
+      expect(exitCode, stdout + stderr).toBe(1);
+      expect(verdict()).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+      expect(verdict().findings[0]?.summary).toContain('read');
+    });
 
   test('it survives being killed and frozen', async () => {
     const { exitCode, stdout, stderr } = await run('--nemesis', 'kill,pause', ...shortly);

@@ -1,4 +1,4 @@
-/** Violations that are reported while clients still work. */
+/** Violations that are reported while clients still work. `main-job.test.ts` has the valid twin. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -32,12 +32,5 @@ describe('dsp test --stop-on-violation', () => {
     const { interrupted, durationSeconds } = readVerdict(join(out, 'latest'));
     expect(interrupted).toBe(false);
     expect(durationSeconds.run).toBeLessThan(300);
-  });
-
-  test('says nothing about a correct system', async () => {
-    const { stderr, exitCode } = await run('--nemesis', 'partition', '--time-limit', '6');
-    expect(stderr).not.toContain('violation');
-    expect(exitCode, stderr).toBe(0);
-    expect(marks()).not.toContain('violation-seen');
   });
 });

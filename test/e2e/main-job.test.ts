@@ -16,11 +16,15 @@ const verdictOf = (folder: string) =>
 
 describe('dsp test --nemesis partition', () => {
   test('reaches a valid verdict, writes every file, and leaves nothing running', async () => {
-    const running = dsp(`test --nemesis partition --time-limit 8 --seed 7 --out ${out}`);
+    const running = dsp(
+      `test --nemesis partition --time-limit 8 --seed 7 --stop-on-violation --out ${out}`,
+    );
     const record = await runningWith(out, 6);
     const { exitCode, stderr, stdout } = await running;
     expect([exitCode, stderr.includes('Error')], stderr).toEqual([0, false]);
     expect(stdout + stderr).toContain('valid');
+    expect(stderr).not.toMatch(/^violation after/m);
+    expect(readFileSync(latest('history.jsonl'), 'utf8')).not.toContain('violation-seen');
     await nothingLeft(record);
     const files = [
       'plan.json',

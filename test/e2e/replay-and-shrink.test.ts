@@ -20,14 +20,18 @@ const results = (stdout: string): string => /report +(\S+)\/report\.html/.exec(s
 describe('a run of real processes', () => {
   let run: string;
   beforeAll(async () => {
-    const args = [...bug, '--out', out, '-q'];
-    run = results((await dsp(['test', ...args])).stdout);
+    // Quorums that do not overlap give stale reads in a partition, whatever the timing.
+    const store = '--system quorum-store --option read-quorum=1 --option write-quorum=1';
+    const flags = `${store} --workload register --nemesis partition --seed 1 ${rhythm.join(' ')}`;
+    const { stdout, stderr } = await dsp(`test ${flags} --out ${out} -q`);
+    expect(stdout, stderr).toMatch(/^invalid \(safety\)/);
+    run = results(stdout);
   });
 
   test('is replayed as its schedule, as often as asked for', async () => {
     const { stdout, exitCode } = await dsp(['replay', run, '--times', '2', '--out', out, '-q']);
-    expect(stdout).toMatch(/\n2 runs: /);
-    expect([0, 1, 2]).toContain(exitCode);
+    expect(stdout).toMatch(/\n2 runs: 2 invalid/);
+    expect(exitCode).toBe(1);
     const { schedule } = readPlan(join(out, 'latest'));
     expect(schedule).toMatchObject({ calm: true });
     const invoked = readFileSync(join(run, 'history.jsonl'), 'utf8').match(/"type":"invoke"/g)!;
@@ -42,7 +46,7 @@ describe('a run of real processes', () => {
     const record = await runningWith(ownFolder(), 6);
     running.kill('SIGINT');
     const { exitCode, stderr } = await running;
-    expect([1, 130], stderr).toContain(exitCode);
+    expect(exitCode, stderr).toBe(130);
     await nothingLeft(record);
     expect(existsSync(record.folder)).toBe(false);
   });

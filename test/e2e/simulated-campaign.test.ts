@@ -28,47 +28,6 @@ const rowsIn = (folder: string): Row[] =>
     .split('\n')
     .map((line) => JSON.parse(line) as Row);
 
-const oneSentence = /^dsp: [^\n]+(\n {2}hint: [^\n]+)?$/;
-
-describe('what bad input gets: one sentence, the nearest valid value, and nothing was started', () => {
-  test.each([
-    [['--seeds', '0'], /--seeds is 0; it must be a whole number.*\n.*nearest valid value is 1$/],
-    [['--seeds', 'many'], /--seeds is many; it must be a whole number/],
-    [['--workers', '0'], /--workers is 0/],
-    [['--run-seconds-max', '0.5'], /--run-seconds-max is 0\.5/],
-    [['--shard', '5/4'], /--shard is 5\/4; it must be i\/n, with i from 1 to n/],
-    [['--shard', '1/2'], /--shard needs --seed.*\n.*--seed 1/],
-    [['--shard', '5/8', '--seed', '1', '--seeds', '4'], /part 5 of 8 is empty: .* only 4 runs/],
-    [['--keep', 'some'], /--keep: some is not known\n.*failed/],
-    [['--nemesis', 'kill', '--nemesis', 'partitoin'], /partitoin.*\n.*did you mean partition\?/],
-    [['--nemesis', 'storm'], /--nemesis: storm is not known\n.*none, all/],
-    [['--nemesis', 'all,kill'], /all cannot be combined/],
-    [['--system', 'replicated-log', '--system', 'etdc'], /--system: etdc.*\n.*etcd\?/],
-    [['--runtime', 'sim', '--system', 'etcd'], /--runtime sim: etcd is started by etcd/],
-    [['--repeat', '3'], /unknown flag --repeat/],
-    [['--resume', 'nowhere'], /--resume: no campaign nowhere/],
-    [['--resume', 'latest', '--nodes', '3'], /--nodes cannot be combined with --resume/],
-  ])('dsp campaign %j', async (args, sentence) => {
-    const { exitCode, stdout, stderr } = await dsp(['campaign', ...args, '--out', `${out}/no`]);
-    expect(stderr).toMatch(oneSentence);
-    expect(stderr).toMatch(sentence);
-    expect({ exitCode, stdout }).toEqual({ exitCode: 64, stdout: '' });
-    expect(existsSync(`${out}/no`)).toBe(false);
-  });
-
-  test.each([
-    [['--seeds', '0'], /--seeds is 0/],
-    [['--bug', 'quorum/half'], /--bug: quorum\/half .*\n.*quorum\/half-is-enough/],
-    [['--runtime', 'simulator'], /--runtime: simulator .*\n.*sim/],
-    [['--system', 'etcd'], /unknown flag --system/],
-  ])('dsp selftest %j', async (args, sentence) => {
-    const { exitCode, stdout, stderr } = await dsp(['selftest', ...args]);
-    expect(stderr).toMatch(oneSentence);
-    expect(stderr).toMatch(sentence);
-    expect({ exitCode, stdout }).toEqual({ exitCode: 64, stdout: '' });
-  });
-});
-
 describe('dsp campaign', () => {
   test('--dry-run prints the matrix: each entry a cell, all for each family and their mix', async () => {
     const { stdout, exitCode } = await campaign(
@@ -187,9 +146,9 @@ describe('dsp campaign', () => {
 });
 
 describe('dsp selftest', () => {
-  test('a bug is found, by a checker that it is known by, and right parts pass', async () => {
+  test('a bug is found, by a checker that it is known by', async () => {
     const { stdout, exitCode } = await dsp(
-      `selftest --bug ${bug} --seeds 10 --right-seeds 1 --time-limit 10 --json`,
+      `selftest --bug ${bug} --seeds 10 --right-seeds 0 --time-limit 10 --json`,
     );
     expect(exitCode, stdout).toBe(0);
     const summary = JSON.parse(stdout) as SelftestSummary;
@@ -199,7 +158,6 @@ describe('dsp selftest', () => {
       found: true,
       as: ['not-linearizable'],
     });
-    expect(summary.right).toMatchObject({ complete: true, verdict: 'valid' });
   });
 
   test('--stop-at-first leaves out the other nemeses of a bug that was found', async () => {

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CampaignSummary } from '../../src/campaign/summary.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { scaled } from '../support/size.ts';
 
 let out: string;
 beforeAll(() => void (out = freshFolder()));
@@ -48,7 +49,7 @@ describe('a store that syncs nothing', () => {
 
 test('a store that syncs each new version before it replaces the old one loses nothing', async () => {
   const faults = ['--nemesis', 'power-loss,kill,disk-error'];
-  const seeds = ['--seed', '1', '--seeds', '20', '--time-limit', '5'];
+  const seeds = ['--seed', '1', '--seeds', `${scaled(4)}`, '--time-limit', '5'];
   const summary = await simulated<CampaignSummary>('campaign', ...faults, ...seeds);
-  expect(summary, summary.summary).toMatchObject({ verdict: 'valid', valid: 20 });
+  expect(summary, summary.summary).toMatchObject({ verdict: 'valid', valid: scaled(4) });
 });

@@ -3,6 +3,7 @@ import { cpSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
+import { scaled } from '../support/size.ts';
 
 let project: OwnProject;
 beforeAll(async () => {
@@ -32,9 +33,8 @@ describe('a store whose backups answer reads', () => {
     },
   );
 
-  test.each(stores)('over %s is valid under 20 seeds where the primary does', async (name) => {
-    const flags =
-      '--nemesis partition,pause,clock --option reads=primary --rate 50 --seed 1 --seeds 20';
+  test.each(stores)('over %s is valid where the primary does', async (name) => {
+    const flags = `--nemesis partition,pause,clock --option reads=primary --rate 50 --seed 1 --seeds ${scaled(2)}`;
     const { stdout, stderr, exitCode } = await project.dsp(
       'campaign',
       ...simulated,
@@ -43,27 +43,21 @@ describe('a store whose backups answer reads', () => {
       ...flags.split(' '),
     );
     expect(exitCode, stdout + stderr).toBe(0);
-    expect(stdout).toContain('valid: 20 runs');
+    expect(stdout).toContain(`valid: ${scaled(2)} runs`);
   });
 });
 
 describe('a store over a Raft library', () => {
-  const flags = '--system raft --nemesis none --seed 1 --seeds 20 --no-vary';
-  const campaign = (...more: readonly string[]) =>
-    project.dsp('campaign', ...simulated, ...flags.split(' '), ...more);
+  const flags = '--system raft --nemesis none --seed 1 --seeds 20 --no-vary --stop-at-first';
 
-  test('ends by itself in some runs without any fault, by a rejection that it does not handle', async () => {
-    const { stdout, exitCode } = await campaign('--stop-at-first');
+  test('crashes on an unhandled rejection without any fault, unless the library is fixed', async () => {
+    const { stdout, exitCode } = await project.dsp('campaign', ...simulated, ...flags.split(' '));
     expect(exitCode, stdout).toBe(1);
     expect(stdout).toMatch(/node n\d exited unexpectedly: exit code 1/);
     const [, command = ''] = /npx dsp (test .*)/.exec(stdout)!;
     const again = await project.dsp(...command.split(' '), '--quiet', '--check-determinism');
     expect(again.stdout).toMatch(/^invalid \(liveness\): node n\d exited unexpectedly/);
-  });
-
-  test('does not with that part of the library replaced', async () => {
-    const { stdout, stderr, exitCode } = await campaign('--option', 'mended=yes');
-    expect(exitCode, stdout + stderr).toBe(0);
-    expect(stdout).toContain('valid: 20 runs');
+    const fixed = await project.dsp(...command.split(' '), '--quiet', '--option', 'mended=yes');
+    expect(fixed.stdout, fixed.stderr).toMatch(/^valid/);
   });
 });

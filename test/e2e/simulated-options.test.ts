@@ -48,12 +48,11 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
   const given = { runtime: 'sim', system: system.name, workload, option, nemesis };
   const config = configSchema.parse({ ...given, timeLimit: 8, seed: '1' });
   const plan = makePlan(settingsOf(config), builtIn);
-  const { verdict, summary } = await judgeSimulated(plan, await simulate(plan, builtIn));
-  return verdict === 'invalid' ? `invalid: ${summary}` : 'not accused';
+  return judgeSimulated(plan, await simulate(plan, builtIn));
 }
 
 describe.each(systems.filter((system) => notSimulated(system) === undefined))(
-  '$name is not accused',
+  '$name is valid',
   (system) => {
     const all = [{}, ...(system.samples ?? [])].flatMap((option, at) =>
       offered(system).map((workload, place) => ({ option, workload: workload.name, at, place })),
@@ -62,13 +61,20 @@ describe.each(systems.filter((system) => notSimulated(system) === undefined))(
     const tried = all.filter(({ at, place }) => (7 * at + place) % pairsForEachTried === 0);
 
     test.each(tried)('with $option under $workload', async ({ option, workload, at }) => {
-      expect(await verdictOf(system, workload, option, at % 2 === 0)).toBe('not accused');
+      let result = await verdictOf(system, workload, option, at % 2 === 0);
+      // All faults at once can leave too few successes to judge. The pair must then pass without.
+      if (result.verdict === 'unknown' && result.reason === 'vacuous')
+        result = await verdictOf(system, workload, option, true);
+      expect(result.verdict, result.summary).toBe('valid');
     });
   },
 );
 
-test('a system that breaks its promise is', async () => {
+test('a system that breaks its promise is invalid', async () => {
   const system = builtIn.systems['quorum-store']!;
   const option = { 'read-quorum': '1', 'write-quorum': '1' };
-  expect(await verdictOf(system, 'register', option, false)).toMatch(/^invalid: /);
+  expect(await verdictOf(system, 'register', option, false)).toMatchObject({
+    verdict: 'invalid',
+    kind: 'safety',
+  });
 });

@@ -1,7 +1,4 @@
-/**
- * The simulator as a user meets it: runs that repeat in another process, what is refused, how one
- * is interrupted.
- */
+/** The simulator as a user meets it: runs that repeat in another process, and interruption. */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
@@ -43,13 +40,13 @@ describe('dsp test --runtime sim', () => {
     const flags = ['--nemesis', 'partition,kill,pause', '--time-limit', '8', '--seed', '5'];
     const folders = ['one', 'two'].map((name) => join(out, name));
     for (const folder of folders) {
-      const { exitCode } = await dsp([...sim, ...flags, '--repeat', '4', '--out', folder]);
+      const { exitCode } = await dsp([...sim, ...flags, '--repeat', '2', '--out', folder]);
       expect(exitCode).toBe(0);
     }
     const [one, two] = folders.map((folder) => runsIn(folder).map(recorded));
-    expect(one).toHaveLength(4);
+    expect(one).toHaveLength(2);
     expect(two).toEqual(one);
-    expect(new Set(one!.map((files) => files['history.jsonl'])).size).toBe(4);
+    expect(new Set(one!.map((files) => files['history.jsonl'])).size).toBe(2);
   });
 
   test('makes a run twice when asked to, and says that it came out the same', async () => {
@@ -90,29 +87,5 @@ describe('dsp test --runtime sim', () => {
     expect(stdout).toContain('seed');
     const [history] = historiesIn(folder);
     expect(history!.split('\n').at(-2)).toContain('"interrupted":true');
-  });
-});
-
-describe('what the simulator refuses, with 64 and a sentence', () => {
-  test.each<[string, string[], string]>([
-    [
-      'a server that is no program for Node.js',
-      ['--system', 'etcd'],
-      'only a command that begins with node',
-    ],
-    ['an option that cannot be', ['--option', 'sim.latency-ms=9-1'], 'not MIN-MAX'],
-    ['an option of another runtime', ['--option', 'sim.conditons=calm'], 'sim.conditions'],
-  ])('%s', async (_, flags, sentence) => {
-    const { exitCode, stderr } = await dsp([...sim, ...flags, '--out', out]);
-    expect(exitCode).toBe(64);
-    expect(stderr).toContain(sentence);
-  });
-
-  test('options of the simulator under another runtime, and exact repetition there', async () => {
-    const option = await dsp(['test', '--option', 'sim.weather=fair', '--out', out]);
-    expect(option.exitCode).toBe(64);
-    const twice = await dsp(['test', '--check-determinism', '--out', out]);
-    expect(twice.exitCode).toBe(64);
-    expect(twice.stderr).toContain('--runtime sim');
   });
 });

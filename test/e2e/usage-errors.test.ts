@@ -1,0 +1,126 @@
+/**
+ * A usage error gets one sentence, the nearest valid value and status 64. All cases share this
+ * process; `command-line.test.ts` tests how the launcher prints them.
+ */
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { run } from '@oclif/core';
+import { expect, test } from 'vitest';
+import type * as failures from '../../src/cli/failure.ts';
+import type * as oclif from '../../src/cli/oclif.ts';
+import type * as unknownCommand from '../../src/cli/unknown-command.ts';
+import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
+
+// oclif imports the commands through Node's loader. Vitest's would give us second copies of them.
+const load = createRequire(import.meta.url);
+const { failureOf } = load('../../src/cli/failure.ts') as typeof failures;
+const { loadOclif } = load('../../src/cli/oclif.ts') as typeof oclif;
+const { refuseUnknownCommand } = load('../../src/cli/unknown-command.ts') as typeof unknownCommand;
+
+test.each([
+  [['help', 'tset'], /unknown command tset\n.*did you mean test\?/],
+  [['--nemsis'], /unknown flag --nemsis\n.*--help/],
+  [['test', '--nemesis'], /--nemesis needs a value/],
+  [['test', 'partition'], /unexpected argument partition/],
+  [['test', '-q', '-v'], /--verbose and --quiet cannot be combined/],
+  [['test', '--seed', '1', '--seed', '2'], /--seed is given 2 times/],
+  [['test', '--system', 'replicated-logs'], /--system: .*\n.*did you mean replicated-log\?/],
+  [['test', '--workload', 'registers'], /--workload: .*\n.*did you mean register\?/],
+  [['test', '--nemesis', 'partitoin'], /--nemesis: .*\n.*did you mean partition\?/],
+  [['test', '--runtime', 'proces'], /--runtime: .*\n.*did you mean process\?/],
+  [['test', '--bug', 'quorum/half'], /--bug: quorum\/half .*\n.*quorum\/half-is-enough/],
+  [['test', '--pattern', 'quorums'], /--pattern: quorums is .*\n.*did you mean quorum\?/],
+  [['test', '--pattern', 'quorum', '--system', 'etcd'], /quorum: .*etcd does not use it/],
+  [['test', '--pattern', 'quorum', '--system', 'etdc'], /--system: etdc .*\n.*mean etcd\?/],
+  [['test', '--nodes', '0'], /--nodes is 0; it must be at least 1\n.*is 1$/],
+  [['test', '--rate', '0'], /--rate is 0; it must be more than 0/],
+  [['test', '--time-limit', '0'], /--time-limit is 0; it must be more than 0/],
+  [['test', '--concurrency', 'two'], /--concurrency is "two"; it must be a whole number/],
+  [['test', '--option', 'partition.shpe=one'], /partition\.shpe/],
+  [['test', '--config', 'nowhere.ts'], /--config: no file nowhere\.ts/],
+  [['list', 'bogs'], /bogs is not known\n.*did you mean bugs\?/],
+  [['init', '/nowhere'], /there is no folder \/nowhere/],
+  [['show', 'no-such-run', '--out', '/nowhere'], /unknown run no-such-run/],
+  [['show', '--out', 'package.json'], /the results folder package\.json is a file/],
+  [['clean', '--out', 'package.json'], /the results folder package\.json is a file/],
+  [['replay', 'no-such-run', '--out', '/nowhere'], /unknown run no-such-run/],
+  [['replay', '--times', '0'], /--times is 0; it must be a whole number above 0/],
+  [['replay', '--times', '1.5'], /--times is 1\.5; it must be a whole number above 0/],
+  [['shrink', 'docs', '--out', '/nowhere'], /unknown run docs/],
+  [['shrink', '--budget-seconds', 'x'], /--budget-seconds is x; it must be a number above 0/],
+  [['shrink', '--trials', '-1'], /--trials/],
+  [['check'], /the argument .* is missing/],
+  [['check', 'package.json'], /needs a model\n.*register\|cas-register\|kv/],
+  [['check', 'package.json', '--model', 'kw'], /kw"? is not known\n.*did you mean kv\?/],
+  [['check', 'a.log', '--model', 'kv', '--engine', 'porc'], /porc .*\n.*mean porcupine\?/],
+  [['check', 'package.json', '--checker', 'linear'], /linear .*\n.*linearizable/],
+  [['check', 'package.json', '--format', 'json'], /json is not known\n.*jsonl/],
+  [['check', 'a.log', 'b.log', '--report', 'r.html'], /--report takes only one history file/],
+  [['check', '-', '/dev/stdin'], /standard input can be read only once\n.*write it to a file/],
+  [['check', '-', '--report', 'r.html'], /standard input can be read only once/],
+  [['check', 'src', '--report', 'r.html'], /--report takes only one .*\n.*dsp report/],
+  [['check', 'package.json', '--budget-seconds', '0'], /--budget-seconds is 0/],
+  [['check', 'package.json', '--budget-megabytes', 'x'], /--budget-megabytes is x/],
+  [['toxiproxy', '--port', '70000'], /--port is 70000.*\n.*is 65535$/],
+  [['selftest', '--seeds', '0'], /--seeds is 0/],
+  [['selftest', '--bug', 'quorum/half'], /--bug: quorum\/half .*\n.*quorum\/half-is-enough/],
+  [['selftest', '--runtime', 'simulator'], /--runtime: simulator .*\n.*sim/],
+  [['selftest', '--system', 'etcd'], /unknown flag --system/],
+])('dsp %j', (args, sentence) => expectRejected(args, sentence));
+
+test.each([
+  [
+    ['campaign', '--seeds', '0'],
+    /--seeds is 0; it must be a whole number.*\n.*nearest valid value is 1$/,
+  ],
+  [['campaign', '--seeds', 'many'], /--seeds is many; it must be a whole number/],
+  [['campaign', '--workers', '0'], /--workers is 0/],
+  [['campaign', '--run-seconds-max', '0.5'], /--run-seconds-max is 0\.5/],
+  [['campaign', '--shard', '5/4'], /--shard is 5\/4; it must be i\/n, with i from 1 to n/],
+  [['campaign', '--shard', '1/2'], /--shard needs --seed.*\n.*--seed 1/],
+  [
+    ['campaign', '--shard', '5/8', '--seed', '1', '--seeds', '4'],
+    /part 5 of 8 is empty: .* only 4 runs/,
+  ],
+  [['campaign', '--keep', 'some'], /--keep: some is not known\n.*failed/],
+  [
+    ['campaign', '--nemesis', 'kill', '--nemesis', 'partitoin'],
+    /partitoin.*\n.*did you mean partition\?/,
+  ],
+  [['campaign', '--nemesis', 'storm'], /--nemesis: storm is not known\n.*none, all/],
+  [['campaign', '--nemesis', 'all,kill'], /all cannot be combined/],
+  [['campaign', '--system', 'replicated-log', '--system', 'etdc'], /--system: etdc.*\n.*etcd\?/],
+  [['campaign', '--runtime', 'sim', '--system', 'etcd'], /--runtime sim: etcd is started by etcd/],
+  [['campaign', '--repeat', '3'], /unknown flag --repeat/],
+  [['campaign', '--resume', 'nowhere'], /--resume: no campaign nowhere/],
+  [['campaign', '--resume', 'latest', '--nodes', '3'], /--nodes cannot be combined with --resume/],
+  [['test', '--runtime', 'sim', '--system', 'etcd'], /only a command that begins with node/],
+  [['test', '--runtime', 'sim', '--option', 'sim.latency-ms=9-1'], /not MIN-MAX/],
+  [['test', '--runtime', 'sim', '--option', 'sim.conditons=calm'], /sim\.conditions/],
+  [['test', '--option', 'sim.weather=fair'], /sim\./],
+  [['test', '--check-determinism'], /--runtime sim/],
+])('dsp %j creates no results folder', async (args, sentence) => {
+  using folder = temporaryFolder();
+  const out = join(folder.path, 'results');
+  await expectRejected([...args, '--out', out], sentence);
+  expect(existsSync(out)).toBe(false);
+});
+
+/** `sentence` must match the message, which is one line, with its hint on the next. */
+async function expectRejected(args: readonly string[], sentence: RegExp): Promise<void> {
+  const failure = await runCommand(args).then(
+    (result) => expect.unreachable(`the command returned ${String(result)}`),
+    failureOf,
+  );
+  const text = [failure.message, failure.hint ?? []].flat().join('\n  hint: ');
+  expect(text).toMatch(/^[^\n]+(\n {2}hint: [^\n]+)?$/);
+  expect(text).toMatch(sentence);
+  expect(failure.status).toBe(64);
+}
+
+async function runCommand(args: readonly string[]): Promise<unknown> {
+  const config = await loadOclif(args);
+  refuseUnknownCommand(args, config);
+  return run([...args], config);
+}
