@@ -44,6 +44,8 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
         .filter((each) => each.isForServers !== true && each.needsIdempotentActions !== true)
         // Only Maelstrom's nodes have faults of single messages.
         .filter(({ needs }) => !needs.some((need) => need.startsWith('messages.')))
+        // Under all faults at once, too few lock holders get to write for a verdict.
+        .filter(({ family }) => workload !== 'lock' || family === 'pause')
         .map(({ family }) => family);
   const given = { runtime: 'sim', system: system.name, workload, option, nemesis };
   const config = configSchema.parse({ ...given, timeLimit: 8, seed: '1' });
@@ -61,10 +63,7 @@ describe.each(systems.filter((system) => notSimulated(system) === undefined))(
     const tried = all.filter(({ at, place }) => (7 * at + place) % pairsForEachTried === 0);
 
     test.each(tried)('with $option under $workload', async ({ option, workload, at }) => {
-      let result = await verdictOf(system, workload, option, at % 2 === 0);
-      // All faults at once can leave too few successes to judge. The pair must then pass without.
-      if (result.verdict === 'unknown' && result.reason === 'vacuous')
-        result = await verdictOf(system, workload, option, true);
+      const result = await verdictOf(system, workload, option, at % 2 === 0);
       expect(result.verdict, result.summary).toBe('valid');
     });
   },
