@@ -113,7 +113,7 @@ describe('import layers', () => {
 
   test('nothing but commands and the command line itself imports the command line', () => {
     const importers = parts
-      .filter((part) => importsOf(part).some((target) => /^src\/cli\//.test(target)))
+      .filter((part) => importsOf(part).some((target) => target.startsWith('src/cli/')))
       .filter(({ path }) => !/^(src\/cli|scripts)\//.test(path));
     expect(importers.map(({ path }) => path)).toEqual([]);
   });

@@ -31,11 +31,12 @@ export function envFilesIn(
 export function readEnvFile(path: string, environment: Variables): VariableSource {
   const name = relative('.', path);
   const parsed = parseEnv(contentOf(path, name));
+  const values = new Map(Object.entries({ ...parsed, ...environment }));
   let budget = bytesMax;
   const expand = (value: string, depth: number): string =>
     value.replaceAll(reference, (_, braced?: string, fallback?: string, bare?: string) => {
       const variable = (braced ?? bare)!;
-      const found = String(environment[variable] || parsed[variable] || fallback || '');
+      const found = values.get(variable) || fallback || '';
       budget -= Math.max(found.length, referenceBytesMin);
       if (budget < 0) throw tooLarge(name);
       return depth < depthMax ? expand(found, depth + 1) : (fallback ?? '');

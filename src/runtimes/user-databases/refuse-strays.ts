@@ -49,9 +49,10 @@ function straysOfRoles(spec: Launched, runtime: RuntimeName): Found[] {
     // A database often shares the application's `env_file`, and does not connect to what it names.
     if (role.external !== undefined || (role.readyMade && isDatabase(role))) return [];
     const versions = role.next ? (['current', 'next'] as const) : (['current'] as const);
-    return nodes
-      .flatMap((node) => versions.flatMap((version) => straysOf(spec, node, runtime, version)))
-      .map((stray) => ({ ...stray, role: name }));
+    const strays = nodes.flatMap((node) =>
+      versions.flatMap((version) => straysOf(spec, node, runtime, version)),
+    );
+    return Array.from(strays, (stray) => ({ ...stray, role: name }));
   });
 }
 

@@ -35,7 +35,7 @@ export function strayAddresses(
     databaseAddresses(variable, value, all)
       .filter(({ address }) => !('host' in address && names.has(address.host)))
       .filter(({ address }) => !isAllowed(spec, address))
-      .map((found) => ({ ...found, variable, value, source })),
+      .map(({ address, usualPort }) => ({ address, usualPort, variable, value, source })),
   );
 }
 
