@@ -288,7 +288,7 @@ test('small logs are judged as trying all logs judges them', async () => {
     ),
     { numRuns: scaled(5000) },
   );
-  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(100);
+  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(scaled(100));
 });
 
 /**
@@ -359,5 +359,5 @@ test('consumers alone are judged as following each through every log judges them
     ),
     { numRuns: scaled(5000) },
   );
-  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(300);
+  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(scaled(300));
 });

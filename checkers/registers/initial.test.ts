@@ -51,7 +51,7 @@ describe.each(['causal', 'sequential', 'session-guarantees'])('%s', (checker) =>
       }),
       { numRuns: scaled(600) },
     );
-    expect(Math.min(verdicts.valid, verdicts.invalid)).toBeGreaterThan(20);
+    expect(Math.min(verdicts.valid, verdicts.invalid)).toBeGreaterThan(scaled(20));
   });
 
   test('tells a null that was written from what was there at first', async () => {

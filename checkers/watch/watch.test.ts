@@ -255,5 +255,5 @@ test('small histories are judged as trying all logs judges them', async () => {
     ),
     { numRuns: scaled(5000) },
   );
-  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(50);
+  expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(scaled(50));
 });
