@@ -39,7 +39,7 @@ const pool = resources.use(
     sessions: sessionsMax,
     operationTimeoutMs: 10_000,
     readyTimeoutMs: 60_000,
-    say: console.error,
+    log: console.error,
   }),
 );
 await pool.start(new AbortController().signal);

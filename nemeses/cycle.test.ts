@@ -18,7 +18,7 @@ function minute(seed: string, latencyMs: number): readonly Entry[] {
     generator: onNemesis('storm', rhythm),
     clientThreads: 1,
     nemeses: ['storm'],
-    answer: () => ({ latencyNs: latencyMs * nsPerMs, completion: ok() }),
+    respond: () => ({ latencyNs: latencyMs * nsPerMs, completion: ok() }),
     secondsMax: 60,
   }).history.entries;
 }

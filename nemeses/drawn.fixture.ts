@@ -30,7 +30,7 @@ export function firstFaults(
     generator: onNemesis(nemesis.family, rhythm),
     clientThreads: 1,
     nemeses: [nemesis.family],
-    answer: () => ({ latencyNs: nsPerMs, completion: ok() }),
+    respond: () => ({ latencyNs: nsPerMs, completion: ok() }),
     secondsMax: 60,
   });
   return history.entries

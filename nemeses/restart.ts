@@ -5,7 +5,11 @@
 import { messageOf, usageError } from '../src/core/errors.ts';
 import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
 import { present } from '../src/core/data/present.ts';
-import { graceSecondsMax, type Shutdown, usualGraceSeconds } from '../src/core/faults/restarts.ts';
+import {
+  graceSecondsMax,
+  type Shutdown,
+  defaultGraceSeconds,
+} from '../src/core/faults/restarts.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster, Nodes, Termination } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
@@ -38,7 +42,7 @@ export const restart = {
   needs: ['nodes.terminate'],
   isForServers: true,
   options: {
-    'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${usualGraceSeconds}]`,
+    'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${defaultGraceSeconds}]`,
     'restart.target': 'the roles or nodes to restart [all but ready-made databases]',
   },
   generator(context) {

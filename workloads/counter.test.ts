@@ -27,7 +27,7 @@ function jobQueue(context: WorkloadContext, isBroken: boolean): History {
     clientThreads: context.concurrency,
     random: context.random.fork('queue'),
     operationsMax: 240,
-    answer({ f, key, value }, random, n) {
+    respond({ f, key, value }, random, n) {
       const count = counts.get(key) ?? 0;
       if (f === 'read') return { latencyNs: nsPerMs, completion: ok(count) };
       if (n >= 130 && n < 170 && random.chance(0.8))

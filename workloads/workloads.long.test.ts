@@ -58,7 +58,7 @@ test.each(all.filter(([name]) => perClient.has(name)))(
 
 test('watches begin with the first revision, and go on after what is no longer kept', () => {
   const froms = (watched: unknown): number[] => {
-    const answer = ({ f, value }: OperationSpec) => ({
+    const respond = ({ f, value }: OperationSpec) => ({
       latencyNs: 1e6,
       completion: ok(f === 'watch' ? watched : value),
     });
@@ -71,7 +71,7 @@ test('watches begin with the first revision, and go on after what is no longer k
       generator,
       clientThreads: 1,
       operationsMax: 20,
-      answer,
+      respond,
     }).history;
     return entries.flatMap(({ type, f, value }) =>
       type === 'invoke' && f === 'watch' ? [(value as { from: number }).from] : [],

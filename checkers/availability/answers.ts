@@ -6,7 +6,7 @@
  * the request. So does the system error of a connection, which many clients pass on unchanged.
  */
 import { refusedHalfway } from '../../src/core/model/action-marks.ts';
-import { isOfRegistry } from '../../src/core/model/error-registry.ts';
+import { isRegisteredError } from '../../src/core/model/error-registry.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 
 interface Outcome {
@@ -16,7 +16,7 @@ interface Outcome {
 
 export const isRefusal = ({ type, error }: Outcome): boolean =>
   type === 'fail'
-    ? !isOfRegistry(error) && !connectionError.test(error ?? '')
+    ? !isRegisteredError(error) && !connectionError.test(error ?? '')
     : type === 'info' && error?.endsWith(refusedHalfway) === true;
 
 export const isAnswer = (outcome: Outcome): boolean => outcome.type === 'ok' || isRefusal(outcome);

@@ -4,8 +4,8 @@
  *
  * Nodes contradict each other if one gave the same answer before and after another gave a different
  * one: then no write in between explains the difference. A run repeats reads that its nodes do not
- * agree on, until they agree or the time limit has passed (`src/run/phases/final-reads.ts`). Data
- * that all nodes have lost is not detected.
+ * agree on, until they agree or the time limit has passed (`src/run/phases/convergence-reads.ts`).
+ * Data that all nodes have lost is not detected.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';

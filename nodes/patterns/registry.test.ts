@@ -4,7 +4,7 @@ import type { Nemesis } from '../../src/core/seams/nemesis.ts';
 import type { Pattern } from '../../src/core/seams/pattern.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
-import { fitOf } from '../../src/run/clients/session-calls.ts';
+import { bindCalls } from '../../src/run/clients/session-calls.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { systems } from '../systems.ts';
 import { patterns } from './registry.ts';
@@ -17,7 +17,7 @@ describe.each(all)('%s', (name, pattern) => {
     const system = systemOf(pattern);
     expect(system.patterns).toContain(name);
     const workload = workloads[pattern.workload as keyof typeof workloads];
-    expect(fitOf(workload as Workload, system)).toBeDefined();
+    expect(bindCalls(workload as Workload, system)).toBeDefined();
     expect(Object.keys(nemeses)).toEqual(expect.arrayContaining([...pattern.nemeses]));
   });
 

@@ -9,7 +9,7 @@ import type { System } from '../core/seams/system.ts';
 import { calmBoundsOf } from '../run/phases/calm-cluster.ts';
 import { builtIn, type Definitions } from '../run/plan/definitions.ts';
 import { familiesOf } from '../run/plan/families.ts';
-import { makePlan, nemesisOf, withUsualOptions } from '../run/plan/plan.ts';
+import { makePlan, nemesisOf, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { runName } from '../report/gate/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
@@ -61,7 +61,7 @@ export function cellsOf(
       const planOf = (nemeses: readonly string[], usual = usualOptions): Plan => {
         const own = { ...settings, system, workload, nemeses };
         return makePlan(
-          { ...own, options: withUsualOptions(own, usual, definitions) },
+          { ...own, options: withDefaultOptions(own, usual, definitions) },
           definitions,
         );
       };

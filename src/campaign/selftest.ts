@@ -10,8 +10,8 @@ import { nearestHint } from '../core/text/nearest.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { BugInfo, System } from '../core/seams/system.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
-import { possibleUnder, settingsThatShow } from '../run/plan/bug-settings.ts';
-import { resolvePlan, makePlan, withUsualOptions } from '../run/plan/plan.ts';
+import { triggerNemeses, triggerSettings } from '../run/plan/bug-settings.ts';
+import { resolvePlan, makePlan, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Campaign, Cell } from './campaign.ts';
 import { allNemeses, cellsOf } from './cells.ts';
 import { runSecondsMaxOf } from './runtime.ts';
@@ -110,8 +110,8 @@ function huntsIn(
   definitions: Definitions,
 ): Hunt[] {
   return wantedOf(system, settings).flatMap((bug) =>
-    possibleUnder(bug.shows, settings.runtime).map((together, _, all) => {
-      const shown = settingsThatShow([bug.id], settings.runtime)!;
+    triggerNemeses(bug.shows, settings.runtime).map((together, _, all) => {
+      const shown = triggerSettings([bug.id], settings.runtime)!;
       const own = {
         ...settings,
         system: system.name,
@@ -123,7 +123,7 @@ function huntsIn(
           ...(shown.faultSeconds === undefined ? {} : { faultSeconds: shown.faultSeconds }),
         },
       };
-      const options = withUsualOptions(own, shown.option, definitions);
+      const options = withDefaultOptions(own, shown.option, definitions);
       const plan = makePlan({ ...own, options }, definitions);
       const others = all.flat().filter((family) => !together.includes(family));
       const variation =
@@ -148,7 +148,7 @@ function huntsIn(
 
 const leftOutOf = (system: System, settings: Settings): LeftOut[] =>
   wantedOf(system, settings)
-    .filter((bug) => possibleUnder(bug.shows, settings.runtime).length === 0)
+    .filter((bug) => triggerNemeses(bug.shows, settings.runtime).length === 0)
     .map(({ id, shows }) => ({
       system: system.name,
       bug: id,

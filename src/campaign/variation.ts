@@ -12,7 +12,7 @@ import { DspError } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Stability } from '../core/seams/stability.ts';
-import { settingsThatShow } from '../run/plan/bug-settings.ts';
+import { triggerSettings } from '../run/plan/bug-settings.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
 
@@ -122,7 +122,7 @@ export type IsFree = (setting: string) => boolean;
 export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions): Variation {
   const options = Object.entries(definitions.systems[plan.system]?.varied ?? {});
   const free = options.filter(([name]) => !Object.hasOwn(plan.options, name));
-  const isTimed = settingsThatShow(plan.bugs, plan.runtime)?.faultSeconds !== undefined;
+  const isTimed = triggerSettings(plan.bugs, plan.runtime)?.faultSeconds !== undefined;
   const variesNodes = isFree('nodes') && followsNodes(plan);
   return {
     ...(variesNodes && {

@@ -121,19 +121,21 @@ function missesDisks({ workload, nemeses }: ResolvedPlan): boolean {
 }
 
 function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
-  const cast = resolvePlan(plan, definitions);
-  const { valueBytesMax } = cast.system;
+  const resolved = resolvePlan(plan, definitions);
+  const { valueBytesMax } = resolved.system;
   const values = {
     ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),
     ...(plan.timeLimitSeconds >= readOnlySecondsMin && { [readOnlyPhases]: ['true'] }),
   };
-  const allowed = new Set(loadOptionNames(cast.workload, cast.system));
+  const allowed = new Set(loadOptionNames(resolved.workload, resolved.system));
   const load = Object.entries(values).filter(
     ([name]) => allowed.has(name) && !Object.hasOwn(plan.options, name),
   );
   const { workload, options, checks } = plan;
-  const undrawn = Object.entries({ ...cast.system.varied, ...cast.system.rarePaths })
-    .filter(([name, drawn]) => drawn.some((value) => changesChecks(plan, cast, { [name]: value })))
+  const undrawn = Object.entries({ ...resolved.system.varied, ...resolved.system.rarePaths })
+    .filter(([name, drawn]) =>
+      drawn.some((value) => changesChecks(plan, resolved, { [name]: value })),
+    )
     .map(([name]) => name);
   return { workload, options, checks: checks!, load: Object.fromEntries(load), undrawn };
 }

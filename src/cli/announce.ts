@@ -1,6 +1,6 @@
 /**
- * Tells the user which hosts runs will touch, and with which commands. When the command ends, it
- * says which external faults of these or earlier runs are not undone. `--quiet` hides neither.
+ * Prints the hosts that runs will touch, and the commands that they may execute. On exit, lists the
+ * external faults of these or earlier runs that were not undone. `--quiet` hides neither.
  */
 import type { Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
@@ -11,10 +11,10 @@ import { say, sayAtOnce } from './output.ts';
 export function announce(plans: readonly Plan[], definitions: Definitions): void {
   const lines = previewsOf(plans, definitions);
   if (lines.length > 0) say(lines);
-  process.off('exit', sayUnfinished).on('exit', sayUnfinished);
+  process.off('exit', warnOfActiveFaults).on('exit', warnOfActiveFaults);
 }
 
-function sayUnfinished(): void {
+function warnOfActiveFaults(): void {
   const lines = undoLines(unfinishedRecords(true));
   if (lines.length > 0) sayAtOnce(lines);
 }

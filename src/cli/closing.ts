@@ -20,9 +20,9 @@ export function tallyLine(tally: Tally): string {
 
 /** One run on one line, with a reason unless it is valid. */
 export function runRow({ folder, verdict: file }: RunResult): string {
-  const words = paint(verdictColours[file.verdict], verdictWords(file));
-  const why = file.verdict === 'valid' ? [] : [file.summary];
-  return [words, `seed ${file.seed}`, ...why, folder].join(' · ');
+  const label = paint(verdictColours[file.verdict], verdictWords(file));
+  const reason = file.verdict === 'valid' ? [] : [file.summary];
+  return [label, `seed ${file.seed}`, ...reason, folder].join(' · ');
 }
 
 export const verdictColours = {

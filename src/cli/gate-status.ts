@@ -1,4 +1,4 @@
-/** The exit status under `--known` or `--fail-on`: that of the worst failure not excused. */
+/** The exit status under `--known` or `--fail-on`: the worst unexcused failure decides. */
 import type { Gate } from '../campaign/gate.ts';
 import { exitStatus } from '../core/errors.ts';
 import { worstStatus } from './verdict-status.ts';

@@ -18,7 +18,7 @@ export interface GatedRun {
 
 /**
  * `stoppedBy` is the violation that ended the load early. The whole history may explain it as
- * another, known one. The run must fail all the same, because most of its load never ran.
+ * another, known one. The run must fail anyway, because most of its load never ran.
  */
 export function gatedRun(
   plan: Plan,
@@ -41,12 +41,12 @@ export function gatedRun(
         isNew: fails(kindOfFinding(checker, finding, verdict), policy),
       })),
   );
-  const fresh = violations.filter(({ isNew }) => isNew).map(({ finding }) => finding);
-  // A crash says more than the clients that it left waiting.
+  const newFindings = violations.filter(({ isNew }) => isNew).map(({ finding }) => finding);
+  // A crash is more informative than the client timeouts that it caused.
   const first =
-    fresh.find(({ kind }) => kind === 'safety') ??
-    fresh.find(({ type }) => type === 'unexpected-exit') ??
-    fresh[0];
-  const newFinding = fresh.length < violations.length ? first : undefined;
+    newFindings.find(({ kind }) => kind === 'safety') ??
+    newFindings.find(({ type }) => type === 'unexpected-exit') ??
+    newFindings[0];
+  const newFinding = newFindings.length < violations.length ? first : undefined;
   return { run, hasFailed, newFinding, junitPolicy: policy };
 }

@@ -1,6 +1,6 @@
 /**
  * Converts Ctrl-C and SIGTERM into two abort signals: on the first one a run ends normally, on the
- * second one at once.
+ * second one immediately.
  *
  * Without this listener, a signal ends the process as usual.
  */
@@ -9,7 +9,7 @@ import { exitStatus } from '../core/errors.ts';
 export interface Interruption extends Disposable {
   /** Aborts to heal, judge the recorded history, and end. */
   readonly graceful: AbortSignal;
-  /** Aborts to stop everything at once. */
+  /** Aborts to stop everything immediately. */
   readonly now: AbortSignal;
   /** 130 or 143 after a signal. */
   readonly status: number | undefined;

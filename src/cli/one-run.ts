@@ -1,4 +1,4 @@
-/** Makes one run for the command line: shows its progress, and handles signals. */
+/** Executes one run for the command line, with a progress view and signal handling. */
 import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import { fails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -24,7 +24,7 @@ export interface OneRunOptions {
 }
 
 export interface OneRun {
-  /** Absent if the run was stopped at once. */
+  /** Undefined if a second signal aborted the run. */
   readonly result: RunResult | undefined;
   /** The violation that ended the load. */
   readonly stoppedBy?: FailureKind | undefined;
@@ -33,12 +33,14 @@ export interface OneRun {
 }
 
 /** Rejects if the run's folder cannot be created; any other failure is in the verdict. */
-export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun> {
+export async function runWithProgress(plan: Plan, options: OneRunOptions): Promise<OneRun> {
   const warnings: string[] = [];
-  // After the progress view has ended, which erases its notes.
+  // Printed after the progress view closes, because closing erases its output.
   using _ = { [Symbol.dispose]: () => say(warnings) };
   await using view = progressView(options.title, options.quiet, statusLine);
-  using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
+  using interruption = listenForInterruption((first) =>
+    view.note(first ? firstSignalMessage : secondSignalMessage),
+  );
   const { policy } = options;
   let stoppedBy: FailureKind | undefined;
   try {
@@ -49,12 +51,17 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
       checkDeterminism: options.checkDeterminism,
       onProgress: (snapshot) => view.update(snapshot),
       stopOnViolation: options.stopOnViolation,
-      isExcused: policy && ((seen) => !fails(kindOfFinding(seen.checker, seen), policy)),
-      onViolation(seen) {
-        if (seen.endsLoad) stoppedBy = kindOfFinding(seen.checker, seen);
-        const sequel = seen.endsLoad ? '; ending the load' : seen.isExcused ? '; excused' : '';
+      isExcused:
+        policy && ((violation) => !fails(kindOfFinding(violation.checker, violation), policy)),
+      onViolation(violation) {
+        if (violation.endsLoad) stoppedBy = kindOfFinding(violation.checker, violation);
+        const suffix = violation.endsLoad
+          ? '; ending the load'
+          : violation.isExcused
+            ? '; excused'
+            : '';
         view.note(
-          `violation after ${Math.round(seen.seconds)} s: ${redactor().text(seen.summary)}${sequel}`,
+          `violation after ${Math.round(violation.seconds)} s: ${redactor().text(violation.summary)}${suffix}`,
         );
       },
       onWarning: (line) => view.note(line),
@@ -70,5 +77,6 @@ export async function oneRun(plan: Plan, options: OneRunOptions): Promise<OneRun
   }
 }
 
-const onFirst = 'interrupted: healing, then judging what there is; once more to stop at once';
-const onSecond = 'stopping at once';
+const firstSignalMessage =
+  'interrupted: healing, then judging what there is; once more to stop at once';
+const secondSignalMessage = 'stopping at once';

@@ -1,7 +1,6 @@
 /**
- * stdout is data, stderr is conversation. All output of dsp to a terminal or a CI's log passes
- * through here as lines. Control characters in a line are escaped, including line ends, which
- * become `\n`.
+ * stdout is for data, stderr for messages. All terminal and CI output passes through here as lines.
+ * Control characters in a line are escaped, including newlines, which become `\n`.
  */
 import { writeSync } from 'node:fs';
 import { redactor } from '../core/redaction/current.ts';
@@ -15,18 +14,18 @@ export const terminalColumns = (): number =>
   process.stdout.columns > 0 ? process.stdout.columns : Infinity;
 
 /** Writes data. */
-export const print = (lines: Lines): void => void process.stdout.write(textOf(lines));
+export const print = (lines: Lines): void => void process.stdout.write(formatLines(lines));
 
-/** Writes a message for the user. */
-export const say = (lines: Lines): void => void process.stderr.write(textOf(lines));
+/** Writes a message to stderr. */
+export const say = (lines: Lines): void => void process.stderr.write(formatLines(lines));
 
 /**
- * Writes synchronously, without buffers and progress output, because the process may end at any
- * moment.
+ * Writes to stderr synchronously, bypassing buffers and the progress view, because the process may
+ * be about to exit.
  */
 export function sayAtOnce(lines: Lines): void {
   try {
-    writeSync(process.stderr.fd, textOf(lines));
+    writeSync(process.stderr.fd, formatLines(lines));
   } catch {
     say(lines);
   }
@@ -40,7 +39,7 @@ export const sayJson = (value: unknown): void => void process.stderr.write(jsonT
 export const printCommands = (commands: readonly string[]): void =>
   void process.stdout.write(`${commands.join('\n')}\n`);
 
-const textOf = (lines: Lines): string =>
+const formatLines = (lines: Lines): string =>
   [lines]
     .flat()
     .map((line) => `${terminalLine(redactor().knownValues(line))}\n`)

@@ -6,7 +6,7 @@ import { refuseFile } from '../store/run-folder.ts';
 import { print, printJson, say } from './output.ts';
 import { table } from './table.ts';
 
-/** No gate reads the page, so a failure to write it does not change the exit status. */
+/** CI does not depend on the page, so a failure to write it does not change the exit status. */
 export function updateIndex(outFolder: string): void {
   try {
     writeIndex(outFolder);

@@ -26,10 +26,10 @@ export function parseFailure(thrown: unknown): DspError | undefined {
 function unknownFlag(typed: string, error: ParseError, cause: Error): DspError {
   const [name = ''] = typed.split('=');
   const known = Object.values(error.parse?.input?.flags ?? {}).map((flag) => `--${flag.name}`);
-  const meant = nearest(name, known);
+  const suggestion = nearest(name, known);
   return usageError(
     `unknown flag ${name}`,
-    meant === undefined ? `valid: ${known.join(', ')}` : `did you mean ${meant}?`,
+    suggestion === undefined ? `valid: ${known.join(', ')}` : `did you mean ${suggestion}?`,
     cause,
   );
 }
@@ -46,23 +46,33 @@ function wrongArguments(args: NonNullable<ParseError['args']>, cause: Error): Ds
 
 /** oclif's own message about a value, without the text that it appends. */
 function wrongValue(error: Error): DspError {
-  const sentence = (error.message.split('\nSee more help')[0] ?? '').trim();
-  const [, unknown] = /^command (-\S*) not found$/.exec(sentence) ?? [];
+  const message = (error.message.split('\nSee more help')[0] ?? '').trim();
+  const [, unknown] = /^command (-\S*) not found$/.exec(message) ?? [];
   if (unknown !== undefined)
     return usageError(`unknown flag ${unknown}`, 'dsp --help lists the commands', error);
-  const needs = /^Flag (--[\w-]+) expects (?:a value|one of these values: (.*))$/s.exec(sentence);
-  if (needs !== null)
-    return usageError(`${needs[1]} needs a value`, needs[2] && `valid: ${needs[2]}`, error);
-  const choice = /^Expected (?:(--[\w-]+)=)?(.*) to be one of: (.*)$/s.exec(sentence);
+  const missingValue = /^Flag (--[\w-]+) expects (?:a value|one of these values: (.*))$/s.exec(
+    message,
+  );
+  if (missingValue !== null)
+    return usageError(
+      `${missingValue[1]} needs a value`,
+      missingValue[2] && `valid: ${missingValue[2]}`,
+      error,
+    );
+  const choice = /^Expected (?:(--[\w-]+)=)?(.*) to be one of: (.*)$/s.exec(message);
   if (choice !== null) {
     const [, flag, typed = '', valid = ''] = choice;
     const what = flag === undefined ? typed : `${flag}: ${typed}`;
     return usageError(`${what} is not known`, nearestHint(typed, valid.split(', ')), error);
   }
-  const twice = /^Flag (--[\w-]+) can only be specified once$/.exec(sentence);
-  if (twice !== null) return usageError(`${twice[1]} is given twice`, 'give it once', error);
-  const apart = /(--[\w-]+)=\S+ cannot also be provided when using (--[\w-]+)/.exec(sentence);
-  if (apart !== null)
-    return usageError(`${apart[1]} and ${apart[2]} cannot be combined`, 'give one of them', error);
-  return usageError(sentence.replaceAll(/\s+/g, ' '), undefined, error);
+  const repeated = /^Flag (--[\w-]+) can only be specified once$/.exec(message);
+  if (repeated !== null) return usageError(`${repeated[1]} is given twice`, 'give it once', error);
+  const conflict = /(--[\w-]+)=\S+ cannot also be provided when using (--[\w-]+)/.exec(message);
+  if (conflict !== null)
+    return usageError(
+      `${conflict[1]} and ${conflict[2]} cannot be combined`,
+      'give one of them',
+      error,
+    );
+  return usageError(message.replaceAll(/\s+/g, ' '), undefined, error);
 }

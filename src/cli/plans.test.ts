@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { builtIn } from '../run/plan/definitions.ts';
 import { configSchema, type CompleteConfig, type SettingsInput } from '../config/schema.ts';
-import { plansOf as plansAmong, runsOf } from './plans.ts';
+import { plansOf as plansAmong, runCount } from './plans.ts';
 
 const config = (given: SettingsInput) => configSchema.parse(given);
 const plansOf = (complete: CompleteConfig) => plansAmong(complete, builtIn);
@@ -14,9 +14,9 @@ describe('the plans of repeated runs', () => {
   });
 
   test('--until-fail alone has no limit, with --repeat it has that one', () => {
-    expect(runsOf({ repeat: 1, untilFail: true })).toBe(Number.POSITIVE_INFINITY);
-    expect(runsOf({ repeat: 5, untilFail: true })).toBe(5);
-    expect(runsOf({ repeat: 1, untilFail: false })).toBe(1);
+    expect(runCount({ repeat: 1, untilFail: true })).toBe(Number.POSITIVE_INFINITY);
+    expect(runCount({ repeat: 5, untilFail: true })).toBe(5);
+    expect(runCount({ repeat: 1, untilFail: false })).toBe(1);
   });
 
   test('a plan that cannot be is refused before the first run', () => {

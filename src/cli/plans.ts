@@ -9,7 +9,7 @@ import type { Definitions } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
 
 /** The number of runs; unlimited for `--until-fail` without `--repeat`. */
-export const runsOf = ({
+export const runCount = ({
   repeat,
   untilFail,
 }: Pick<CompleteConfig, 'repeat' | 'untilFail'>): number =>
@@ -22,10 +22,10 @@ export function plansOf(
   given?: Given,
 ): Iterator<Plan> & Iterable<Plan> {
   const first = makePlan(settingsOf(config, given), definitions);
-  return numbered(first, runsOf(config));
+  return withSeeds(first, runCount(config));
 }
 
-function* numbered(first: Plan, runs: number): Generator<Plan> {
+function* withSeeds(first: Plan, runs: number): Generator<Plan> {
   for (let ordinal = 1; ordinal <= runs; ordinal++)
     yield { ...first, seed: seedOfRun(first.seed, ordinal) };
 }

@@ -10,7 +10,7 @@ import { renderReport } from '../report/render.ts';
 import { failureOf } from './failure.ts';
 import { printCommands, say } from './output.ts';
 
-/** Resolves to the exit status of the writing. */
+/** Resolves to 0, or to the exit status of the write error. */
 export async function writeReports(folder: string, policy?: Policy): Promise<number> {
   try {
     writeGateFiles(folder, excusedBy(policy));

@@ -25,9 +25,9 @@ import type { RunResult } from '../run/run.ts';
 import { gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
-import { oneRun } from './one-run.ts';
+import { runWithProgress } from './one-run.ts';
 import { print, printJson, say, sayJson, terminalColumns } from './output.ts';
-import { runsOf } from './plans.ts';
+import { runCount } from './plans.ts';
 import { paint } from './paint.ts';
 import { annotate, writeReports } from './reports.ts';
 import { shrinkAfterTest, type FailedTest } from './shrink-after-test.ts';
@@ -50,9 +50,9 @@ export interface RunAllOptions extends Pick<
 /** Resolves to the exit status. A signal ends the current run, and no other is started. */
 export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Promise<number> {
   refuseFileForResults(options.out);
-  const runs = runsOf(options);
+  const runs = runCount(options);
   const tally = new Map<VerdictFile['verdict'], number>();
-  const kept: VerdictFile[] = [];
+  const verdicts: VerdictFile[] = [];
   const { policy } = options;
   const groups = openGroups();
   const gate = policy && openGate(policy);
@@ -64,7 +64,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     const title = titleOf(plan, ++ordinal, runs);
     if (ordinal === 1) announce([plan], options.definitions);
     if (options.verbose) sayJson(plan);
-    const { result, stoppedBy, interruptedBy } = await oneRun(plan, {
+    const { result, stoppedBy, interruptedBy } = await runWithProgress(plan, {
       ...options,
       outFolder: options.out,
       title,
@@ -82,8 +82,8 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       status = worstStatus([status, await writeReports(result.folder, gated.junitPolicy)]);
       updateIndex(options.out);
       tally.set(verdict.verdict, (tally.get(verdict.verdict) ?? 0) + 1);
-      if (options.json) kept.push(verdict);
-      tell(result, plan, runs, options, gated.newFinding);
+      if (options.json) verdicts.push(verdict);
+      printResult(result, plan, runs, options, gated.newFinding);
       if (!options.json && (hasFailed || verdict.verdict === 'valid')) annotate(result.folder);
       options.onResult?.(result);
     }
@@ -91,7 +91,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     if (interruptedBy !== undefined) break;
     if (options.untilFail && hasFailed) break;
   }
-  if (options.json) printJson(runs === 1 ? kept[0] : kept);
+  if (options.json) printJson(runs === 1 ? verdicts[0] : verdicts);
   else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
   if (gate !== undefined) {
     const outcome = gate.result(groups.all(), interruption === undefined);
@@ -106,7 +106,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
 /**
  * A failed run has no verdict for stdout, so its error is written to stderr, even with `--json`.
  */
-function tell(
+function printResult(
   result: RunResult,
   plan: Plan,
   runs: number,
@@ -114,9 +114,9 @@ function tell(
   newFinding: Finding | undefined,
 ): void {
   const { verdict } = result.verdict;
-  const more = {
+  const extraRows = {
     ...(newFinding === undefined ? {} : { new: newFinding.summary }),
-    ...(definitions.file === undefined && isForgotten(plan)
+    ...(definitions.file === undefined && isConfigLikelyMissing(plan)
       ? { tested: `dsp's own ${plan.system}: this folder has no dsp.config.ts` }
       : {}),
     ...(checkDeterminism ? { 'made twice': 'the same history and traces, byte for byte' } : {}),
@@ -126,17 +126,20 @@ function tell(
   };
   const text =
     runs === 1
-      ? closingText(readJudgedRun(result.folder), paint, more, terminalColumns())
+      ? closingText(readJudgedRun(result.folder), paint, extraRows, terminalColumns())
       : runRow(result);
   if (verdict === 'error') say(text);
   else if (!json) print(text);
 }
 
-const usualSystem = configSchema.parse({}).system;
+const defaultSystem = configSchema.parse({}).system;
 
-/** Whether a project's own system was probably meant: none is named, and dsp is not the project. */
-function isForgotten({ system, given }: Plan): boolean {
-  if (system !== usualSystem || given !== undefined || !existsSync('package.json')) return false;
+/**
+ * Whether the default system is probably unintended: nothing is configured, and the working folder
+ * is a project other than dsp.
+ */
+function isConfigLikelyMissing({ system, given }: Plan): boolean {
+  if (system !== defaultSystem || given !== undefined || !existsSync('package.json')) return false;
   return !/"name":\s*"dsp-harness"/.test(readFileSync('package.json', 'utf8'));
 }
 

@@ -8,9 +8,9 @@ import { flagName } from '../config/fields.ts';
 import type { ResolvedConfig } from '../config/resolve.ts';
 import type { CompleteConfig } from '../config/schema.ts';
 import { usageError } from '../core/errors.ts';
-import { settingsThatShow } from '../run/plan/bug-settings.ts';
+import { triggerSettings } from '../run/plan/bug-settings.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
-import { withUsualOptions } from '../run/plan/plan.ts';
+import { withDefaultOptions } from '../run/plan/plan.ts';
 import { say } from './output.ts';
 
 /** As parsed by oclif. */
@@ -25,12 +25,13 @@ export function withSelection(
   definitions: Definitions,
 ): CompleteConfig {
   // A pattern overrides the configuration file and the environment; a bug alone does not.
-  const standing = flags['pattern'] === undefined ? given.settings : [];
-  const isOpen = (setting: string): boolean =>
-    flags[flagName(setting)] === undefined && !standing.includes(setting);
+  const configured = flags['pattern'] === undefined ? given.settings : [];
+  const isUnset = (setting: string): boolean =>
+    flags[flagName(setting)] === undefined && !configured.includes(setting);
   const { workload } = definitions.systems[config.system] ?? {};
-  const usual = workload !== undefined && isOpen('workload') ? { ...config, workload } : config;
-  return withBugs(withPattern(usual, flags, definitions), isOpen, definitions);
+  const withDefaults =
+    workload !== undefined && isUnset('workload') ? { ...config, workload } : config;
+  return withBugs(withPattern(withDefaults, flags, definitions), isUnset, definitions);
 }
 
 /** Throws a usage error for a system that does not use the pattern. */
@@ -62,24 +63,25 @@ function withPattern(
 /** Prints what it selects, because the settings differ from those for a correct system. */
 function withBugs(
   config: CompleteConfig,
-  isOpen: (setting: string) => boolean,
+  isUnset: (setting: string) => boolean,
   definitions: Definitions,
 ): CompleteConfig {
-  const shown = settingsThatShow(config.bug, config.runtime);
-  if (shown === undefined) return config;
-  const { system, workload, nemesis, option, faultSeconds } = shown;
-  const own = definitions.systems[config.system]?.bugs ?? [];
-  const isInPlace = own.some(({ id }) => id === config.bug[0]);
+  const trigger = triggerSettings(config.bug, config.runtime);
+  if (trigger === undefined) return config;
+  const { system, workload, nemesis, option, faultSeconds } = trigger;
+  const systemBugs = definitions.systems[config.system]?.bugs ?? [];
+  const systemHasBug = systemBugs.some(({ id }) => id === config.bug[0]);
   const selected = {
     ...config,
-    ...(isOpen('system') && !isInPlace ? { system } : {}),
-    ...(isOpen('workload') ? { workload } : {}),
-    ...(isOpen('nemesis') ? { nemesis } : {}),
-    ...(isOpen('faultSeconds') && faultSeconds !== undefined ? { faultSeconds } : {}),
+    ...(isUnset('system') && !systemHasBug ? { system } : {}),
+    ...(isUnset('workload') ? { workload } : {}),
+    ...(isUnset('nemesis') ? { nemesis } : {}),
+    ...(isUnset('faultSeconds') && faultSeconds !== undefined ? { faultSeconds } : {}),
   };
   const complete = { ...selected, option: optionsWith(option, selected, definitions) };
-  const chosen = flagsThatDiffer(config, complete);
-  if (chosen.length > 0) say(`dsp: ${config.bug.join(', ')}: runs with ${chosen.join(' ')}`);
+  const changedFlags = flagsThatDiffer(config, complete);
+  if (changedFlags.length > 0)
+    say(`dsp: ${config.bug.join(', ')}: runs with ${changedFlags.join(' ')}`);
   return complete;
 }
 
@@ -96,15 +98,15 @@ const flagsThatDiffer = (before: CompleteConfig, after: CompleteConfig): readonl
 ];
 
 /**
- * The given options, and those of the selected ones that the run reads. `all` in a campaign's
- * nemeses is left out, because it is not a family with options of its own.
+ * The user's options, plus the selected defaults that the run reads. A campaign's nemesis `all` is
+ * skipped, because it is not a family and has no options.
  */
 const optionsWith = (
   selected: Readonly<Record<string, string>>,
   config: CompleteConfig,
   definitions: Definitions,
 ): CompleteConfig['option'] =>
-  withUsualOptions(
+  withDefaultOptions(
     {
       ...config,
       nemeses: config.nemesis.filter((family) => family !== allNemeses),

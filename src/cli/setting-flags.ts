@@ -34,10 +34,10 @@ export function typedSettings(flags: Readonly<Record<string, unknown>>): TypedFl
 
 function flagOf(key: ConfigKey) {
   const shared = {
-    summary: `${configSchema.shape[key].description}${shownDefault(key)}`,
+    summary: `${configSchema.shape[key].description}${defaultSuffix(key)}`,
     ...(tuning.has(key) ? { helpGroup: 'TUNING' } : {}),
   };
-  // All texts are passed on unparsed, so that errors come from the schema and not from oclif.
+  // Strings are passed on unparsed, so that errors come from the schema and not from oclif.
   return fields[key].kind === 'switch'
     ? Flags.boolean({ ...shared, allowNo: true })
     : Flags.string({
@@ -48,7 +48,7 @@ function flagOf(key: ConfigKey) {
       });
 }
 
-function shownDefault(key: ConfigKey): string {
+function defaultSuffix(key: ConfigKey): string {
   const value = defaults[key];
   if (value === undefined || typeof value === 'boolean') return '';
   if (typeof value !== 'object') return ` [${value}]`;

@@ -1,6 +1,6 @@
 /**
- * Shrinks a simulated run after `dsp test` has told its verdict. Neither a signal nor an error here
- * changes stdout or the exit status.
+ * Shrinks a simulated run after `dsp test` has printed its verdict. Neither a signal nor an error
+ * here changes stdout or the exit status.
  */
 import { messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -29,7 +29,8 @@ export async function shrinkAfterTest(
   note(`shrinking seed ${plan.seed} for the report; Ctrl-C or --no-shrink skips this`);
   try {
     const counts = await shrinkBriefly(folder, plan, definitions, graceful, finding);
-    if (counts === undefined) return note(`not shrunk: ${graceful.aborted ? 'interrupted' : none}`);
+    if (counts === undefined)
+      return note(`not shrunk: ${graceful.aborted ? 'interrupted' : noSmallerRun}`);
     await renderReport(folder);
     const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
     note(`shrunk to ${size}: the report shows this run first`);
@@ -38,4 +39,4 @@ export async function shrinkAfterTest(
   }
 }
 
-const none = 'a short search found no smaller run; dsp shrink searches longer';
+const noSmallerRun = 'a short search found no smaller run; dsp shrink searches longer';

@@ -1,4 +1,4 @@
-/** What the user should know about the systems of some plans before their runs start. */
+/** Notes about the plans' systems, printed before the runs start. */
 import type { Plan } from '../core/model/plan.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
 import type { Definitions } from '../run/plan/definitions.ts';

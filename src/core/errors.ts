@@ -3,8 +3,7 @@
  * exit statuses.
  *
  * A DspError is for the user: `message` is one sentence that names the flag, file, line or field;
- * `hint` has advice or the nearest valid value. Any other error is a defect of the harness (exit
- * 70).
+ * `hint` has advice or the nearest valid value. Any other error is a harness error (exit 70).
  */
 
 import { shown } from './text/shown.ts';
@@ -88,8 +87,8 @@ export const firstFailure = (thrown: unknown): unknown =>
   thrown instanceof SuppressedError ? firstFailure(thrown.suppressed) : thrown;
 
 export function messageOf(thrown: unknown): string {
-  const said: unknown = thrown instanceof Error ? thrown.message : thrown;
-  return typeof said === 'string' ? said : shown(said);
+  const message: unknown = thrown instanceof Error ? thrown.message : thrown;
+  return typeof message === 'string' ? message : shown(message);
 }
 
 /**

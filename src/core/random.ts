@@ -14,14 +14,14 @@ import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
 export interface Random {
   /** An independent stream named by `label`. */
   fork(label: string): Random;
-  /** A whole number from `min` to `max`, both included. */
+  /** An integer from `min` to `max`, both included. */
   integer(min: number, max: number): number;
   /** A number from 0 (included) to 1 (excluded). */
   fraction(): number;
   chance(probability: number): boolean;
   /**
-   * A fraction for a whole number, such as a moment. It depends only on the seed, the labels and
-   * that number, and does not advance the stream.
+   * A fraction for an integer, such as a moment. It depends only on the seed, the labels and that
+   * number, and does not advance the stream.
    */
   fractionAt(counter: number): number;
   /** One of the items; throws on an empty list. */
@@ -30,7 +30,7 @@ export interface Random {
   shuffle<T>(items: readonly T[]): T[];
 }
 
-/** The root stream of `seed`: a whole number or any text. */
+/** The root stream of `seed`, which is an integer or any string. */
 export const seededRandom = (seed: number | string): Random =>
   new SeededRandom(fnv1a(fnvBasis, String(seed)));
 

@@ -52,7 +52,7 @@ export const hostClock: Clock = {
   },
 };
 
-/** The host's date, for people only. */
+/** The host's date, for display only. */
 export const hostDate = (): Date => new Date();
 
 /** Resolves after `delayNs` on the given clock, or rejects with the signal's reason. */

@@ -8,12 +8,12 @@ import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { builtIn } from './plan/definitions.ts';
 import { simPlan } from './plan/plan.fixture.ts';
-import { fitOf } from './clients/session-calls.ts';
+import { bindCalls } from './clients/session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 import { phaseNames } from './verdict/verdict-from.ts';
 
 const possible = Object.values<Workload>(workloads)
-  .filter((workload) => fitOf(workload, builtIn.systems['replicated-log']!) !== undefined)
+  .filter((workload) => bindCalls(workload, builtIn.systems['replicated-log']!) !== undefined)
   .map(({ name }) => name);
 
 const mark = (f: string, value: unknown, { index, timeNs }: Entry): Entry => ({

@@ -1,6 +1,6 @@
 /**
- * The part of a run that needs its cluster: start, settle, phases, end. The caller stores what is
- * recorded.
+ * The part of a run that needs a cluster: starts it, waits for it to settle, runs the phases and
+ * stops it. The caller stores the history.
  */
 import type { CalmBounds } from '../core/model/calm.ts';
 import { environmentError } from '../core/errors.ts';
@@ -21,12 +21,12 @@ import { watchHost } from './phases/host-lateness.ts';
 import { hasBuiltInClients } from './plan/definitions.ts';
 import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
-import { linksOpen } from './phases/open-links.ts';
+import { verifyLinks } from './phases/open-links.ts';
 import { runPhases } from './phases/phases.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { setUpSystem } from './phases/set-up-system.ts';
 import { settle, type Unsettled } from './phases/settle.ts';
-import type { Stage } from './phases/stage.ts';
+import type { RunContext } from './phases/run-context.ts';
 import { userSystem } from './clients/user-system.ts';
 
 export interface LiveRun {
@@ -37,15 +37,15 @@ export interface LiveRun {
   readonly coverage?: boolean | undefined;
   readonly record: (entry: Entry) => void;
   /** Writes one line to the run's log. */
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
   readonly warn?: ClusterSpec['warn'];
-  /** See `Stage`. */
-  readonly loadWatch?: Stage['loadWatch'];
-  readonly program?: Stage['program'];
+  /** See `RunContext`. */
+  readonly loadWatch?: RunContext['loadWatch'];
+  readonly program?: RunContext['program'];
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
   /** Aborts to heal and end the run. */
   readonly signal: AbortSignal;
-  /** Aborts to end the run at once. */
+  /** Aborts to end the run immediately. */
   readonly stopNow: AbortSignal;
 }
 
@@ -63,19 +63,19 @@ export const historyHeader = (runtime: Runtime): HistoryHeader => ({
  */
 export async function liveRun(
   plan: Plan,
-  cast: ResolvedPlan,
+  resolved: ResolvedPlan,
   runtime: Runtime,
-  { originNs, runFolder, keepDisks, coverage, record, say, loadWatch, ...rest }: LiveRun,
+  { originNs, runFolder, keepDisks, coverage, record, log, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
   const { onStart, program, signal, stopNow } = rest;
   const { seed, bugs, options, images, readyTimeoutMs, statusTimeoutMs } = plan;
-  const { system, ofUser } = hasBuiltInClients(plan)
-    ? { system: cast.system }
-    : userSystem({ ...cast.system, ...(program && { connect: program.connect }) }, say);
+  const { system, userCode } = hasBuiltInClients(plan)
+    ? { system: resolved.system }
+    : userSystem({ ...resolved.system, ...(program && { connect: program.connect }) }, log);
   const topology = topologyOf(plan);
   const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const calm = calmBoundsOf(plan, system, runtime.isVirtual);
-  const needs = needsOf(cast, calm);
+  const needs = needsOf(resolved, calm);
   const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
   const spec = {
     ...common,
@@ -92,25 +92,25 @@ export async function liveRun(
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
   if (plan.roles !== undefined)
     await prepareRoles(spec, { runtime: runtime.name as RuntimeName, options, signal });
-  await using cluster = await startWithLedger(spec, { plan, cast, runtime, say, signal });
+  await using cluster = await startWithLedger(spec, { plan, resolved, runtime, log, signal });
   loadWatch?.prepare();
-  say(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
-  if (cluster.network !== undefined) say(cluster.network);
+  log(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
+  if (cluster.network !== undefined) log(cluster.network);
   const untilLost = AbortSignal.any([signal, cluster.lost, ...(program ? [program.failed] : [])]);
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
-  say(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
+  log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
   await runPhases({
     plan,
-    cast: { ...cast, system },
+    resolved: { ...resolved, system },
     cluster,
     calm,
     ...(unsettled === undefined ? {} : { neverSettled: { boundSeconds, ...unsettled } }),
     isVirtual: runtime.isVirtual,
     ...(runtime.isVirtual ? {} : { logLines: countLogLines(runFolder) }),
-    ...(ofUser === undefined ? {} : { ofUser }),
+    ...(userCode === undefined ? {} : { userCode }),
     ...(host === undefined ? {} : { host }),
     loadWatch,
     program,
@@ -131,8 +131,7 @@ const needsOf = ({ nemeses }: ResolvedPlan, calm: CalmBounds): Capability[] => [
 
 /**
  * Resolves with the nodes' last statuses if they do not settle. That is the system's own failure
- * only if all nodes run and can reach each other: anything else is thrown as an error of the
- * environment.
+ * only if all nodes run and can reach each other: anything else is thrown as an environment error.
  */
 async function setUp(
   cluster: Cluster,
@@ -151,11 +150,11 @@ async function setUp(
   await setUpSystem(cluster, spec, signal);
   const unsettled = await settle(cluster, system, boundSeconds, signal);
   if (unsettled !== undefined && hasExternalRoles(system)) throw unhealthy(system.name, unsettled);
-  await linksOpen(cluster, readyTimeoutMs, signal);
+  await verifyLinks(cluster, readyTimeoutMs, signal);
   return unsettled;
 }
 
-/** The state in which dsp finds a running cluster may have any cause, so it is not judged. */
+/** An external cluster may be unhealthy for unrelated reasons, so this is not a verdict. */
 function unhealthy(system: string, { leaders, silent }: Unsettled): Error {
   const states = [
     ...Object.entries(leaders).map(([node, leader]) => `${node} names ${leader ?? 'no leader'}`),

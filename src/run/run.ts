@@ -24,13 +24,13 @@ import type { VerdictFile } from '../store/verdict-file.ts';
 import { startClientProgram } from './clients/client-program.ts';
 import { differences } from './recording/determinism.ts';
 import { judgeRun } from './verdict/judge.ts';
-import { budgetOf } from './verdict/judgements.ts';
+import { budgetOf } from './verdict/checker-specs.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './plan/definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './phases/load-watch.ts';
 import { resolvePlan } from './plan/plan.ts';
 import { withCalls } from './recording/record-calls.ts';
-import { keepDeliveries, recordMessages } from './recording/record-messages.ts';
+import { bufferDeliveries, recordMessages } from './recording/record-messages.ts';
 import { judgeAndRedact } from './recording/redact-folder.ts';
 import { beginRedaction, entryRedaction, mayHaveSecrets } from './recording/redaction.ts';
 import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
@@ -45,19 +45,19 @@ export interface RunOptions extends LoadWatchOptions {
   readonly keep: boolean;
   /** Make the Node.js processes of real nodes record V8's coverage in the run's folder. */
   readonly coverage?: boolean;
-  /** Make a simulated run twice; one that is not deterministic is an error of the harness. */
+  /** Execute a simulated run twice; any difference is a harness error. */
   readonly checkDeterminism?: boolean;
   /** Called about twice a second. */
   readonly onProgress?: (snapshot: RunSnapshot) => void;
   /** Called with the run's folder as soon as it exists. */
   readonly onFolder?: (folder: string) => void;
-  /** Called with a line that the user must see at once. */
+  /** Called with a line that the user must see immediately. */
   readonly onWarning?: (line: string) => void;
   /** Called with a warning if a secret has to stay in the run's folder. */
   readonly onSecretKept?: (line: string) => void;
   /** Aborts to heal, judge the recorded history, and end. */
   readonly signal: AbortSignal;
-  /** Aborts to end at once, without a verdict. */
+  /** Aborts to end immediately, without a verdict. */
   readonly stopNow: AbortSignal;
 }
 
@@ -74,18 +74,21 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   using _redaction = beginRedaction(plan, options.definitions);
   const folder = createRunFolder(options.outFolder, plan, new Date());
   options.onFolder?.(folder);
-  await using log = openRunLog(join(folder, runFiles.log));
+  await using runLog = openRunLog(join(folder, runFiles.log));
   using _ = interceptUncaughtErrors();
-  log.say(`seed ${plan.seed}`);
-  await removeLeftovers((line) => log.say(line));
-  const deliveries = keepDeliveries(traitsOf(plan.runtime).isVirtual);
+  runLog.write(`seed ${plan.seed}`);
+  await removeLeftovers((line) => runLog.write(line));
+  const deliveries = bufferDeliveries(traitsOf(plan.runtime).isVirtual);
   await using judge = openJudge(budgetOf(plan));
   const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
-  const failure = await live(plan, folder, options, log, hooks).then(() => undefined, firstFailure);
+  const failure = await executeAndRecord(plan, folder, options, runLog, hooks).then(
+    () => undefined,
+    firstFailure,
+  );
   const hasFailed = failure !== undefined && failure !== options.signal.reason;
   const { definitions } = options;
   const warn = (line: string): void => {
-    log.say(line);
+    runLog.write(line);
     options.onSecretKept?.(line);
   };
   const judged = await judgeAndRedact({ folder, plan, definitions, warn }, async (isFirst) => {
@@ -106,8 +109,10 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
     ? withFailure(judged, failure, { interrupted: options.signal.aborted })
     : judged;
   if (failure !== undefined)
-    log.say(`failed: ${failure instanceof Error ? (failure.stack ?? '') : messageOf(failure)}`);
-  log.say(`verdict ${verdict.verdict}: ${verdict.summary}`);
+    runLog.write(
+      `failed: ${failure instanceof Error ? (failure.stack ?? '') : messageOf(failure)}`,
+    );
+  runLog.write(`verdict ${verdict.verdict}: ${verdict.summary}`);
   if (!verdict.interrupted && failure === undefined) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
     if (traitsOf(plan.runtime).isVirtual) verdict = await withCalls(verdict, folder, plan, options);
@@ -124,11 +129,11 @@ interface Hooks {
 }
 
 /** The part of the run that needs its cluster; the history is written as it happens. */
-async function live(
+async function executeAndRecord(
   plan: Plan,
   folder: string,
   options: RunOptions,
-  log: RunLog,
+  runLog: RunLog,
   hooks: Hooks,
 ): Promise<void> {
   const runtime = resolvePlan(plan, options.definitions).runtime.make(plan, hooks.onDelivery);
@@ -137,11 +142,11 @@ async function live(
   await using writer = openHistoryWriter(join(folder, runFiles.history), header);
   await using loadWatch = runtime.isVirtual ? undefined : watchLoad(plan, folder, options);
   await using watch = watchRun(runtime, header.originNs, options.onProgress);
-  const say = (line: string) => log.say(line);
-  await using program = await startClientProgram(plan, { ...options, folder, say });
-  const cast = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
+  const log = (line: string) => runLog.write(line);
+  await using program = await startClientProgram(plan, { ...options, folder, log });
+  const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   const redacted = entryRedaction(plan, options.definitions);
-  await liveRun(plan, cast, runtime, {
+  await liveRun(plan, resolved, runtime, {
     originNs: header.originNs,
     runFolder: folder,
     keepDisks: options.keep,
@@ -150,9 +155,9 @@ async function live(
       writer.append(redacted(entry));
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
-    say,
+    log,
     warn(line) {
-      say(line);
+      log(line);
       options.onWarning?.(line);
     },
     program,
@@ -164,10 +169,10 @@ async function live(
   watch.stopping();
   writer.flush();
   writeInjected(folder, runtime.injected?.());
-  if (options.checkDeterminism === true) await refuseDifferences(plan, folder, options);
+  if (options.checkDeterminism === true) await assertDeterministic(plan, folder, options);
 }
 
-async function refuseDifferences(plan: Plan, folder: string, options: RunOptions): Promise<void> {
+async function assertDeterministic(plan: Plan, folder: string, options: RunOptions): Promise<void> {
   const found = await differences(folder, plan, options.definitions, options.signal);
   if (found.length > 0)
     throw harnessError(`the run does not repeat: ${found.slice(0, differencesMax).join('; ')}`);

@@ -4,7 +4,7 @@ import { simulatedSystems } from '../../nodes/simulated-systems.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { settingsThatShow } from './plan/bug-settings.ts';
+import { triggerSettings } from './plan/bug-settings.ts';
 import { builtIn } from './plan/definitions.ts';
 import { makePlan } from './plan/plan.ts';
 import { compareRuns, linesOf } from './recording/same-run.ts';
@@ -19,10 +19,10 @@ describe('a system with immutable frames makes the same run whether or not they 
     .flatMap(([name, pattern]) => Object.keys(pattern.bugs).map((bug) => `${name}/${bug}`));
 
   // The bugs are not planted here, so those with the same settings would repeat one run.
-  const bySettings = new Map(bugs.map((id) => [JSON.stringify(settingsThatShow([id], 'sim')), id]));
+  const bySettings = new Map(bugs.map((id) => [JSON.stringify(triggerSettings([id], 'sim')), id]));
 
   test.each([...bySettings.values()])('with the settings that expose %s', async (id) => {
-    const settings = settingsThatShow([id], 'sim')!;
+    const settings = triggerSettings([id], 'sim')!;
     const nemesis = [...new Set([...settings.nemesis, 'power-loss'])];
     const plan = planOf({ ...settings, nemesis, seed: '1', timeLimit: 8 });
     const system = { ...simulatedSystems[plan.system]!, hasImmutableFrames: false };

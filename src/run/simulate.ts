@@ -1,9 +1,9 @@
 /**
- * Makes a simulated run in memory and judges it in this process, for callers that make thousands of
- * runs and need a folder only for a few. The same plan gives the same run in a folder (`runPlan`).
+ * Executes a simulated run in memory and judges it in this process, for callers with thousands of
+ * runs that need a folder only for a few. `runPlan` gives the same run in a folder.
  *
- * A checker that runs out of memory ends this process too, so production code calls this in a
- * separate process that may be lost.
+ * A checker that runs out of memory crashes this process too, so production code calls this in a
+ * disposable worker process.
  */
 import { redactor } from '../core/redaction/current.ts';
 import { redactRecord } from '../core/redaction/records.ts';
@@ -19,7 +19,7 @@ import { runChecks } from '../judge/run-checks.ts';
 import type { StoryInput } from '../judge/stories/story-input.ts';
 import { outputInMemory } from '../simulator/output.ts';
 import { simRuntime, type SimRuntimeOptions } from '../simulator/runtime.ts';
-import { budgetOf, specsOf } from './verdict/judgements.ts';
+import { budgetOf, checkerSpecsOf } from './verdict/checker-specs.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { builtIn, definitionsIn, type Definitions } from './plan/definitions.ts';
 import { resolvePlan } from './plan/plan.ts';
@@ -66,14 +66,14 @@ export async function simulate(
   const header = historyHeader(runtime);
   useClock?.(() => runtime.clock.now() - header.originNs);
   const entries: Entry[] = [];
-  const cast = resolvePlan(plan, await definitionsIn(runtime, plan, definitions));
+  const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, definitions));
   const live = () =>
-    liveRun(plan, cast, runtime, {
+    liveRun(plan, resolved, runtime, {
       originNs: header.originNs,
       runFolder: '',
       keepDisks: false,
       record: (entry) => void entries.push(asStored(redacted(entry))),
-      say: () => {},
+      log: () => {},
       onStart: () => {},
       signal,
       stopNow: signal,
@@ -106,38 +106,38 @@ export async function judgeSimulated(
   run: SimulatedRun,
   definitions: Definitions = builtIn,
 ): Promise<RunVerdict> {
-  const verdict = await judgeAsItIs(plan, run, definitions);
+  const verdict = await judgeUnredacted(plan, run, definitions);
   if (!mayHaveSecrets(plan)) return verdict;
   if (verdict.verdict !== 'valid' && judgesUserValues(plan, definitions))
     for (const { process, value } of run.history.entries)
       if (isClient(process)) redactor().learn(value);
   if (!quotesLogs(verdict)) return redactRecord(verdict);
-  // Titles must be those that the same run has in a folder, where they come from redacted lines.
+  // Titles must match those of the same run on disk, which come from redacted log lines.
   const logs = (run.logs?.() ?? []).map(({ node, file, lines }) => ({
     node,
     file,
     lines: Array.from(lines, (line) => redactor().text(line)),
   }));
-  const again = await judgeAsItIs(plan, { ...run, logs: () => logs }, definitions);
-  return redactRecord(isSameOutcome(verdict, again) ? again : verdict);
+  const rejudged = await judgeUnredacted(plan, { ...run, logs: () => logs }, definitions);
+  return redactRecord(isSameOutcome(verdict, rejudged) ? rejudged : verdict);
 }
 
-async function judgeAsItIs(
+async function judgeUnredacted(
   plan: Plan,
   run: SimulatedRun,
   { workloads }: Definitions,
 ): Promise<RunVerdict> {
-  const beganMs = performance.now();
+  const startedMs = performance.now();
   const checks: CheckResult[] = [];
   await runChecks(
-    specsOf(plan).map((spec) => checkerOf(spec, workloads)),
+    checkerSpecsOf(plan).map((spec) => checkerOf(spec, workloads)),
     run,
     budgetOf(plan),
     ({ result }) => void checks.push(result),
   );
   const { history, failure } = run;
   const error = failure === undefined ? undefined : messageOf(failure);
-  const checkSeconds = (performance.now() - beganMs) / 1000;
+  const checkSeconds = (performance.now() - startedMs) / 1000;
   const judged = verdictFrom(plan, history, checks, checkSeconds, error);
   return failure === undefined ? judged : withFailure(judged, failure, { interrupted: false });
 }

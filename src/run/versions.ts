@@ -1,4 +1,4 @@
-/** The versions of dsp, Node and the simulated databases that make a run. */
+/** The versions of dsp, Node and the simulated databases that a run uses. */
 import { readFileSync } from 'node:fs';
 import type { Entry } from '../core/history/entry.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
@@ -21,13 +21,13 @@ export function versions(): { readonly dsp: string; readonly node: string } {
   return { dsp: 'unknown', node: process.version };
 }
 
-/** The value of the mark of the set-up. `servers` is a list such as `db: PostgreSQL 15.14`. */
+/** The value of the set-up mark. `servers` is a list such as `db: PostgreSQL 15.14`. */
 export function setUpMark({ toxiproxy, servers: byNode }: Cluster): object {
   const servers = Object.entries(byNode ?? {}).map(([node, version]) => `${node}: ${version}`);
   return { ...versions(), toxiproxy, ...(servers.length > 0 && { servers }) };
 }
 
-/** The databases of a simulated run, as its mark has them; empty for other runs. */
+/** The database versions in a simulated run's set-up mark; empty for other runs. */
 export function serversIn(entries: Iterable<Entry>): string {
   const { servers } = (Iterator.from(entries).find(({ f }) => f === 'set-up')?.value ?? {}) as {
     servers?: unknown;

@@ -1,4 +1,4 @@
-/** Reports the progress of a run about twice a second of the host's time. */
+/** Reports the progress of a run about twice a second, in real time. */
 import type { NodeId } from '../core/model/ids.ts';
 import type { Cluster, Runtime } from '../core/seams/runtime.ts';
 import { nsPerSecond } from '../core/time.ts';
@@ -45,22 +45,22 @@ export function watchRun(
   let cluster: Cluster | undefined;
   let leader: NodeId | undefined;
   let stopping = false;
-  let asking = false;
-  const askForLeader = async ({ nodes }: Cluster): Promise<void> => {
-    if (asking) return;
-    asking = true;
+  let isPolling = false;
+  const pollLeader = async ({ nodes }: Cluster): Promise<void> => {
+    if (isPolling) return;
+    isPolling = true;
     const found = await findLeader(nodes).catch(() => undefined);
     leader = found?.isKnown === true ? found.leader : undefined;
-    asking = false;
+    isPolling = false;
   };
-  const tell = () => {
+  const report = () => {
     const progress = interpreter?.progress();
     const step = stopping ? 'stop' : ((progress?.phase ?? 'set-up') as RunSnapshot['step']);
     const elapsedSeconds = (clock.now() - originNs) / nsPerSecond;
     onProgress?.({ step, elapsedSeconds, progress, leader });
-    if (cluster !== undefined && !stopping && !isVirtual) void askForLeader(cluster);
+    if (cluster !== undefined && !stopping && !isVirtual) void pollLeader(cluster);
   };
-  const timer = onProgress === undefined ? undefined : setInterval(tell, watchIntervalMs);
+  const timer = onProgress === undefined ? undefined : setInterval(report, watchIntervalMs);
   return {
     follow(started, running) {
       [interpreter, cluster] = [started, running];

@@ -9,7 +9,7 @@ import type { Workload } from '../core/seams/workload.ts';
 import { configSchema } from '../config/schema.ts';
 import { settingsOf } from '../config/settings.ts';
 import { makePlan } from './plan/plan.ts';
-import { fitOf } from './clients/session-calls.ts';
+import { bindCalls } from './clients/session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
 async function judgedRun(workload: string, nemesis: string, bug: readonly string[], seed = '1') {
@@ -22,7 +22,7 @@ async function judgedRun(workload: string, nemesis: string, bug: readonly string
 
 /** The workloads that the system can run, with its own calls or with substitutes. */
 const possible = Object.values<Workload>(workloads)
-  .filter((workload) => fitOf(workload, builtIn.systems['replicated-log']!) !== undefined)
+  .filter((workload) => bindCalls(workload, builtIn.systems['replicated-log']!) !== undefined)
   .map(({ name }) => name);
 
 describe.each(possible)('%s', (workload) => {

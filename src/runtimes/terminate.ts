@@ -1,5 +1,5 @@
 /** Shuts a node down as Docker and Kubernetes do: a signal, a grace period, then SIGKILL. */
-import { graceSecondsMax, usualGraceSeconds } from '../core/faults/restarts.ts';
+import { graceSecondsMax, defaultGraceSeconds } from '../core/faults/restarts.ts';
 import type { Role } from '../core/seams/role.ts';
 import type { Terminated, Termination } from '../core/seams/runtime.ts';
 import { type Clock, nsPerSecond } from '../core/time.ts';
@@ -18,7 +18,7 @@ interface Context {
 /** Resolves when the signal has been sent. */
 export async function terminate(
   node: RunningNode,
-  { stopSignal, stopGraceSeconds = usualGraceSeconds }: Role,
+  { stopSignal, stopGraceSeconds = defaultGraceSeconds }: Role,
   context: Context,
 ): Promise<Termination> {
   const graceSeconds = Math.min(context.graceSeconds ?? stopGraceSeconds, graceSecondsMax);

@@ -6,14 +6,14 @@ import { redactor } from '../core/redaction/current.ts';
 import { visibleText } from '../core/text/visible-text.ts';
 
 export interface RunLog extends AsyncDisposable {
-  say(line: string): void;
+  write(line: string): void;
 }
 
 /** Opens the log for appending. Each line is written to the file at once. */
 export function openRunLog(path: string): RunLog {
   const descriptor = openSync(path, 'a');
   return {
-    say: (line) =>
+    write: (line) =>
       void writeSync(
         descriptor,
         `${new Date().toISOString()} ${visibleText(redactor().text(line))}\n`,

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { clientsHost, nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { linksOpen } from '../../src/run/phases/open-links.ts';
+import { verifyLinks } from '../../src/run/phases/open-links.ts';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
@@ -50,7 +50,7 @@ describe.runIf(docker !== undefined && hasContainerNetworks)(
       });
       {
         await using cluster = await dockerRuntime({ network: 'own' }).start(spec, never);
-        await linksOpen(cluster, 30_000, never);
+        await verifyLinks(cluster, 30_000, never);
         const untilAnswered = untilAnsweredIn(cluster);
         await untilAnswered(true, true);
         await cluster.links.install({ from: n1, to: n2 }, { kind: 'blackhole' });
@@ -133,7 +133,7 @@ describe.runIf(docker !== undefined)('servers in containers', () => {
 
   test('have ports that no node listens at, and those are named', async () => {
     expect(await cluster.links.closedPorts({ from: n1, to: n2 }, 5000)).toEqual([4704]);
-    await expect(linksOpen(cluster, 2000, never)).rejects.toThrow('no node listens at port 4704');
+    await expect(verifyLinks(cluster, 2000, never)).rejects.toThrow('no node listens at port 4704');
   });
 
   test('are seen where they are connected beside their links', async () => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { nemeses } from '../../nemeses/registry.ts';
-import { settingsThatShow } from '../../src/run/plan/bug-settings.ts';
+import { triggerSettings } from '../../src/run/plan/bug-settings.ts';
 import { builtIn } from '../../src/run/plan/definitions.ts';
 import { simPlan } from '../../src/run/plan/plan.fixture.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
@@ -43,7 +43,7 @@ const elsewhere = {
 test.each(planted)('%s exposes %s, and the correct part passes', async (nemesis, id, type) => {
   const run = async (bug: readonly string[]) => {
     const load = { nodes: 5, timeLimit: 10, rate: 50 };
-    const plan = simPlan({ ...settingsThatShow([id], 'sim'), ...load, nemesis: [nemesis], bug });
+    const plan = simPlan({ ...triggerSettings([id], 'sim'), ...load, nemesis: [nemesis], bug });
     return judgeSimulated(plan, await simulate(plan, builtIn));
   };
   const { verdict, findings } = await run([id]);

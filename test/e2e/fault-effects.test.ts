@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { linkName, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { systemFrom } from '../../src/config/definitions/system.ts';
-import { linksOpen } from '../../src/run/phases/open-links.ts';
+import { verifyLinks } from '../../src/run/phases/open-links.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
@@ -88,7 +88,7 @@ describe.each([
     const udp = network === 'own' ? ['n2→n3'] : [];
     await expectUsed('clients→n1', 'clients→n2', 'n1→n2', 'n1→n3', ...udp);
     await links.healAll();
-    await linksOpen(cluster, 10_000, never);
+    await verifyLinks(cluster, 10_000, never);
 
     await request(n1, '/id');
     expect([await cluster.nodes.empty(n1), await cluster.nodes.empty(n2)]).toEqual([true, false]);

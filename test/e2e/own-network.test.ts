@@ -10,7 +10,7 @@ import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import type { RoleNode } from '../../src/core/seams/role.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
-import { linksOpen } from '../../src/run/phases/open-links.ts';
+import { verifyLinks } from '../../src/run/phases/open-links.ts';
 import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { freshFolder, nothingLeft, recordOf } from '../support/dsp.ts';
@@ -62,7 +62,7 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     const record = recordOf(runFolder)!;
     {
       await using _ = cluster;
-      await linksOpen(cluster, 30_000, never);
+      await verifyLinks(cluster, 30_000, never);
       const [of1, of3] = [await viewsOf(cluster, n1), await viewsOf(cluster, n3)];
       const { address } = of1.find(({ peer }) => peer === n2)!;
       expect(address).toBe(cluster.clientAddress(n2).host);

@@ -8,7 +8,7 @@ import { clientsHost, linkName, nodeIds, type NodeId } from '../../src/core/mode
 import type { RoleNode } from '../../src/core/seams/role.ts';
 import type { AddressedCluster } from '../../src/core/seams/runtime.ts';
 import { topologyOf } from '../../src/core/model/topology.ts';
-import { linksOpen } from '../../src/run/phases/open-links.ts';
+import { verifyLinks } from '../../src/run/phases/open-links.ts';
 import type { RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { notAProcess, processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
@@ -171,9 +171,9 @@ describe('servers that know their peers by name and port', () => {
 
 describe('before the load begins', () => {
   test('a connection that is beside the links is found, and named', async () => {
-    await linksOpen(cluster, 30_000, never);
+    await verifyLinks(cluster, 30_000, never);
     await ask(n2, `/direct/${await ask<string>(n3, '/host')}`);
-    await expect(linksOpen(cluster, 30_000, never)).rejects.toMatchObject({
+    await expect(verifyLinks(cluster, 30_000, never)).rejects.toMatchObject({
       code: 'environment',
       message:
         'n2 and n3 are connected directly, bypassing their links, so no partition would separate them',
@@ -200,7 +200,7 @@ describe('before the load begins', () => {
         spec,
         never,
       );
-      await expect(linksOpen(more, 2000, never)).rejects.toMatchObject({
+      await expect(verifyLinks(more, 2000, never)).rejects.toMatchObject({
         code: 'environment',
         message,
       });

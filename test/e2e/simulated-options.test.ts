@@ -13,9 +13,9 @@ import type { Nemesis } from '../../src/core/seams/nemesis.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
 import { builtIn } from '../../src/run/plan/definitions.ts';
-import { whyUseless } from '../../src/run/plan/families.ts';
+import { whyInapplicable } from '../../src/run/plan/families.ts';
 import { makePlan } from '../../src/run/plan/plan.ts';
-import { fitOf } from '../../src/run/clients/session-calls.ts';
+import { bindCalls } from '../../src/run/clients/session-calls.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
 import { notSimulated } from '../../src/simulator/runtime.ts';
 import { workloads } from '../../workloads/registry.ts';
@@ -34,13 +34,13 @@ test.each(systems)('$name says values to try for each of its options', ({ option
 });
 
 const offered = (system: System): readonly Workload[] =>
-  Object.values<Workload>(workloads).filter((each) => fitOf(each, system) !== undefined);
+  Object.values<Workload>(workloads).filter((each) => bindCalls(each, system) !== undefined);
 
 async function verdictOf(system: System, workload: string, option: Options, isCalm: boolean) {
   const nemesis = isCalm
     ? []
     : Object.values<Nemesis>(nemeses)
-        .filter((each) => whyUseless(each, system) === undefined)
+        .filter((each) => whyInapplicable(each, system) === undefined)
         .filter((each) => each.isForServers !== true && each.needsIdempotentActions !== true)
         // Only Maelstrom's nodes have faults of single messages.
         .filter(({ needs }) => !needs.some((need) => need.startsWith('messages.')))

@@ -12,7 +12,7 @@ import { plain, showText } from '../../src/report/gate/terminal.ts';
 import { readJudgedRun, writeGateFiles } from '../../src/report/gate/write-gate-files.ts';
 import { openJudge } from '../../src/judge/judge.ts';
 import { renderReport } from '../../src/report/render.ts';
-import { specsOf } from '../../src/run/verdict/judgements.ts';
+import { checkerSpecsOf } from '../../src/run/verdict/checker-specs.ts';
 import { verdictFrom } from '../../src/run/verdict/verdict-from.ts';
 import { failedRun } from '../../src/campaign/shrink/shrink-run.ts';
 import { readHistory } from '../../src/store/read-history.ts';
@@ -64,7 +64,7 @@ async function judged(run: string) {
   const history = readHistory(run);
   const { checks } = await judge.judge({
     source: { kind: 'run', folder: run },
-    checks: specsOf(plan),
+    checks: checkerSpecsOf(plan),
     budget: { timeMsMax: 5000, memoryBytesMax: 2 ** 29 },
   });
   const results = checks.map(({ result }) => result);

@@ -11,7 +11,7 @@ import {
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
-import { numbersByPlace } from '../../../src/core/data/numbers-by-place.ts';
+import { pagedIntMap } from '../../../src/core/data/paged-int-map.ts';
 import type { Trace, Traced } from '../../../src/core/model/trace.ts';
 
 type Applied = Traced<'entry-applied'>;
@@ -27,7 +27,7 @@ export const committedEntriesAgree = eventInvariant<'entry-applied'>({
   reads: ['entry-applied'],
   provedByItsEvents: true,
   begin({ trace }) {
-    const checksums = numbersByPlace();
+    const checksums = pagedIntMap();
     let entries = 0;
     return {
       onEvent(event) {

@@ -8,7 +8,7 @@ import { createReadStream, existsSync, readFileSync, realpathSync, statSync } fr
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Campaign } from '../campaign.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { isFileOfDsp } from '../../core/host/origin.ts';
+import { isDspFile } from '../../core/host/origin.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
@@ -90,7 +90,7 @@ async function withImports(files: ReadonlySet<string>): Promise<Set<string>> {
       async resolveId(id, importer, { kind }) {
         if (importer === undefined) return null;
         const path = (await this.resolve(id, importer, { kind, skipSelf: true }))?.id ?? '';
-        if (!isAbsolute(path) || !existsSync(path) || isFileOfDsp(path)) return false;
+        if (!isAbsolute(path) || !existsSync(path) || isDspFile(path)) return false;
         all.add(path);
         return isScript(path) && !inPackage.test(path) && path;
       },

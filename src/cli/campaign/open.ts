@@ -18,7 +18,7 @@ import { usageError } from '../../core/errors.ts';
 import type { Given, Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { writtenGoals } from '../../runtimes/coverage/written-goals.ts';
-import { settingsThatShow } from '../../run/plan/bug-settings.ts';
+import { triggerSettings } from '../../run/plan/bug-settings.ts';
 import {
   type Definitions,
   definitionsFor,
@@ -69,7 +69,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     workloadIs: isChosen ? 'chosen' : isSelected ? 'configured' : 'default',
     options: {
       ...patternNamed(text(flags, 'pattern') ?? '')?.options,
-      ...settingsThatShow(config.bug, config.runtime)?.option,
+      ...triggerSettings(config.bug, config.runtime)?.option,
     },
   };
   const matrix = newCampaign(

@@ -39,12 +39,12 @@ export class Init extends DspCommand {
 
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Init);
-    const { systemNamesTaken } = await import('../../run/plan/definitions.ts');
+    const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
     const { init, initWithCi } = await import('../init/init.ts');
     const asked = [
       args.folder ?? '.',
       flags.server,
-      systemNamesTaken,
+      reservedSystemNames,
       packageFolder,
       flags.openapi,
     ] as const;

@@ -1,4 +1,7 @@
-/** `dsp test`: runs a system under a workload and nemeses, once or often, to a verdict. */
+/**
+ * `dsp test`: runs a system under a workload and nemeses, and reports a verdict. It resolves the
+ * configuration and builds the plans; `../run-all.ts` runs them.
+ */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';

@@ -7,19 +7,19 @@ import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 const intervalSeconds = 5;
 
-/** Writes the title at once. */
+/** Writes the title immediately. */
 export function heartbeatView<S extends Snapshot>(
   title: string,
   lineOf: LineOf<S>,
 ): ProgressView<S> {
-  let told: S | undefined;
+  let lastPrinted: S | undefined;
   say(title);
   return {
     update(now) {
-      const due = now.elapsedSeconds - (told?.elapsedSeconds ?? 0) >= intervalSeconds;
-      if (!due && told?.step === now.step) return;
-      say(`  ${lineOf(told, now)}`);
-      told = now;
+      const due = now.elapsedSeconds - (lastPrinted?.elapsedSeconds ?? 0) >= intervalSeconds;
+      if (!due && lastPrinted?.step === now.step) return;
+      say(`  ${lineOf(lastPrinted, now)}`);
+      lastPrinted = now;
     },
     note: say,
     [Symbol.asyncDispose]: () => Promise.resolve(),

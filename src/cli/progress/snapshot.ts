@@ -2,7 +2,7 @@
 
 /** The common part of all progress; `LineOf` formats the rest. */
 export interface Snapshot {
-  /** The current step; a change is shown at once. */
+  /** The current step; a change is shown immediately. */
   readonly step: string;
   readonly elapsedSeconds: number;
 }

@@ -1,6 +1,6 @@
 /**
- * The progress of a run on one line: its step, the rate of operations, their outcomes, the faults
- * in force, and the leader if known.
+ * The progress of a run on one line: its step, the rate of operations, their outcomes, the active
+ * faults, and the leader if known.
  */
 import type { RunSnapshot } from '../../run/watch.ts';
 
@@ -14,7 +14,7 @@ export function statusLine(earlier: RunSnapshot | undefined, now: RunSnapshot): 
     step,
     `${opsPerSec(earlier, now)} ops/s`,
     `${ok} ok ${fail} fail ${info} info`,
-    faultsInForce(faults),
+    describeActiveFaults(faults),
     ...(leader === undefined ? [] : [`leader ${leader}`]),
   ].join(' · ');
 }
@@ -27,8 +27,8 @@ function opsPerSec(earlier: RunSnapshot | undefined, now: RunSnapshot): number {
 
 type Faults = NonNullable<RunSnapshot['progress']>['faults'];
 
-/** A fault that may or may not be in force has a question mark. */
-function faultsInForce(faults: Faults): string {
+/** A fault that may or may not be active has a question mark. */
+function describeActiveFaults(faults: Faults): string {
   const families = Object.entries(faults).map(
     ([family, { certain }]) => `${family}${certain ? '' : '?'}`,
   );

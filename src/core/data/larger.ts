@@ -1,6 +1,6 @@
-/** A copy of the array with twice its length, and at least `least`. */
-export function larger(old: Int32Array, least = 0): Int32Array<ArrayBuffer> {
-  const copy = new Int32Array(Math.max(2 * old.length, least));
+/** A copy of the array with twice its length, and at least `lengthMin`. */
+export function larger(old: Int32Array, lengthMin = 0): Int32Array<ArrayBuffer> {
+  const copy = new Int32Array(Math.max(2 * old.length, lengthMin));
   copy.set(old);
   return copy;
 }

@@ -1,5 +1,5 @@
 /**
- * Numbers values in the order of their first appearance. Small whole numbers, the most frequent
+ * Interns values: numbers them in order of first appearance. Small integers, the most frequent
  * values in histories, need no hash table. Plain data and functions, because they are called
  * several times for each operation of a history.
  */
@@ -8,7 +8,7 @@ import { larger } from './larger.ts';
 export interface Numbering<T> {
   readonly values: T[];
   readonly others: Map<T, number>;
-  /** Indexed by a small whole number: its assigned number plus one, or 0 for none. */
+  /** Indexed by a small integer: its assigned number plus one, or 0 for none. */
   small: Int32Array;
 }
 

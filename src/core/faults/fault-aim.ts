@@ -1,10 +1,10 @@
-/** What a fault aimed at, from the value of its entry in the history, which may have any shape. */
+/** Reads a fault's target from the value of its history entry, which may have any shape. */
 import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 
 /**
- * `halves` or `minority`, and with roles `etcd:minority`, `api-1` or `db`. Empty if the value does
- * not say. The evidence has the last word, because a fault may pass over the role that was drawn.
+ * `halves` or `minority`, and with roles `etcd:minority`, `api-1` or `db`. Empty if the value has
+ * no target. The evidence takes precedence, because a fault may fall back to another role.
  */
 export function aimOf(value: unknown): string {
   const drawn = fields(value);
@@ -19,7 +19,7 @@ export function aimOf(value: unknown): string {
 }
 
 /**
- * The groups that a partition cuts from each other, if it aims at roles or nodes. Undefined for
+ * The groups that a partition cuts from each other, if it targets roles or nodes. Undefined for
  * other faults, and for a shape such as a ring, which leaves no separate groups.
  */
 export function sidesOf(value: unknown): readonly (readonly string[])[] | undefined {
@@ -32,7 +32,7 @@ export function sidesOf(value: unknown): readonly (readonly string[])[] | undefi
   return members === undefined ? undefined : groupsAmong(members, cut);
 }
 
-/** Undefined unless the cut links divide the nodes into groups that are whole in themselves. */
+/** Undefined unless the cut links divide the nodes into fully connected groups. */
 export function groupsAmong(
   nodes: readonly string[],
   cutLinks: readonly string[],
@@ -41,8 +41,9 @@ export function groupsAmong(
   const sorted = nodes.slice(0, nodesMax).toSorted();
   const reached = (from: string) => sorted.filter((to) => !cut.has(`${from}→${to}`)).join(' ');
   const groups = [...Map.groupBy(sorted, reached)];
-  const isSplit = groups.length > 1 && groups.every(([seen, own]) => seen === own.join(' '));
-  return isSplit ? groups.map(([, own]) => own) : undefined;
+  const isSplit =
+    groups.length > 1 && groups.every(([reachable, group]) => reachable === group.join(' '));
+  return isSplit ? groups.map(([, group]) => group) : undefined;
 }
 
 /** `api-1 | db cache` */

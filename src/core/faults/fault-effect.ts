@@ -42,7 +42,7 @@ export function effectsIn(value: unknown): Record<string, unknown> {
   return { ...after, ...struck };
 }
 
-/** Undefined for a mere state, such as `dead`, and for the evidence of a user's nemesis. */
+/** Undefined for a mere state, such as `dead`, and for the evidence of a custom nemesis. */
 export function effectText(effect: unknown): string | undefined {
   if (typeof effect === 'string')
     return effect.startsWith('bit ') ? `${effect} flipped` : undefined;

@@ -7,7 +7,7 @@ export interface LostReply {
   readonly atNs: number;
   /** Who sent the request: a node, or `clients`. */
   readonly from: string;
-  /** The node that answered it. */
+  /** The node that replied. */
   readonly to: string;
   /** What became of the connection. */
   readonly mode: 'reset' | 'hang';

@@ -8,7 +8,7 @@ import type { Terminated } from '../seams/runtime.ts';
  * Compose waits 10 s and Kubernetes 30 s. With either, a server that ignores the signal would be
  * restarted only once or twice in a run of 15 s.
  */
-export const usualGraceSeconds = 5;
+export const defaultGraceSeconds = 5;
 /** As in Kubernetes. An operation of a nemesis must end within a minute. */
 export const graceSecondsMax = 30;
 
@@ -19,7 +19,7 @@ export interface Shutdown extends Pick<Terminated, 'how' | 'orphans'> {
   readonly atNs: number;
   readonly graceSeconds: number;
   readonly endedBy: Terminated['by'];
-  /** From the signal to its end. */
+  /** From the signal to the exit. */
   readonly tookMs: number;
   /** From the signal to the last moment at which its client port was seen to be open. */
   readonly listenedMs: number;
@@ -31,7 +31,7 @@ export interface RecordedShutdown extends Shutdown {
   readonly index: number;
 }
 
-/** The completion of each `start` has the shutdowns of its roll, by node. */
+/** The completion of each `start` has the shutdowns of its rolling restart, by node. */
 export function shutdownsIn(entries: Iterable<Entry>): RecordedShutdown[] {
   const process = nemesisProcess('restart');
   return [...entries]

@@ -1,4 +1,4 @@
-/** How often runs may still fail when none of those made did. */
+/** A confidence bound on the failure rate after a series of passing runs. */
 
 /**
  * Upper bound of the failure rate after n runs without a failure: 1 − 0.05^(1/n), about 3/n. A

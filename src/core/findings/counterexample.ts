@@ -12,7 +12,7 @@ export interface LinearizabilityCounterexample {
   readonly model: string;
   /** The independent object, if the history has several. */
   readonly key: Key | undefined;
-  /** In the order of their invocations. */
+  /** In invocation order. */
   readonly operations: readonly CounterexampleOperation[];
   /**
    * The model's state before any of them. This, `exhaustive` and `stuck` are absent in verdicts of
@@ -44,7 +44,7 @@ export interface CounterexampleOperation {
   /** Absent when the operation is not known to have returned. */
   readonly returnNs: number | undefined;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** Formatted for people: `read → 3`, `compare-and-set 1 → 2: ok`. */
+  /** Formatted for display: `read → 3`, `compare-and-set 1 → 2: ok`. */
   readonly description: string;
   /**
    * Present where the result is not part of the contradiction: the operation only shows where a
@@ -57,7 +57,7 @@ export interface CounterexampleOperation {
 export interface PartialLinearization {
   /** Invocations' indexes, in the order in which they took effect. */
   readonly order: readonly number[];
-  /** The model's state after each of them, formatted for people. */
+  /** The model's state after each of them, formatted for display. */
   readonly states: readonly string[];
   /** Operations that had begun but cannot be next. First comes the one that has to return next. */
   readonly stuck?: readonly StuckOperation[];

@@ -1,4 +1,4 @@
-/** Names that types of findings have in files of earlier versions. */
+/** Maps finding types in the files of earlier versions to their current names. */
 const formerNames = new Map([
   ['circular-causes', 'causal-cycle'],
   ['later-transaction-has-earlier-time', 'timestamp-inversion'],

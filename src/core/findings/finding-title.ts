@@ -7,7 +7,7 @@ import type { Finding } from './verdict.ts';
 
 type Titled = Pick<Finding, 'type' | 'title' | 'summary'>;
 
-/** Empty if the type says enough. */
+/** Empty if the type alone identifies the failure. */
 export const titleOf = ({ type, title, summary }: Titled): string =>
   title ?? titleFromSummary(type, summary);
 

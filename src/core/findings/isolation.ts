@@ -35,7 +35,7 @@ export interface IsolationStep {
   /** The object that the dependency is about, if there is one. */
   readonly key?: string;
   /**
-   * The values of that object, formatted for people. `ww`: what `from` wrote, and what `to` wrote
+   * The values of that object, formatted for display. `ww`: what `from` wrote, and what `to` wrote
    * over it; `wr`: what `to` read; `rw`: what `from` read, and what `to` wrote over that; `commit`:
    * what the third transaction read.
    */
@@ -59,6 +59,6 @@ export interface IsolationTransaction {
   readonly completeIndex: number | undefined;
   readonly process: ProcessId;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** Formatted for people: `append 5 3 · read 6 → [1, 2]`. */
+  /** Formatted for display: `append 5 3 · read 6 → [1, 2]`. */
   readonly description: string;
 }

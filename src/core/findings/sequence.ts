@@ -1,6 +1,6 @@
-/** The picture of a finding about actions: who sent what to whom, step by step. */
+/** The sequence diagram of a finding about actions. */
 
-/** The types of the findings that have one. */
+/** The finding types that have a sequence diagram. */
 export const actionFindings: ReadonlySet<string> = new Set([
   'took-effect-twice',
   'acknowledged-but-lost',
@@ -22,8 +22,8 @@ export interface SequenceStep {
   readonly place?: string;
   /** The action that it is known to belong to: `deposit 17`. */
   readonly action?: string;
-  /** Only its place in the order is known. */
+  /** Its position in the order is known, but not its time. */
   readonly untimed?: true;
-  /** The story is about this step. */
+  /** Highlighted: the finding is about this step. */
   readonly stressed?: true;
 }

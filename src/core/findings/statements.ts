@@ -1,4 +1,4 @@
-/** The statements that the databases of a simulated run have executed, and their picture. */
+/** The statements that the databases of a simulated run executed, and their interleaving. */
 
 /** A statement of SQL or a command of Redis. Times count from the run's origin. */
 export interface Statement {
@@ -18,7 +18,7 @@ export interface Statement {
   readonly arrivedNs: number;
   /** How long the simulator had held it back before that. */
   readonly heldNs?: number;
-  /** Absent, like `result`, if the server never answered. */
+  /** Absent, like `result`, if the server never responded. */
   readonly endedNs?: number;
   readonly result?: string;
   readonly isError?: true;
@@ -51,7 +51,7 @@ export interface InterleavingRow {
   /** `api-1 → db, connection 3`. */
   readonly connection?: string;
   readonly place?: string;
-  /** Waits and holds. */
+  /** Lock waits and injected delays. */
   readonly note?: string;
   /** An error, or a lost reply. */
   readonly trouble?: string;

@@ -1,8 +1,8 @@
 /**
  * Verdicts: the result of a checker, a run or a campaign for the system under test.
  *
- * Never a boolean: a checker that could not decide returns `unknown` with a reason. A failure of
- * the harness is not a verdict and is outside of this lattice (see `RunOutcome` in the store).
+ * Never a boolean: a checker that could not decide returns `unknown` with a reason. A harness
+ * failure is not a verdict and is outside of this lattice.
  */
 
 import type { IsolationSummary } from './isolation.ts';
@@ -12,10 +12,10 @@ import type { Interleaving } from './statements.ts';
 export type InvalidKind = 'safety' | 'liveness';
 
 /**
- * `vacuous`: too little happened to judge. `undecided`: the observations prove neither answer.
+ * `vacuous`: too little happened to judge. `undecided`: the observations prove neither verdict.
  * `budget`: time or memory ran out. `torn`: the history is incomplete. `assumption-broken`: the
  * faults exceeded what the system promises to tolerate. `disputed`: two ways to decide contradict
- * each other, so one of them is wrong. `check-failed`: a check ended in an error of its own.
+ * each other, so one of them is wrong. `check-failed`: a check ended in an internal error.
  */
 export type UnknownReason =
   | 'vacuous'
@@ -93,11 +93,13 @@ export interface Finding {
   readonly kind: InvalidKind | 'note';
   /** One sentence that can be understood without the data. */
   readonly summary: string;
-  /** Sentences that stand under the summary: who answered, the faults, what the nodes recorded. */
+  /**
+   * Sentences shown below the summary: which node responded, the faults, what the nodes recorded.
+   */
   readonly story?: readonly string[];
-  /** The sentences of the story that come from traces, with their moments for the picture. */
+  /** The sentences of the story that come from traces, with their times for the diagram. */
   readonly clues?: readonly Clue[];
-  /** The picture of a finding about actions. */
+  /** The sequence diagram of a finding about actions. */
   readonly sequence?: readonly SequenceStep[];
   /** Their statements, if the simulator has run their databases. */
   readonly interleaving?: Interleaving;

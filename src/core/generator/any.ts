@@ -1,6 +1,6 @@
 /** Runs several generators side by side. */
 import type { Generator } from '../seams/generator.ts';
-import { done, earliest, informAll, operationStep, pending } from './step.ts';
+import { done, earliest, updateChildren, operationStep, pending } from './step.ts';
 
 /**
  * The operations of all generators, each as soon as it is due. The generator of the last operation
@@ -8,35 +8,35 @@ import { done, earliest, informAll, operationStep, pending } from './step.ts';
  * others. Done when all are.
  */
 export function any(...generators: readonly Generator[]): Generator {
-  return sideBySide(generators);
+  return interleave(generators);
 }
 
-function sideBySide(generators: readonly Generator[]): Generator {
+function interleave(generators: readonly Generator[]): Generator {
   const self: Generator = {
     step(context) {
-      /** Undefined while all that were asked are unchanged, which is the usual case. */
+      /** Undefined while all polled generators are unchanged, which is the usual case. */
       let waiting: Generator[] | undefined;
       let untilNs: number | undefined;
       const { timeNs } = context;
-      for (let place = 0; place < generators.length; place++) {
-        const step = generators[place]!.step(context);
+      for (let index = 0; index < generators.length; index++) {
+        const step = generators[index]!.step(context);
         if (step.kind === 'operation') {
-          const asked = waiting ?? generators.slice(0, place);
-          const inTurn = generators.slice(place + 1).concat(asked, [step.next]);
-          return operationStep(step.operation, sideBySide(inTurn));
+          const polled = waiting ?? generators.slice(0, index);
+          const inTurn = generators.slice(index + 1).concat(polled, [step.next]);
+          return operationStep(step.operation, interleave(inTurn));
         }
-        if (step.kind === 'done' || step.next !== generators[place])
-          waiting ??= generators.slice(0, place);
+        if (step.kind === 'done' || step.next !== generators[index])
+          waiting ??= generators.slice(0, index);
         if (step.kind === 'done') continue;
         waiting?.push(step.next);
         untilNs = earliest(timeNs, untilNs, step.untilNs);
       }
       if ((waiting ?? generators).length === 0) return done;
-      return pending(waiting === undefined ? self : sideBySide(waiting), untilNs);
+      return pending(waiting === undefined ? self : interleave(waiting), untilNs);
     },
     update(context, entry) {
-      const informed = informAll(generators, context, entry);
-      return informed === generators ? self : sideBySide(informed);
+      const updated = updateChildren(generators, context, entry);
+      return updated === generators ? self : interleave(updated);
     },
   };
   return self;

@@ -1,7 +1,7 @@
 /** Runs the same generator independently on every thread. */
 import type { Generator } from '../seams/generator.ts';
-import { ownWork } from './own-work.ts';
+import { perThread } from './per-thread.ts';
 
 /** A copy of `generator` for each thread, which sees only that thread. Done when all copies are. */
 export const eachThread = (generator: Generator): Generator =>
-  ownWork({ begin: () => generator, first: 'longest-free' });
+  perThread({ begin: () => generator, first: 'longest-free' });

@@ -5,7 +5,7 @@ import { any } from './any.ts';
 import { endingFaults } from './ending-faults.ts';
 import { onClients, onNemesis } from './on-threads.ts';
 import { once } from './operations.ts';
-import { askedTwice, invocations, op, run, secondsOf } from './simulation.fixture.ts';
+import { checkedForPurity, invocations, op, run, secondsOf } from './simulation.fixture.ts';
 import { sleep } from './time-limit.ts';
 
 /** What follows a load of ten seconds, whose operations take this many seconds. */
@@ -17,9 +17,9 @@ function afterLoad({ restart = 1, partition = 1, read = 1 }): string[] {
     onClients(once(op('read', read))),
     sleep(10),
   );
-  const simulated = run(askedTwice(endingFaults(load)), {
+  const simulated = run(checkedForPurity(endingFaults(load)), {
     nemeses: ['kill', 'partition', 'pause', 'clock'],
-    answer: ({ value }) => ({ latencyNs: Number(value) * nsPerSecond, completion: ok(null) }),
+    respond: ({ value }) => ({ latencyNs: Number(value) * nsPerSecond, completion: ok(null) }),
   });
   return invocations(simulated)
     .slice(4)

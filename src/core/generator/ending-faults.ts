@@ -6,7 +6,7 @@
  * restart has timed out, or until the server has given up, which would count against it.
  */
 import type { Generator, GeneratorContext, Step, ThreadId } from '../seams/generator.ts';
-import { done, inform, nothing, operationStep, passOn, pending } from './step.ts';
+import { done, updateChild, nothing, operationStep, mapNext, pending } from './step.ts';
 
 /** The `f` of each nemesis's latest operation. */
 type Latest = ReadonlyMap<ThreadId, string>;
@@ -18,13 +18,13 @@ function following(load: Generator, latest: Latest): Generator {
     step(context) {
       const step = load.step(context);
       if (step.kind === 'done') return afterLoad(context, latest);
-      return passOn(step, (next) => following(next, latest));
+      return mapNext(step, (next) => following(next, latest));
     },
     update(context, entry) {
       const thread = context.threadOf(entry.process);
       if (typeof thread === 'string')
         return following(load.update(context, entry), new Map(latest).set(thread, entry.f));
-      return inform(self, load, context, entry, (next) => following(next, latest));
+      return updateChild(self, load, context, entry, (next) => following(next, latest));
     },
   };
   return self;

@@ -1,6 +1,6 @@
 /** Alternates between two generators. */
 import type { Generator } from '../seams/generator.ts';
-import { informAll, passOn } from './step.ts';
+import { updateChildren, mapNext } from './step.ts';
 
 /**
  * One operation of `first`, one of `second`, and so on. Done when the generator whose turn it is
@@ -9,12 +9,12 @@ import { informAll, passOn } from './step.ts';
 export function flipFlop(first: Generator, second: Generator): Generator {
   const self: Generator = {
     step: (context) =>
-      passOn(first.step(context), (next, taken) =>
+      mapNext(first.step(context), (next, taken) =>
         taken ? flipFlop(second, next) : flipFlop(next, second),
       ),
     update(context, entry) {
-      const informed = informAll([first, second], context, entry);
-      const [a, b] = informed as readonly [Generator, Generator];
+      const updated = updateChildren([first, second], context, entry);
+      const [a, b] = updated as readonly [Generator, Generator];
       return a === first && b === second ? self : flipFlop(a, b);
     },
   };

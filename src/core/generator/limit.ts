@@ -1,6 +1,6 @@
 /** Limits the number of operations. */
 import type { Generator, OperationSpec } from '../seams/generator.ts';
-import { inform, nothing, passOn } from './step.ts';
+import { updateChild, nothing, mapNext } from './step.ts';
 import { constant } from './operations.ts';
 
 /** At most `count` operations of `generator`. */
@@ -8,11 +8,11 @@ export function limit(count: number, generator: Generator): Generator {
   if (!(count > 0)) return nothing;
   const self: Generator = {
     step: (context) =>
-      passOn(generator.step(context), (next, taken) =>
+      mapNext(generator.step(context), (next, taken) =>
         !taken && next === generator ? self : limit(taken ? count - 1 : count, next),
       ),
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => limit(count, next)),
+      updateChild(self, generator, context, entry, (next) => limit(count, next)),
   };
   return self;
 }

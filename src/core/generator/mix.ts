@@ -7,7 +7,7 @@
  */
 import type { Random } from '../random.ts';
 import type { Generator } from '../seams/generator.ts';
-import { done, informAll, operationStep, pending, replaceAt } from './step.ts';
+import { done, updateChildren, operationStep, pending, replaceAt } from './step.ts';
 
 /**
  * A generator that is done is no longer drawn; the mix is done when all are. The default weight is
@@ -57,8 +57,8 @@ function blend(
       }
     },
     update(context, entry) {
-      const informed = informAll(generators, context, entry);
-      return informed === generators ? self : blend(random, n, informed, weights);
+      const updated = updateChildren(generators, context, entry);
+      return updated === generators ? self : blend(random, n, updated, weights);
     },
   };
   return self;
@@ -67,9 +67,9 @@ function blend(
 /** The index of the weight that contains the given fraction of the total. */
 function draw(fraction: number, weights: readonly number[]): number {
   let rest = fraction * weights.reduce((sum, weight) => sum + weight, 0);
-  for (let place = 0; place < weights.length - 1; place++) {
-    rest -= weights[place]!;
-    if (rest < 0) return place;
+  for (let index = 0; index < weights.length - 1; index++) {
+    rest -= weights[index]!;
+    if (rest < 0) return index;
   }
   return weights.length - 1;
 }

@@ -11,8 +11,8 @@ import { onClients, onNemesis, onThreads } from './on-threads.ts';
 import { once } from './operations.ts';
 import { phases } from './phases.ts';
 import { reserve } from './reserve.ts';
-import { nothing, passOn } from './step.ts';
-import { forever, functions, invocations, moodyAnswer, op, run } from './simulation.fixture.ts';
+import { nothing, mapNext } from './step.ts';
+import { forever, functions, invocations, randomResponse, op, run } from './simulation.fixture.ts';
 
 const processesOf = (f: string, simulated: ReturnType<typeof run>) =>
   new Set(
@@ -44,14 +44,14 @@ describe('who takes an operation', () => {
     const calls = phases(once(op('a')), once(op('b')));
     const simulated = run(any(onClients(calls), onNemesis('kill', once(op('start')))), {
       nemeses,
-      answer: ({ f }) => ({ latencyNs: f === 'start' ? 9 * nsPerSecond : 1, completion: ok() }),
+      respond: ({ f }) => ({ latencyNs: f === 'start' ? 9 * nsPerSecond : 1, completion: ok() }),
     });
     expect(simulated.history.entries.at(-1)).toMatchObject({ f: 'start', type: 'ok' });
   });
 
   test('behind one of them a generator is told only of what its own threads do', () => {
     const untilAnyOk = (generator: Generator): Generator => ({
-      step: (context) => passOn(generator.step(context), untilAnyOk),
+      step: (context) => mapNext(generator.step(context), untilAnyOk),
       update: (_, entry) => (entry.type === 'ok' ? nothing : untilAnyOk(generator)),
     });
     const both = any(
@@ -60,7 +60,7 @@ describe('who takes an operation', () => {
     );
     const simulated = run(both, {
       nemeses,
-      answer: ({ f }) => ({ latencyNs: 1_000, completion: f === 'start' ? ok() : fail('no') }),
+      respond: ({ f }) => ({ latencyNs: 1_000, completion: f === 'start' ? ok() : fail('no') }),
       operationsMax: 100,
     });
     expect(invocations(simulated)).toHaveLength(100);
@@ -90,7 +90,7 @@ describe('reserve', () => {
               forever('read'),
             ),
           ),
-          { clientThreads: 7, answer: moodyAnswer, random: seededRandom(seed) },
+          { clientThreads: 7, respond: randomResponse, random: seededRandom(seed) },
         );
         const threads = (f: string) =>
           new Set([...processesOf(f, simulated)].map((process) => Number(process) % 7));
@@ -103,7 +103,7 @@ describe('reserve', () => {
 
   test('a kind that hangs leaves the others theirs', () => {
     const simulated = run(reserve([[2, forever('hang')]], repeat(50, op('read'))), {
-      answer: ({ f }) => ({ latencyNs: f === 'hang' ? 1e15 : 1, completion: ok() }),
+      respond: ({ f }) => ({ latencyNs: f === 'hang' ? 1e15 : 1, completion: ok() }),
     });
     expect(invocations(simulated).filter((entry) => entry.f === 'read')).toHaveLength(50);
   });
@@ -115,7 +115,7 @@ describe('reserve', () => {
 
 describe('each thread', () => {
   test('does the whole work on its own thread', () => {
-    const simulated = run(eachThread(repeat(4, op('a'))), { answer: moodyAnswer });
+    const simulated = run(eachThread(repeat(4, op('a'))), { respond: randomResponse });
     const perThread = Object.groupBy(invocations(simulated), (e) => Number(e.process) % 3);
     expect(Object.values(perThread).map((entries) => entries?.length)).toEqual([4, 4, 4]);
     expect(simulated.ended).toBe('done');
@@ -124,7 +124,7 @@ describe('each thread', () => {
   test('one that fails does not hold up the others', () => {
     const work = eachThread(phases(once(op('a')), once(op('b'))));
     const simulated = run(work, {
-      answer: (_, __, n) => ({ latencyNs: n === 0 ? 1e12 : 1, completion: fail('no') }),
+      respond: (_, __, n) => ({ latencyNs: n === 0 ? 1e12 : 1, completion: fail('no') }),
     });
     expect(functions(simulated)).toBe('a a a b b b');
     expect(simulated.history.entries.at(-1)!.f).toBe('b');

@@ -5,10 +5,10 @@
 import { harnessError } from '../errors.ts';
 import { nemesisProcess, type ProcessId } from '../history/entry.ts';
 import type { Generator, GeneratorContext, Step, ThreadId } from '../seams/generator.ts';
-import { inform, operationStep, passOn, pending } from './step.ts';
+import { updateChild, operationStep, mapNext, pending } from './step.ts';
 
-/** `place` is the thread's index in the context, from 0. */
-export type ThreadChoice = (thread: ThreadId, place: number) => boolean;
+/** `index` is the thread's position in the context, from 0. */
+export type ThreadChoice = (thread: ThreadId, index: number) => boolean;
 
 /**
  * Restricts the generator to threads for which `chosen` is true; `who` describes them in the error
@@ -34,19 +34,20 @@ export function onNemesis(family: string, generator: Generator): Generator {
 }
 
 /**
- * Does not ask the generator again before `untilNs`, unless its nemesis records an entry. A nemesis
- * waits for seconds, and would otherwise be asked several times for each operation of a client.
+ * Does not poll the generator again before `untilNs`, unless its nemesis records an entry. A
+ * nemesis waits for seconds, and would otherwise be polled several times per client operation.
  */
 function dormant(nemesis: ProcessId, generator: Generator, untilNs?: number): Generator {
-  const ask = (context: GeneratorContext): Step => {
+  const poll = (context: GeneratorContext): Step => {
     const step = generator.step(context);
     const wakeNs = step.kind === 'pending' ? step.untilNs : undefined;
-    return passOn(step, (next) =>
+    return mapNext(step, (next) =>
       next === generator && wakeNs === untilNs ? self : dormant(nemesis, next, wakeNs),
     );
   };
   const self: Generator = {
-    step: (context) => (untilNs !== undefined && context.timeNs < untilNs ? waiting : ask(context)),
+    step: (context) =>
+      untilNs !== undefined && context.timeNs < untilNs ? waiting : poll(context),
     update: (context, entry) =>
       entry.process === nemesis ? dormant(nemesis, generator.update(context, entry)) : self,
   };
@@ -99,9 +100,9 @@ class RestrictedContext implements GeneratorContext {
 }
 
 /** The index of a thread, or -1. Clients' numbers have no gaps, so their index can be computed. */
-export function placeOf(threads: readonly ThreadId[], thread: ThreadId): number {
-  const place = typeof thread === 'number' ? thread - Number(threads[0]) : -1;
-  return threads[place] === thread ? place : threads.indexOf(thread);
+export function threadIndex(threads: readonly ThreadId[], thread: ThreadId): number {
+  const index = typeof thread === 'number' ? thread - Number(threads[0]) : -1;
+  return threads[index] === thread ? index : threads.indexOf(thread);
 }
 
 interface Selection {
@@ -136,7 +137,7 @@ function restricted(select: Selector, generator: Generator): Generator {
   const self: Generator = {
     step(context) {
       const inner = narrow(context, select(context.threads));
-      const step = passOn(generator.step(inner), (next) =>
+      const step = mapNext(generator.step(inner), (next) =>
         next === generator ? self : restricted(select, next),
       );
       if (step.kind !== 'operation' || step.operation.thread !== undefined) return step;
@@ -147,7 +148,7 @@ function restricted(select: Selector, generator: Generator): Generator {
       const thread = context.threadOf(entry.process);
       if (thread === undefined || !selection.has(thread)) return self;
       const inner = narrow(context, selection);
-      return inform(self, generator, inner, entry, (next) => restricted(select, next));
+      return updateChild(self, generator, inner, entry, (next) => restricted(select, next));
     },
   };
   return self;
@@ -165,8 +166,8 @@ function freeOf(
   if (others.length > fewThreads || threads.length <= fewThreads) return free.filter(has);
   const rest = free.slice();
   for (const other of others) {
-    const place = rest.indexOf(other);
-    if (place >= 0) rest.splice(place, 1);
+    const index = rest.indexOf(other);
+    if (index >= 0) rest.splice(index, 1);
   }
   return rest;
 }

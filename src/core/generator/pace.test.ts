@@ -19,7 +19,7 @@ const firstTakes = (seconds: number) => (_: unknown, __: unknown, n: number) => 
 
 const longest = (shape: 'exponential' | 'uniform') => {
   const at = times(
-    run(stagger(random, 10, forever('a'), shape), { answer: quick, operationsMax: 500 }),
+    run(stagger(random, 10, forever('a'), shape), { respond: quick, operationsMax: 500 }),
   );
   return Math.max(...at.slice(1).map((each, i) => each - at[i]!));
 };
@@ -32,7 +32,7 @@ describe('rate', () => {
   test('makes up for what came a little late', () => {
     const simulated = run(limit(5, rate(10, forever('a'))), {
       clientThreads: 1,
-      answer: firstTakes(0.25),
+      respond: firstTakes(0.25),
     });
     expect(times(simulated).map((each) => Math.round(each * 100))).toEqual([0, 25, 25, 30, 40]);
   });
@@ -40,7 +40,7 @@ describe('rate', () => {
   test('does not make up for more than a second', () => {
     const simulated = run(timeLimit(70, rate(10, forever('a'))), {
       clientThreads: 1,
-      answer: firstTakes(60),
+      respond: firstTakes(60),
     });
     expect(invocations(simulated)).toHaveLength(1 + 10 + 100);
   });
@@ -53,7 +53,7 @@ describe('rate', () => {
 describe('stagger', () => {
   test.each(['exponential', 'uniform'] as const)('%s: the mean rate is the one asked', (shape) => {
     const simulated = run(stagger(random, 200, forever('a'), shape), {
-      answer: quick,
+      respond: quick,
       operationsMax: 4_000,
     });
     const seconds = secondsOf(invocations(simulated).at(-1)!);
@@ -75,7 +75,7 @@ describe('delay', () => {
   test('keeps the distance from each operation to the next, and makes up for nothing', () => {
     const simulated = run(limit(4, delay(0.5, forever('a'))), {
       clientThreads: 1,
-      answer: firstTakes(1),
+      respond: firstTakes(1),
     });
     expect(times(simulated)).toEqual([0, 1, 1.5, 2]);
   });

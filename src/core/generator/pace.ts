@@ -10,7 +10,7 @@
 import type { Random } from '../random.ts';
 import type { Generator } from '../seams/generator.ts';
 import { nsPerSecond } from '../time.ts';
-import { inform, operationStep, pending } from './step.ts';
+import { updateChild, operationStep, pending } from './step.ts';
 
 /** Exactly `opsPerSec` operations a second, all threads together. */
 export function rate(opsPerSec: number, generator: Generator): Generator {
@@ -98,7 +98,9 @@ function paced(pace: Pace, state: Paced): Generator {
       }
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => paced(pace, { ...state, generator: next })),
+      updateChild(self, generator, context, entry, (next) =>
+        paced(pace, { ...state, generator: next }),
+      ),
   };
   return self;
 }

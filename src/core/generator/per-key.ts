@@ -50,14 +50,14 @@ function turns(options: PerKeyOptions, state: Turns): Generator {
       stepOf(options, state.slots.length === 0 ? begin(options, state) : state, context),
     update(context, entry) {
       const { key } = entry;
-      const place = key === undefined ? -1 : state.slots.findIndex((slot) => slot.key === key);
-      if (place < 0) return self;
-      const { generator } = state.slots[place]!;
+      const index = key === undefined ? -1 : state.slots.findIndex((slot) => slot.key === key);
+      if (index < 0) return self;
+      const { generator } = state.slots[index]!;
       const next = generator.update(context, entry);
       if (next === generator) return self;
       return turns(options, {
         ...state,
-        slots: replaceAt(state.slots, place, { key: key!, generator: next }),
+        slots: replaceAt(state.slots, index, { key: key!, generator: next }),
       });
     },
   };

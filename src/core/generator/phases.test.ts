@@ -5,7 +5,7 @@ import { repeat } from './limit.ts';
 import { once } from './operations.ts';
 import { andThen, phases, synchronize } from './phases.ts';
 import { sequence } from './sequence.ts';
-import { functions, moodyAnswer, op, run } from './simulation.fixture.ts';
+import { functions, randomResponse, op, run } from './simulation.fixture.ts';
 
 /** Open operations at the first invocation of `f`. */
 function openAt(f: string, { history }: ReturnType<typeof run>): number {
@@ -23,7 +23,7 @@ describe('barriers', () => {
       fc.property(fc.integer(), fc.integer({ min: 1, max: 9 }), (seed, count) => {
         const simulated = run(
           phases(repeat(count, op('a')), repeat(count, op('b')), once(op('c'))),
-          { answer: moodyAnswer, random: seededRandom(seed) },
+          { respond: randomResponse, random: seededRandom(seed) },
         );
         expect(functions(simulated)).toMatch(/^(a )+(b )+c$/);
         expect([openAt('b', simulated), openAt('c', simulated)]).toEqual([0, 0]);

@@ -1,6 +1,6 @@
 /** Barriers: what follows a barrier begins only when all earlier operations have ended. */
 import type { Generator } from '../seams/generator.ts';
-import { inform, passOn, pending } from './step.ts';
+import { updateChild, mapNext, pending } from './step.ts';
 import { sequence } from './sequence.ts';
 
 /** Waits once until every thread that it may use is free, then becomes `generator`. */
@@ -9,8 +9,8 @@ export function synchronize(generator: Generator): Generator {
     step: (context) =>
       context.free.length < context.threads.length
         ? pending(self)
-        : passOn(generator.step(context), (next) => next),
-    update: (context, entry) => inform(self, generator, context, entry, synchronize),
+        : mapNext(generator.step(context), (next) => next),
+    update: (context, entry) => updateChild(self, generator, context, entry, synchronize),
   };
   return self;
 }

@@ -17,7 +17,14 @@ import { delay, rate, stagger } from './pace.ts';
 import { perKey } from './per-key.ts';
 import { phases, synchronize } from './phases.ts';
 import { sequence } from './sequence.ts';
-import { askedTwice, counted, invocations, moodyAnswer, op, run } from './simulation.fixture.ts';
+import {
+  checkedForPurity,
+  counted,
+  invocations,
+  randomResponse,
+  op,
+  run,
+} from './simulation.fixture.ts';
 import { sleep, timeLimit } from './time-limit.ts';
 import { filter, map } from './transform.ts';
 import { untilOk } from './until.ts';
@@ -59,7 +66,7 @@ const generators = fc
 const simulated = (generator: Generator, seed: number) =>
   run(generator, {
     nemeses: ['kill'],
-    answer: moodyAnswer,
+    respond: randomResponse,
     random: seededRandom(seed),
     operationsMax: 200,
     secondsMax: 20,
@@ -96,7 +103,7 @@ describe('any tree of generators', () => {
     fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         const plain = simulated(generator, seed);
-        expect(simulated(askedTwice(generator), seed)).toEqual(plain);
+        expect(simulated(checkedForPurity(generator), seed)).toEqual(plain);
         expect(simulated(generator, seed)).toEqual(plain);
       }),
       { numRuns: scaled(500) },
@@ -119,7 +126,7 @@ const atOnce = () => ({ latencyNs: 1, completion: ok() });
 
 const operations = (seed: number, worldSeed: number, clientThreads: number) =>
   invocations(
-    run(load(seed), { clientThreads, random: seededRandom(worldSeed), answer: moodyAnswer }),
+    run(load(seed), { clientThreads, random: seededRandom(worldSeed), respond: randomResponse }),
   ).map(({ f, key, value }) => ({ f, key, value }));
 
 describe('the load of clients', () => {
@@ -147,7 +154,7 @@ describe('the load of clients', () => {
   });
 
   test('leaves no thread idle for good', () => {
-    const processes = invocations(run(load(1), { clientThreads: 8, answer: atOnce })).map(
+    const processes = invocations(run(load(1), { clientThreads: 8, respond: atOnce })).map(
       (e) => e.process,
     );
     expect(new Set(processes).size).toBe(8);

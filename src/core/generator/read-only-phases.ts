@@ -5,12 +5,12 @@
 import type { Random } from '../random.ts';
 import type { Generator, OperationSpec } from '../seams/generator.ts';
 import { nsPerSecond } from '../time.ts';
-import { inform, passOn, pending } from './step.ts';
+import { updateChild, mapNext, pending } from './step.ts';
 
 /** Each period ends with a phase of 2 to 5 s. */
 const periodSeconds = 8;
-/** After as many writes in a row, the generator waits for a completion or the end of the phase. */
-const leftOutMax = 50;
+/** After skipping this many writes in a row, waits for a completion or the end of the phase. */
+const skippedMax = 50;
 
 export function withReadOnlyPhases(
   random: Random,
@@ -29,16 +29,16 @@ export function withReadOnlyPhases(
       const endNs = beganNs + (period + 1) * periodSeconds * nsPerSecond;
       const isReadOnly = endNs - context.timeNs < (2 + 3 * random.fractionAt(period)) * nsPerSecond;
       let from = generator;
-      for (let leftOut = 0; leftOut < leftOutMax; leftOut++) {
+      for (let skipped = 0; skipped < skippedMax; skipped++) {
         const step = from.step(context);
         if (!isReadOnly || step.kind !== 'operation' || isRead(step.operation))
-          return passOn(step, rebuild);
+          return mapNext(step, rebuild);
         from = step.next;
       }
       return pending(rebuild(from), endNs);
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) =>
+      updateChild(self, generator, context, entry, (next) =>
         withReadOnlyPhases(random, isRead, next, sinceNs),
       ),
   };

@@ -18,10 +18,10 @@ export function reserve(
   const parts = shares.map(([count, generator]) => {
     const from = first;
     const to = (first += count);
-    return onThreads((_, place) => place >= from && place < to, generator, 'reserved');
+    return onThreads((_, index) => index >= from && index < to, generator, 'reserved');
   });
   return any(
     ...parts,
-    onThreads((_, place) => place >= first, rest, 'remaining'),
+    onThreads((_, index) => index >= first, rest, 'remaining'),
   );
 }

@@ -24,7 +24,7 @@ const taken = (seed: string, clientThreads: number) =>
     generator: halves,
     clientThreads,
     random: seededRandom(seed),
-    answer: (_, random) => ({ latencyNs: random.integer(1, 50) * nsPerMs, completion: ok() }),
+    respond: (_, random) => ({ latencyNs: random.integer(1, 50) * nsPerMs, completion: ok() }),
   }).history.entries.filter(({ type }) => type === 'invoke');
 
 describe('routing operations to threads', () => {

@@ -6,11 +6,11 @@
  * free.
  */
 import type { Generator, OperationSpec, ThreadId } from '../seams/generator.ts';
-import { placeOf } from './on-threads.ts';
-import { inform, operationStep, passOn, pending } from './step.ts';
+import { threadIndex } from './on-threads.ts';
+import { updateChild, operationStep, mapNext, pending } from './step.ts';
 
-/** `place` is the thread's index among the `count` threads of the context, from 0. */
-export type Route = (operation: OperationSpec, place: number, count: number) => boolean;
+/** `index` is the thread's position among the `count` threads of the context, from 0. */
+export type Route = (operation: OperationSpec, index: number, count: number) => boolean;
 
 /**
  * Gives each operation to the first free thread that `allows` accepts. It must accept at least one
@@ -21,16 +21,16 @@ export function route(allows: Route, generator: Generator): Generator {
     step(context) {
       const step = generator.step(context);
       if (step.kind !== 'operation')
-        return passOn(step, (next) => (next === generator ? self : route(allows, next)));
+        return mapNext(step, (next) => (next === generator ? self : route(allows, next)));
       const { threads, free } = context;
       const allowed = (thread: ThreadId) =>
-        allows(step.operation, placeOf(threads, thread), threads.length);
+        allows(step.operation, threadIndex(threads, thread), threads.length);
       const thread = free.find(allowed);
       if (thread === undefined) return pending(self);
       return operationStep({ ...step.operation, thread }, route(allows, step.next));
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => route(allows, next)),
+      updateChild(self, generator, context, entry, (next) => route(allows, next)),
   };
   return self;
 }

@@ -4,7 +4,7 @@ import type { ScheduledOperation } from '../model/schedule.ts';
 import { ok } from '../seams/client.ts';
 import { nsPerMs } from '../time.ts';
 import { scheduled, secondsOf } from './scheduled.ts';
-import { askedTwice, invocations, moodyAnswer, run } from './simulation.fixture.ts';
+import { checkedForPurity, invocations, randomResponse, run } from './simulation.fixture.ts';
 import type { Simulated } from './simulate.ts';
 
 const at = (ms: number, thread: ScheduledOperation['thread'], f: string): ScheduledOperation => ({
@@ -17,14 +17,14 @@ const at = (ms: number, thread: ScheduledOperation['thread'], f: string): Schedu
 const told = (simulated: Simulated): string[] =>
   invocations(simulated).map(({ timeNs, process, f }) => `${timeNs / nsPerMs} ${process} ${f}`);
 
-const answerAfter = (ms: number) => () => ({ latencyNs: ms * nsPerMs, completion: ok(null) });
+const respondAfter = (ms: number) => () => ({ latencyNs: ms * nsPerMs, completion: ok(null) });
 
 describe('a schedule', () => {
   test('is played at its times, by its threads, a nemesis among them', () => {
     const operations = [at(0, 1, 'a'), at(5, 'nemesis:kill', 'start'), at(30, 0, 'b')];
     const simulated = run(scheduled(operations), {
       nemeses: ['kill'],
-      answer: answerAfter(1),
+      respond: respondAfter(1),
     });
     expect(told(simulated)).toEqual(['0 1 a', '5 nemesis:kill start', '30 0 b']);
     expect(simulated.ended).toBe('done');
@@ -33,19 +33,19 @@ describe('a schedule', () => {
 
   test('waits for a thread that is held up, and for no other', () => {
     const operations = [at(0, 0, 'a'), at(10, 0, 'b'), at(20, 1, 'c'), at(30, 0, 'd')];
-    const simulated = run(scheduled(operations), { answer: answerAfter(50) });
+    const simulated = run(scheduled(operations), { respond: respondAfter(50) });
     expect(told(simulated)).toEqual(['0 0 a', '20 1 c', '50 0 b', '100 0 d']);
   });
 
   test('keeps the order of one moment, where the thread that is first is freed at that moment only', () => {
     const operations = [at(0, 0, 'a'), at(10, 0, 'b'), at(10, 1, 'c')];
-    const simulated = run(scheduled(operations), { answer: answerAfter(10) });
+    const simulated = run(scheduled(operations), { respond: respondAfter(10) });
     expect(told(simulated)).toEqual(['0 0 a', '10 0 b', '10 1 c']);
   });
 
   test('does not keep it for ever, where that thread is not freed', () => {
     const operations = [at(0, 0, 'a'), at(10, 0, 'b'), at(10, 1, 'c')];
-    const simulated = run(scheduled(operations), { answer: answerAfter(20) });
+    const simulated = run(scheduled(operations), { respond: respondAfter(20) });
     expect(told(simulated)).toEqual(['0 0 a', `${10 + 1 / nsPerMs} 1 c`, '20 0 b']);
   });
 
@@ -60,7 +60,7 @@ describe('a schedule', () => {
     );
 
   test.prop([anyOperations])('whatever the world answers, nothing is left out', (operations) => {
-    const simulated = run(askedTwice(scheduled(operations)), { answer: moodyAnswer });
+    const simulated = run(checkedForPurity(scheduled(operations)), { respond: randomResponse });
     expect(simulated.ended).toBe('done');
     for (const thread of [0, 1, 2]) {
       const asked = invocations(simulated).filter(({ process }) => Number(process) % 3 === thread);

@@ -14,7 +14,7 @@ import { done, operationStep, pending } from './step.ts';
 /** Times count from the first call of `step`. Every thread in the schedule must exist. */
 export function scheduled(operations: readonly ScheduledOperation[]): Generator {
   const queues = Map.groupBy(
-    operations.map((operation, place) => ({ ...operation, place })),
+    operations.map((operation, index) => ({ ...operation, index })),
     ({ thread }) => thread,
   );
   return playing({ queues, taken: new Map(), left: operations.length }, undefined);
@@ -24,32 +24,32 @@ export function scheduled(operations: readonly ScheduledOperation[]): Generator 
 export const secondsOf = (operations: readonly ScheduledOperation[]): number =>
   operations.reduce((last, { atNs }) => Math.max(last, atNs), 0) / nsPerSecond;
 
-interface Placed extends ScheduledOperation {
-  readonly place: number;
+interface IndexedOperation extends ScheduledOperation {
+  readonly index: number;
 }
 
-interface Played {
-  readonly queues: ReadonlyMap<ThreadId, readonly Placed[]>;
+interface Playback {
+  readonly queues: ReadonlyMap<ThreadId, readonly IndexedOperation[]>;
   /** The number of operations that each thread has begun. */
   readonly taken: ReadonlyMap<ThreadId, number>;
   readonly left: number;
 }
 
-function playing(played: Played, sinceNs: number | undefined): Generator {
+function playing(playback: Playback, sinceNs: number | undefined): Generator {
   const self: Generator = {
     step(context) {
-      if (played.left === 0) return done;
-      const beganNs = sinceNs ?? context.timeNs;
-      const heads = headsOf(played, context);
-      const first = heads.find(({ atNs }) => beganNs + atNs <= context.timeNs);
-      if (first === undefined || giveWay(first, beganNs, played, context)) {
-        const times = heads.map(({ atNs }) => beganNs + atNs).filter((at) => at > context.timeNs);
+      if (playback.left === 0) return done;
+      const startNs = sinceNs ?? context.timeNs;
+      const heads = headsOf(playback, context);
+      const first = heads.find(({ atNs }) => startNs + atNs <= context.timeNs);
+      if (first === undefined || mustWait(first, startNs, playback, context)) {
+        const times = heads.map(({ atNs }) => startNs + atNs).filter((at) => at > context.timeNs);
         const again = first === undefined ? times : [...times, context.timeNs + 1];
-        const next = sinceNs === undefined ? playing(played, beganNs) : self;
+        const next = sinceNs === undefined ? playing(playback, startNs) : self;
         return pending(next, again.length === 0 ? undefined : Math.min(...again));
       }
-      const { atNs: _, place: __, ...operation } = first;
-      return operationStep(operation, playing(without(played, first.thread), beganNs));
+      const { atNs: _, index: __, ...operation } = first;
+      return operationStep(operation, playing(without(playback, first.thread), startNs));
     },
     update: () => self,
   };
@@ -61,20 +61,28 @@ function playing(played: Played, sinceNs: number | undefined): Generator {
  * in the recorded run that thread became free at that very moment, so its operation may still come.
  * After that moment it is no longer waited for.
  */
-function giveWay(first: Placed, beganNs: number, played: Played, { timeNs }: GeneratorContext) {
-  if (beganNs + first.atNs < timeNs) return false;
-  return headsOf(played, { free: [...played.queues.keys()] }).some(
-    ({ atNs, place }) => atNs === first.atNs && place < first.place,
+function mustWait(
+  first: IndexedOperation,
+  startNs: number,
+  playback: Playback,
+  { timeNs }: GeneratorContext,
+) {
+  if (startNs + first.atNs < timeNs) return false;
+  return headsOf(playback, { free: [...playback.queues.keys()] }).some(
+    ({ atNs, index }) => atNs === first.atNs && index < first.index,
   );
 }
 
 /** The next operation of each free thread, in the order of the schedule. */
-const headsOf = ({ queues, taken }: Played, { free }: Pick<GeneratorContext, 'free'>): Placed[] =>
+const headsOf = (
+  { queues, taken }: Playback,
+  { free }: Pick<GeneratorContext, 'free'>,
+): IndexedOperation[] =>
   free
     .flatMap((thread) => queues.get(thread)?.[taken.get(thread) ?? 0] ?? [])
-    .toSorted((a, b) => a.place - b.place);
+    .toSorted((a, b) => a.index - b.index);
 
-const without = ({ queues, taken, left }: Played, thread: ThreadId): Played => ({
+const without = ({ queues, taken, left }: Playback, thread: ThreadId): Playback => ({
   queues,
   taken: new Map(taken).set(thread, (taken.get(thread) ?? 0) + 1),
   left: left - 1,

@@ -4,7 +4,7 @@
  */
 import type { Generator, Step } from '../seams/generator.ts';
 import { harnessError } from '../errors.ts';
-import { done, inform, nothing, passOn } from './step.ts';
+import { done, updateChild, nothing, mapNext } from './step.ts';
 
 /**
  * The generators in order. With a function, the n-th one is `source(n)`, counted from 0, until it
@@ -43,7 +43,7 @@ function inTurn(
         const step = generator.step(context);
         if (step.kind !== 'done') {
           const count = begun;
-          return passOn(step, (next) => inTurn(at, count, next, emptyMax));
+          return mapNext(step, (next) => inTurn(at, count, next, emptyMax));
         }
         if (begun - n > emptyMax)
           throw harnessError(`a sequence met ${emptyMax} generators in a row that yield nothing`);
@@ -53,7 +53,7 @@ function inTurn(
       return done;
     },
     update: (context, entry) =>
-      inform(self, current, context, entry, (next) => inTurn(at, n, next, emptyMax)),
+      updateChild(self, current, context, entry, (next) => inTurn(at, n, next, emptyMax)),
   };
   return self;
 }

@@ -3,7 +3,7 @@
  * from the seed.
  *
  * For trying out generators and testing their properties. It follows the interpreter's rules (one
- * operation a thread, retirement on `info`, the order of `update` calls), but is a loop of its own
+ * operation a thread, retirement on `info`, the order of `update` calls), but is a separate loop
  * without promises, so that thousands of runs are fast. The same arguments give the same history.
  */
 import { harnessError } from '../errors.ts';
@@ -26,7 +26,7 @@ export interface Simulation {
    * The response to the n-th operation; by default `ok` with the invocation's value, after 1 to 20
    * ms.
    */
-  readonly answer?: (operation: OperationSpec, random: Random, n: number) => SimulatedResponse;
+  readonly respond?: (operation: OperationSpec, random: Random, n: number) => SimulatedResponse;
   /** The maximum number of operations; by default 10,000. */
   readonly operationsMax?: number;
   /** The time after which no operation begins; by default an hour. */
@@ -52,9 +52,9 @@ export function simulate(simulation: Simulation): Simulated {
   const world = new World(simulation);
   let ended: Simulated['ended'] | undefined;
   for (;;) {
-    const asked = ended === undefined ? world.ask() : {};
-    ended ??= asked.ended;
-    if (!world.advance(asked.wakeNs)) break;
+    const dispatched = ended === undefined ? world.dispatch() : {};
+    ended ??= dispatched.ended;
+    if (!world.advance(dispatched.wakeNs)) break;
   }
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   return {
@@ -66,7 +66,7 @@ export function simulate(simulation: Simulation): Simulated {
 class World {
   readonly entries: Entry[] = [];
   readonly #threads: Threads;
-  readonly #answer: NonNullable<Simulation['answer']>;
+  readonly #respond: NonNullable<Simulation['respond']>;
   readonly #random: Random;
   readonly #operationsMax: number;
   readonly #timeNsMax: number;
@@ -77,7 +77,7 @@ class World {
 
   constructor(simulation: Simulation) {
     this.#threads = threadsOf(simulation.clientThreads, simulation.nemeses ?? []);
-    this.#answer = simulation.answer ?? defaultAnswer;
+    this.#respond = simulation.respond ?? defaultResponse;
     this.#random = simulation.random ?? seededRandom('simulate');
     this.#operationsMax = simulation.operationsMax ?? 10_000;
     this.#timeNsMax = (simulation.secondsMax ?? 3600) * nsPerSecond;
@@ -87,7 +87,7 @@ class World {
   /**
    * Begins all operations that are due. Returns when to call again if nothing completes earlier.
    */
-  ask(): { readonly ended?: Simulated['ended']; readonly wakeNs?: number } {
+  dispatch(): { readonly ended?: Simulated['ended']; readonly wakeNs?: number } {
     while (this.#operations < this.#operationsMax && this.#timeNs < this.#timeNsMax) {
       const step = this.#generator.step(this.#threads.context(this.#timeNs));
       if (step.kind === 'done') return { ended: 'done' };
@@ -121,7 +121,7 @@ class World {
     if (thread === undefined || !this.#threads.claim(thread))
       throw harnessError(`the generator chose thread ${thread}, which is not free`);
     const random = this.#random.fork(String(this.#operations));
-    const { latencyNs, completion } = this.#answer(operation, random, this.#operations);
+    const { latencyNs, completion } = this.#respond(operation, random, this.#operations);
     this.#operations += 1;
     this.#open.push({ thread, operation, completion, endNs: this.#timeNs + latencyNs });
     this.#record(thread, 'invoke', operation, { value: operation.value });
@@ -168,14 +168,14 @@ function takeEarliest(
   open: OpenOperation[],
   wakeNs: number | undefined,
 ): OpenOperation | undefined {
-  let place = -1;
+  let index = -1;
   for (let i = 0; i < open.length; i++)
-    if (place < 0 || open[i]!.endNs < open[place]!.endNs) place = i;
-  if (place < 0 || (wakeNs !== undefined && wakeNs < open[place]!.endNs)) return undefined;
-  return open.splice(place, 1)[0];
+    if (index < 0 || open[i]!.endNs < open[index]!.endNs) index = i;
+  if (index < 0 || (wakeNs !== undefined && wakeNs < open[index]!.endNs)) return undefined;
+  return open.splice(index, 1)[0];
 }
 
-const defaultAnswer = ({ value }: OperationSpec, random: Random): SimulatedResponse => ({
+const defaultResponse = ({ value }: OperationSpec, random: Random): SimulatedResponse => ({
   latencyNs: random.integer(nsPerMs, 20 * nsPerMs),
   completion: ok(value),
 });

@@ -32,24 +32,24 @@ export const functions = (simulated: Simulated): string =>
 export const secondsOf = (entry: Entry): number => entry.timeNs / nsPerSecond;
 
 /** Random outcomes after 0 to 100 ms, often several at the same moment. */
-export function moodyAnswer(operation: OperationSpec, random: Random): SimulatedResponse {
+export function randomResponse(operation: OperationSpec, random: Random): SimulatedResponse {
   const latencyNs = random.pick([0, 1, random.integer(0, 100 * nsPerMs)]);
   const completion = random.pick([ok(operation.value), ok(1), fail('refused'), info('timeout')]);
   return { latencyNs, completion };
 }
 
 /** The same generator, but throws if two calls of `step` give different results. */
-export function askedTwice(generator: Generator): Generator {
+export function checkedForPurity(generator: Generator): Generator {
   return {
     step(context) {
       const [first, second] = [generator.step(context), generator.step(context)];
-      if (!isDeepStrictEqual(said(first), said(second)))
-        throw new Error(`asked twice: ${JSON.stringify([said(first), said(second)])}`);
-      return first.kind === 'done' ? first : { ...first, next: askedTwice(first.next) };
+      if (!isDeepStrictEqual(comparable(first), comparable(second)))
+        throw new Error(`asked twice: ${JSON.stringify([comparable(first), comparable(second)])}`);
+      return first.kind === 'done' ? first : { ...first, next: checkedForPurity(first.next) };
     },
-    update: (context, entry) => askedTwice(generator.update(context, entry)),
+    update: (context, entry) => checkedForPurity(generator.update(context, entry)),
   };
 }
 
-const said = (step: Step) =>
+const comparable = (step: Step) =>
   step.kind === 'operation' ? step.operation : step.kind === 'pending' ? step.untilNs : step.kind;

@@ -32,7 +32,7 @@ export const pending = (next: Generator, untilNs?: number): Step =>
 /**
  * The same step with its `next` wrapped by `rebuild`; `taken` is true if the step has an operation.
  */
-export function passOn(step: Step, rebuild: (next: Generator, taken: boolean) => Generator): Step {
+export function mapNext(step: Step, rebuild: (next: Generator, taken: boolean) => Generator): Step {
   switch (step.kind) {
     case 'operation':
       return operationStep(step.operation, rebuild(step.next, true));
@@ -44,7 +44,7 @@ export function passOn(step: Step, rebuild: (next: Generator, taken: boolean) =>
 }
 
 /** Updates the only child of `self`. Most children do not change, and then `self` is returned. */
-export function inform(
+export function updateChild(
   self: Generator,
   child: Generator,
   context: GeneratorContext,
@@ -56,17 +56,17 @@ export function inform(
 }
 
 /** Updates all children. Returns the same array if none of them changes. */
-export function informAll(
+export function updateChildren(
   children: readonly Generator[],
   context: GeneratorContext,
   entry: Entry,
 ): readonly Generator[] {
-  let informed: Generator[] | undefined;
+  let updated: Generator[] | undefined;
   for (let i = 0; i < children.length; i++) {
     const next = children[i]!.update(context, entry);
-    if (next !== children[i]) (informed ??= [...children])[i] = next;
+    if (next !== children[i]) (updated ??= [...children])[i] = next;
   }
-  return informed ?? children;
+  return updated ?? children;
 }
 
 /** The earlier of the two future times. Past times are ignored. */

@@ -49,9 +49,9 @@ export function threadsOf(clientThreads: number, nemeses: readonly string[]): Th
     context: (timeNs) => ({ timeNs, threads: all, free, processOf, threadOf }),
     processOf,
     claim(thread) {
-      const place = free.indexOf(thread);
-      if (place < 0) return false;
-      free.splice(place, 1);
+      const index = free.indexOf(thread);
+      if (index < 0) return false;
+      free.splice(index, 1);
       return true;
     },
     release(thread) {

@@ -4,7 +4,7 @@
  */
 import type { Generator } from '../seams/generator.ts';
 import { nsPerSecond } from '../time.ts';
-import { done, earliest, inform, operationStep, pending } from './step.ts';
+import { done, earliest, updateChild, operationStep, pending } from './step.ts';
 
 /** Emits no operation after `seconds`. Operations that are open at that time still complete. */
 export const timeLimit = (seconds: number, generator: Generator): Generator =>
@@ -34,7 +34,7 @@ function limited(lengthNs: number, endNs: number | undefined, generator: Generat
       }
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => limited(lengthNs, endNs, next)),
+      updateChild(self, generator, context, entry, (next) => limited(lengthNs, endNs, next)),
   };
   return self;
 }

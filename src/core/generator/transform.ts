@@ -4,7 +4,7 @@
  */
 import { harnessError } from '../errors.ts';
 import type { Generator, OperationSpec } from '../seams/generator.ts';
-import { inform, operationStep, passOn } from './step.ts';
+import { updateChild, operationStep, mapNext } from './step.ts';
 
 /** Applies `change`, which must be a pure function, to every operation. */
 export function map(
@@ -13,11 +13,11 @@ export function map(
 ): Generator {
   const self: Generator = {
     step(context) {
-      const step = passOn(generator.step(context), (next) => map(change, next));
+      const step = mapNext(generator.step(context), (next) => map(change, next));
       return step.kind === 'operation' ? operationStep(change(step.operation), step.next) : step;
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => map(change, next)),
+      updateChild(self, generator, context, entry, (next) => map(change, next)),
   };
   return self;
 }
@@ -26,7 +26,7 @@ export function map(
  * The maximum number of consecutive operations that are left out. Exceeding it is an error, because
  * a filter that accepts nothing would never return.
  */
-const leftOutMax = 10_000;
+const skippedMax = 10_000;
 
 /** Only the operations that `keep` accepts. */
 export function filter(
@@ -36,16 +36,16 @@ export function filter(
   const self: Generator = {
     step(context) {
       let from = generator;
-      for (let leftOut = 0; leftOut < leftOutMax; leftOut++) {
+      for (let skipped = 0; skipped < skippedMax; skipped++) {
         const step = from.step(context);
         if (step.kind !== 'operation' || keep(step.operation))
-          return passOn(step, (next) => filter(keep, next));
+          return mapNext(step, (next) => filter(keep, next));
         from = step.next;
       }
-      throw harnessError(`a filter left out ${leftOutMax} operations in a row`);
+      throw harnessError(`a filter left out ${skippedMax} operations in a row`);
     },
     update: (context, entry) =>
-      inform(self, generator, context, entry, (next) => filter(keep, next)),
+      updateChild(self, generator, context, entry, (next) => filter(keep, next)),
   };
   return self;
 }

@@ -10,10 +10,10 @@ import { untilCompletion, untilOk } from './until.ts';
 
 describe('until ok', () => {
   test('tries again after fail and info, and stops at the first ok', () => {
-    const answers = [fail('refused'), info('timeout'), fail('refused'), ok()];
+    const completions = [fail('refused'), info('timeout'), fail('refused'), ok()];
     const simulated = run(untilOk(forever('a')), {
       clientThreads: 1,
-      answer: (_, __, n) => ({ latencyNs: nsPerMs, completion: answers[n]! }),
+      respond: (_, __, n) => ({ latencyNs: nsPerMs, completion: completions[n]! }),
     });
     expect(functions(simulated)).toBe('a a a a');
     expect(simulated.ended).toBe('done');
@@ -21,7 +21,7 @@ describe('until ok', () => {
 
   test('does not stop for ever without an ok', () => {
     const simulated = run(untilOk(forever('a')), {
-      answer: () => ({ latencyNs: nsPerMs, completion: fail('refused') }),
+      respond: () => ({ latencyNs: nsPerMs, completion: fail('refused') }),
       operationsMax: 100,
     });
     expect(invocations(simulated)).toHaveLength(100);
@@ -30,7 +30,7 @@ describe('until ok', () => {
   test("somebody else's ok does not count, though it comes from a thread that it used", () => {
     const both = any(untilOk(rate(100, limit(50, forever('mine')))), limit(50, forever('theirs')));
     const simulated = run(both, {
-      answer: ({ f }) => ({
+      respond: ({ f }) => ({
         latencyNs: nsPerMs,
         completion: f === 'mine' ? fail('refused') : ok(),
       }),
@@ -40,7 +40,7 @@ describe('until ok', () => {
 
   test('each thread stops at its own', () => {
     const simulated = run(eachThread(untilOk(forever('a'))), {
-      answer: (_, __, n) => ({ latencyNs: nsPerMs, completion: n < 3 ? fail('refused') : ok() }),
+      respond: (_, __, n) => ({ latencyNs: nsPerMs, completion: n < 3 ? fail('refused') : ok() }),
     });
     expect(invocations(simulated)).toHaveLength(6);
   });
@@ -51,7 +51,7 @@ describe('until ok', () => {
       untilCompletion(({ value }) => value === null, forever('take')),
       {
         clientThreads: 1,
-        answer: (_, __, n) => ({ latencyNs: nsPerMs, completion: ok(values[n]) }),
+        respond: (_, __, n) => ({ latencyNs: nsPerMs, completion: ok(values[n]) }),
       },
     );
     expect(functions(simulated)).toBe('take take take');

@@ -1,7 +1,7 @@
 /** Repeats operations until one has the expected result. */
 import type { Entry, ProcessId } from '../history/entry.ts';
 import type { Generator } from '../seams/generator.ts';
-import { nothing, passOn } from './step.ts';
+import { nothing, mapNext } from './step.ts';
 
 /** `generator` until one of its own operations is `ok`. */
 export const untilOk = (generator: Generator): Generator =>
@@ -15,9 +15,9 @@ export const untilOk = (generator: Generator): Generator =>
 export const untilCompletion = (
   isLast: (entry: Entry) => boolean,
   generator: Generator,
-): Generator => trying(isLast, { generator, emitted: false, open: [] });
+): Generator => until(isLast, { generator, emitted: false, open: [] });
 
-interface Trying {
+interface UntilState {
   readonly generator: Generator;
   /** `step` has returned an operation, and its invocation is the next entry. */
   readonly emitted: boolean;
@@ -25,12 +25,12 @@ interface Trying {
   readonly open: readonly ProcessId[];
 }
 
-function trying(isLast: (entry: Entry) => boolean, state: Trying): Generator {
+function until(isLast: (entry: Entry) => boolean, state: UntilState): Generator {
   const { generator, emitted, open } = state;
   const self: Generator = {
     step: (context) =>
-      passOn(generator.step(context), (next, taken) =>
-        trying(isLast, { generator: next, emitted: taken, open }),
+      mapNext(generator.step(context), (next, taken) =>
+        until(isLast, { generator: next, emitted: taken, open }),
       ),
     update(context, entry) {
       const { process, type } = entry;
@@ -38,14 +38,14 @@ function trying(isLast: (entry: Entry) => boolean, state: Trying): Generator {
       if (own && type !== 'invoke' && isLast(entry)) return nothing;
       const next = generator.update(context, entry);
       if (emitted && type === 'invoke')
-        return trying(isLast, { generator: next, emitted: false, open: [...open, process] });
+        return until(isLast, { generator: next, emitted: false, open: [...open, process] });
       if (own)
-        return trying(isLast, {
+        return until(isLast, {
           generator: next,
           emitted,
           open: open.filter((each) => each !== process),
         });
-      return next === generator ? self : trying(isLast, { ...state, generator: next });
+      return next === generator ? self : until(isLast, { ...state, generator: next });
     },
   };
   return self;

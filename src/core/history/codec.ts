@@ -86,14 +86,14 @@ const isStrings = (value: unknown): boolean =>
 const isKey = (key: unknown): boolean =>
   key === undefined || typeof key === 'number' || typeof key === 'string';
 
-function parseObject(line: string, place: string): Record<string, unknown> {
+function parseObject(line: string, location: string): Record<string, unknown> {
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
   } catch (cause) {
-    throw dataError(`${place}: is not JSON: ${line.slice(0, 60)}`, undefined, cause);
+    throw dataError(`${location}: is not JSON: ${line.slice(0, 60)}`, undefined, cause);
   }
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
-    throw dataError(`${place}: is not a JSON object`);
+    throw dataError(`${location}: is not a JSON object`);
   return parsed as Record<string, unknown>;
 }

@@ -1,7 +1,7 @@
 /**
- * The entries of a history in columns of whole numbers, the form that a file is read into. A
- * million operations are two million entries: as objects they would take several times as much
- * memory, and each garbage collection would walk over all of them.
+ * The entries of a history in columns of integers, the form that a file is read into. A million
+ * operations are two million entries: as objects they would take several times as much memory, and
+ * each garbage collection would walk over all of them.
  *
  * Processes, functions, keys, nodes and values are numbered in the order of their first appearance.
  */
@@ -27,36 +27,36 @@ export const typeNumbers = { invoke: 0, ok: 1, fail: 2, info: 3 } as const;
 /** Marks a missing key or node. */
 export const absent = -1;
 
-/** The index of the entry at a place. */
-export const indexAt = ({ index }: Pick<EntryColumns, 'index'>, place: number): number =>
-  index === undefined ? place : index[place]!;
+/** The history index of the entry in a row. */
+export const indexAt = ({ index }: Pick<EntryColumns, 'index'>, row: number): number =>
+  index === undefined ? row : index[row]!;
 
 /** In nanoseconds, like the entry's. */
-export const timeAt = ({ timeNs }: EntryColumns, place: number): number =>
-  timeNs === undefined ? place : timeNs[place]!;
+export const timeAt = ({ timeNs }: EntryColumns, row: number): number =>
+  timeNs === undefined ? row : timeNs[row]!;
 
-/** The value at a place. A list is built anew at each call. */
-export const valueAt = ({ value, values, lists }: EntryColumns, place: number): unknown =>
-  valueOf(values, lists, value[place]!);
+/** The value in a row. A list is rebuilt on each call. */
+export const valueAt = ({ value, values, lists }: EntryColumns, row: number): unknown =>
+  valueOf(values, lists, value[row]!);
 
-/** Builds the entry at a place, with only the fields that it needs. */
-export function entryAt(columns: EntryColumns, place: number): Entry {
-  const index = indexAt(columns, place);
-  const process = columns.processes[columns.process[place]!]!;
-  const type = entryTypes[columns.type[place]!]!;
-  const f = columns.functions[columns.f[place]!]!;
-  const value = valueAt(columns, place);
-  const timeNs = timeAt(columns, place);
-  const key = columns.key[place]!;
-  const node = columns.node[place]!;
-  const error = columns.errors.get(place);
+/** Builds the entry in a row, with only the fields that it needs. */
+export function entryAt(columns: EntryColumns, row: number): Entry {
+  const index = indexAt(columns, row);
+  const process = columns.processes[columns.process[row]!]!;
+  const type = entryTypes[columns.type[row]!]!;
+  const f = columns.functions[columns.f[row]!]!;
+  const value = valueAt(columns, row);
+  const timeNs = timeAt(columns, row);
+  const key = columns.key[row]!;
+  const node = columns.node[row]!;
+  const error = columns.errors.get(row);
   const entry: Writable<Entry> =
     key === absent
       ? { index, timeNs, process, type, f, value }
       : { index, timeNs, process, type, f, key: columns.keys[key]!, value };
   if (error !== undefined) entry.error = error;
   if (node !== absent) entry.node = columns.nodes[node]!;
-  const requests = columns.requests.size === 0 ? undefined : columns.requests.get(place);
+  const requests = columns.requests.size === 0 ? undefined : columns.requests.get(row);
   if (requests !== undefined) entry.requests = requests;
   return entry;
 }
@@ -71,25 +71,25 @@ const bytesPerEntry = 21;
 /** The part of a history that is judged. */
 export type HistoryEntries = Pick<History, 'entries' | 'columns'>;
 
-/** The entries between two places. Entries in columns are built lazily. */
+/** The entries between two rows. Entries in columns are built lazily. */
 export function* eachEntry(
   history: HistoryEntries,
   from = 0,
   to = entryCount(history),
 ): Generator<Entry, void> {
   const { columns } = history;
-  for (let place = from; place < to; place++)
-    yield columns === undefined ? history.entries[place]! : entryAt(columns, place);
+  for (let row = from; row < to; row++)
+    yield columns === undefined ? history.entries[row]! : entryAt(columns, row);
 }
 
-/** The few entries that are not a client's: nemeses' actions and marks of phases. */
+/** The few entries that are not a client's: nemeses' actions and phase marks. */
 export function marksIn(history: HistoryEntries): Entry[] {
   const { columns } = history;
   if (columns === undefined) return history.entries.filter(({ process }) => !isClient(process));
-  const isOfClient = clientsIn(columns);
+  const clientFlags = clientsIn(columns);
   const marks: Entry[] = [];
-  for (let place = 0; place < columns.length; place++)
-    if (isOfClient[columns.process[place]!] === 0) marks.push(entryAt(columns, place));
+  for (let row = 0; row < columns.length; row++)
+    if (clientFlags[columns.process[row]!] === 0) marks.push(entryAt(columns, row));
   return marks;
 }
 
@@ -103,10 +103,10 @@ export const clientsIn = ({ processes }: EntryColumns): Uint8Array =>
 
 export function operationCount(columns: EntryColumns): number {
   const { length, type, process } = columns;
-  const isOfClient = clientsIn(columns);
+  const clientFlags = clientsIn(columns);
   let count = 0;
-  for (let place = 0; place < length; place++)
-    if (type[place] === typeNumbers.invoke) count += isOfClient[process[place]!]!;
+  for (let row = 0; row < length; row++)
+    if (type[row] === typeNumbers.invoke) count += clientFlags[process[row]!]!;
   return count;
 }
 
@@ -128,12 +128,12 @@ interface Numberings {
 }
 
 /**
- * Empty columns with room for the given numbers of entries and of list items. `HistoryTooLarge` is
- * thrown when the lists take more than about the given number of bytes.
+ * Empty columns with the given capacities for entries and list items. `HistoryTooLarge` is thrown
+ * when the lists exceed about `listBytesMax`.
  */
 export function growingColumns(
-  room = 1024,
-  listRoom = room,
+  capacity = 1024,
+  listCapacity = capacity,
   listBytesMax = Number.POSITIVE_INFINITY,
 ): GrowingColumns {
   const numberings = {
@@ -151,13 +151,13 @@ export function growingColumns(
     keys: numberings.keys.values,
     nodes: numberings.nodes.values,
     values: numberings.values.values,
-    process: new Int32Array(room),
-    type: new Uint8Array(room),
-    f: new Int32Array(room),
-    key: new Int32Array(room),
-    node: new Int32Array(room),
-    value: new Int32Array(room),
-    lists: noLists(Math.min(listRoom, listBytesMax / 4), listBytesMax / 4),
+    process: new Int32Array(capacity),
+    type: new Uint8Array(capacity),
+    f: new Int32Array(capacity),
+    key: new Int32Array(capacity),
+    node: new Int32Array(capacity),
+    value: new Int32Array(capacity),
+    lists: noLists(Math.min(listCapacity, listBytesMax / 4), listBytesMax / 4),
     errors: new Map(),
     requests: new Map(),
     timeNs: undefined,
@@ -165,8 +165,8 @@ export function growingColumns(
   };
 }
 
-/** An entry without its value and index: the index is its place. */
-export interface Said extends Pick<Entry, 'process' | 'type' | 'f'> {
+/** An entry without its value and index: the index is its row. */
+export interface EntryFields extends Pick<Entry, 'process' | 'type' | 'f'> {
   readonly key?: Key | undefined;
   readonly error?: string | undefined;
   readonly node?: NodeId | undefined;
@@ -174,34 +174,34 @@ export interface Said extends Pick<Entry, 'process' | 'type' | 'f'> {
 }
 
 /**
- * Appends an entry and returns its place. `value` is a value's number. The time is the place,
- * unless all entries are given a time.
+ * Appends an entry and returns its row. `value` is a value's number. The time defaults to the row,
+ * unless there is a time column.
  */
 export function pushEntry(
   columns: GrowingColumns,
-  said: Said,
+  fields: EntryFields,
   value: number,
   timeNs?: number,
 ): number {
   const { numberings } = columns;
-  const place = newRow(columns);
-  columns.process[place] = numberOf(numberings.processes, said.process);
-  columns.type[place] = typeNumbers[said.type];
-  columns.f[place] = numberOf(numberings.functions, said.f);
-  columns.key[place] = said.key === undefined ? absent : numberOf(numberings.keys, said.key);
-  columns.node[place] = said.node === undefined ? absent : numberOf(numberings.nodes, said.node);
-  columns.value[place] = value;
-  if (said.error !== undefined) columns.errors.set(place, said.error);
-  if (said.requests !== undefined) columns.requests.set(place, said.requests);
-  if (columns.timeNs !== undefined) columns.timeNs[place] = timeNs!;
-  return place;
+  const row = newRow(columns);
+  columns.process[row] = numberOf(numberings.processes, fields.process);
+  columns.type[row] = typeNumbers[fields.type];
+  columns.f[row] = numberOf(numberings.functions, fields.f);
+  columns.key[row] = fields.key === undefined ? absent : numberOf(numberings.keys, fields.key);
+  columns.node[row] = fields.node === undefined ? absent : numberOf(numberings.nodes, fields.node);
+  columns.value[row] = value;
+  if (fields.error !== undefined) columns.errors.set(row, fields.error);
+  if (fields.requests !== undefined) columns.requests.set(row, fields.requests);
+  if (columns.timeNs !== undefined) columns.timeNs[row] = timeNs!;
+  return row;
 }
 
-/** Makes room for another entry and returns its place; the caller fills all columns. */
+/** Allocates a row and returns it; the caller fills all columns. */
 export function newRow(columns: GrowingColumns): number {
-  const place = columns.length++;
-  if (place === columns.type.length) grow(columns);
-  return place;
+  const row = columns.length++;
+  if (row === columns.type.length) grow(columns);
+  return row;
 }
 
 /**
@@ -229,8 +229,8 @@ const depthMax = 16;
 /** -0 is excluded because it would be stored as 0. */
 const isCounted = (value: number): boolean => isSmall(value) && !Object.is(value, -0);
 
-/** Makes room for explicit times. The columns must be empty. */
-export function giveTimes(columns: GrowingColumns): void {
+/** Adds a column for explicit times. The columns must be empty. */
+export function addTimeColumn(columns: GrowingColumns): void {
   columns.timeNs = new Float64Array(columns.type.length);
 }
 

@@ -18,7 +18,7 @@ export const phaseProcess = 'phase' as const;
 
 /** One event of a history: the invocation or the completion of an operation. */
 export interface Entry {
-  /** Place in the history, from 0, without gaps. */
+  /** Position in the history, from 0, without gaps. */
   readonly index: number;
   /** True time since the run's origin in nanoseconds; it never decreases. */
   readonly timeNs: number;
@@ -46,7 +46,7 @@ export interface HistoryHeader {
   readonly version: 1;
   /** True time of the run's origin on the recording host; traces use the same time. */
   readonly originNs: number;
-  /** When the run began, by the host's wall clock, ISO 8601; for people only. */
+  /** When the run began, by the host's wall clock, ISO 8601; for display only. */
   readonly startedAt: string;
   /**
    * Only for transactions that were recorded without times. The order of entries then means the
@@ -73,7 +73,7 @@ export interface History extends RecordedHistory {
 }
 
 export const isClient = (process: ProcessId): process is number => typeof process === 'number';
-/** False for the marks of phases. */
+/** False for the phase marks. */
 export const isNemesis = (process: ProcessId): process is NemesisProcess =>
   typeof process === 'string' && process.startsWith('nemesis:');
 export const nemesisProcess = (family: string): NemesisProcess => `nemesis:${family}`;
@@ -85,11 +85,11 @@ export interface EntryColumns {
   readonly functions: readonly string[];
   readonly keys: readonly Key[];
   readonly nodes: readonly NodeId[];
-  /** Small whole numbers are stored once, maps once per occurrence. */
+  /** Small integers are stored once, maps once per occurrence. */
   readonly values: readonly unknown[];
   /** Values that are lists (see lists.ts). */
   readonly lists: Readonly<Lists>;
-  /** Indexed by place, like the columns below; an array may be longer than `length`. */
+  /** Indexed by row, like the columns below; an array may be longer than `length`. */
   readonly process: Int32Array;
   /** Indexes into `entryTypes`. */
   readonly type: Uint8Array;
@@ -99,12 +99,12 @@ export interface EntryColumns {
   readonly node: Int32Array;
   /** Indexes into `values`, or lists. */
   readonly value: Int32Array;
-  /** By place; only entries with an error are in it. */
+  /** By row; contains only entries with an error. */
   readonly errors: ReadonlyMap<number, string>;
   /** The same for requests. */
   readonly requests: ReadonlyMap<number, readonly string[]>;
-  /** Undefined where each entry's time equals its place. */
+  /** Undefined if each entry's time equals its row. */
   readonly timeNs: Float64Array | undefined;
-  /** Undefined where each entry's index equals its place, as in every file. */
+  /** Undefined if each entry's index equals its row, as in every file. */
   readonly index: Int32Array | undefined;
 }

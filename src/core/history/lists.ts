@@ -1,9 +1,9 @@
 /**
- * Lists encoded as whole numbers. Histories are full of them: the pairs of compare-and-sets,
+ * Lists encoded as integers. Histories are full of them: the pairs of compare-and-sets,
  * transactions and their micro-operations, results of reads of lists.
  *
  * A value is a number. A non-negative one is the index of a plain value. The complement of a
- * negative one is the place of a list in `items`: first its length, then its items, which are
+ * negative one is the offset of a list in `items`: first its length, then its items, which are
  * values again.
  */
 import { larger } from '../data/larger.ts';
@@ -17,9 +17,9 @@ export interface Lists {
   readonly lengthMax: number;
 }
 
-export const noLists = (room: number, lengthMax = Number.POSITIVE_INFINITY): Lists => ({
-  items: new Int32Array(room + firstPlace),
-  length: firstPlace,
+export const noLists = (capacity: number, lengthMax = Number.POSITIVE_INFINITY): Lists => ({
+  items: new Int32Array(capacity + firstOffset),
+  length: firstOffset,
   lengthMax,
 });
 
@@ -28,8 +28,8 @@ export class HistoryTooLarge extends RangeError {
   override readonly name = 'HistoryTooLarge';
 }
 
-/** Place 0 stays unused, because its complement stands for "no value". */
-const firstPlace = 1;
+/** Offset 0 stays unused, because its complement means "no value". */
+const firstOffset = 1;
 /** Marks a missing value. */
 export const noValue = ~0;
 
@@ -48,60 +48,61 @@ export const itemOfList = ({ items }: Lists, list: number, at: number): number =
  * Items of the lists under construction, those of the innermost list last. The buffer is shared
  * because only one value is encoded at a time.
  */
-const begun = { items: new Int32Array(1024), count: 0 };
+const pending = { items: new Int32Array(1024), count: 0 };
 
 /** Begins a list. Returns a position to pass to `endList`. */
-export const beginList = (): number => begun.count;
+export const beginList = (): number => pending.count;
 
 export function addItem(item: number): void {
-  if (begun.count === begun.items.length) begun.items = larger(begun.items, begun.count + 1);
-  begun.items[begun.count++] = item;
+  if (pending.count === pending.items.length)
+    pending.items = larger(pending.items, pending.count + 1);
+  pending.items[pending.count++] = item;
 }
 
 /** Ends the innermost list and returns it as a value. */
 export function endList(lists: Lists, begin: number): number {
-  const { items, count } = begun;
-  begun.count = begin;
+  const { items, count } = pending;
+  pending.count = begin;
   const size = count - begin;
-  const place = claim(lists, size);
-  for (let at = 0; at < size; at++) lists.items[place + 1 + at] = items[begin + at]!;
-  return ~place;
+  const offset = allocate(lists, size);
+  for (let at = 0; at < size; at++) lists.items[offset + 1 + at] = items[begin + at]!;
+  return ~offset;
 }
 
-/** Forgets lists that were begun since then and not ended. */
+/** Discards the unfinished lists that were started at or after `begin`. */
 export function dropLists(begin: number): void {
-  begun.count = begin;
+  pending.count = begin;
 }
 
 /**
- * Reserves room for a list with the given number of items behind all others, and returns its place.
- * Throws `HistoryTooLarge`.
+ * Allocates a list of `size` items at the end, and returns its offset. Throws `HistoryTooLarge`.
  */
-function claim(lists: Lists, size: number): number {
-  const place = lists.length;
-  const end = place + size + 1;
-  if (end > lists.items.length) makeRoom(lists, end);
+function allocate(lists: Lists, size: number): number {
+  const offset = lists.length;
+  const end = offset + size + 1;
+  if (end > lists.items.length) grow(lists, end);
   lists.length = end;
-  lists.items[place] = size;
-  return place;
+  lists.items[offset] = size;
+  return offset;
 }
 
-function makeRoom(lists: Lists, least: number): void {
-  if (least > lists.lengthMax) {
+function grow(lists: Lists, lengthMin: number): void {
+  if (lengthMin > lists.lengthMax) {
     // The open lists will never be ended.
-    begun.count = 0;
+    pending.count = 0;
     throw new HistoryTooLarge(
       `the lists of the history take more than ${4 * lists.lengthMax} bytes`,
     );
   }
-  lists.items = larger(lists.items, least);
+  lists.items = larger(lists.items, lengthMin);
 }
 
-/** Decodes a value; lists are built anew. */
+/** Decodes a value; lists are rebuilt. */
 export function valueOf(values: readonly unknown[], lists: Lists, value: number): unknown {
   if (!isList(value)) return values[value];
-  const made: unknown[] = [];
+  const decoded: unknown[] = [];
   const size = sizeOfList(lists, value);
-  for (let at = 0; at < size; at++) made.push(valueOf(values, lists, itemOfList(lists, value, at)));
-  return made;
+  for (let at = 0; at < size; at++)
+    decoded.push(valueOf(values, lists, itemOfList(lists, value, at)));
+  return decoded;
 }

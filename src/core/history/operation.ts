@@ -45,7 +45,7 @@ export interface PairingProblem {
 }
 
 export interface Paired {
-  /** In the order of their invocations. */
+  /** In invocation order. */
   readonly operations: readonly Operation[];
   readonly problems: readonly PairingProblem[];
 }
@@ -122,7 +122,7 @@ export function toOperation(invoke: Entry, completion: Entry | undefined): Opera
 export const eachOperation = (history: HistoryEntries): Iterable<Operation> =>
   pairsOf(eachEntry(history)).map(([invoke, completion]) => toOperation(invoke, completion));
 
-/** The operation with entries at these places; `completed` is -1 for an unknown outcome. */
+/** The operation with entries in these rows; `completed` is -1 for an unknown outcome. */
 export function operationAt(columns: EntryColumns, invoked: number, completed: number): Operation {
   const type = completed < 0 ? 'info' : entryTypes[columns.type[completed]!]!;
   const outcome = type === 'invoke' ? 'info' : type;

@@ -3,7 +3,7 @@ import { dataError } from '../errors.ts';
 import {
   absent,
   clientsIn,
-  giveTimes,
+  addTimeColumn,
   growingColumns,
   type HistoryEntries,
   indexAt,
@@ -22,26 +22,26 @@ export const columnsOf = (history: HistoryEntries): EntryColumns =>
 /** The columns of a list of entries; throws like `columnsOf`. */
 export function columnsOfEntries(entries: readonly Entry[]): EntryColumns {
   const columns = growingColumns(Math.max(1, entries.length));
-  giveTimes(columns);
+  addTimeColumn(columns);
   const indexes = new Int32Array(entries.length);
   let last = -1;
-  for (const [place, entry] of entries.entries()) {
+  for (const [row, entry] of entries.entries()) {
     const { index } = entry;
     if (!(index > last && index <= indexMax && Number.isInteger(index)))
       throw dataError(`entry ${index}: indexes of entries must be whole numbers that grow`);
     if (!Object.hasOwn(typeNumbers, entry.type))
       throw dataError(`entry ${index}: type is ${entry.type}, not invoke, ok, fail or info`);
-    indexes[place] = last = index;
+    indexes[row] = last = index;
     pushEntry(columns, entry, numberOfValue(columns, entry.value), entry.timeNs);
   }
-  const isEachItsPlace = last === entries.length - 1;
-  if (!isEachItsPlace) columns.index = indexes;
+  const indexesMatchRows = last === entries.length - 1;
+  if (!indexesMatchRows) columns.index = indexes;
   return columns;
 }
 
 const indexMax = 2 ** 31 - 1;
 
-/** Clients' operations as the places of their entries, in the order of their invocations. */
+/** Client operations as the rows of their entries, in invocation order. */
 export interface PairedEntries {
   readonly invoked: Int32Array;
   /** `absent` where the outcome is unknown. */
@@ -51,38 +51,38 @@ export interface PairedEntries {
 /** Throws a `data` error if a client's invocations and completions do not alternate. */
 export function pairEntries(columns: EntryColumns): PairedEntries {
   const { length, type, process, processes } = columns;
-  // Room for as many as there could be: what is not used takes no physical memory.
+  // Sized for the worst case: untouched pages take no physical memory.
   const invoked = new Int32Array(length);
   const completed = new Int32Array(length);
-  const isOfClient = clientsIn(columns);
+  const clientFlags = clientsIn(columns);
   /** By process: its open operation + 1, or 0 for none. */
   const open = new Int32Array(processes.length);
-  const wrong = (place: number, problem: string) =>
-    dataError(`entry ${indexAt(columns, place)}: process ${processes[process[place]!]} ${problem}`);
+  const pairingError = (row: number, problem: string) =>
+    dataError(`entry ${indexAt(columns, row)}: process ${processes[process[row]!]} ${problem}`);
   let next = 0;
-  for (let place = 0; place < length; place++) {
-    const who = process[place]!;
-    if (isOfClient[who] === 0) continue;
-    const operation = open[who]! - 1;
-    if (type[place] === typeNumbers.invoke) {
+  for (let row = 0; row < length; row++) {
+    const processNumber = process[row]!;
+    if (clientFlags[processNumber] === 0) continue;
+    const operation = open[processNumber]! - 1;
+    if (type[row] === typeNumbers.invoke) {
       if (operation >= 0) {
         const earlier = indexAt(columns, invoked[operation]!);
-        throw wrong(place, `invokes while its operation ${earlier} is open`);
+        throw pairingError(row, `invokes while its operation ${earlier} is open`);
       }
       completed[next] = absent;
-      invoked[next++] = place;
-      open[who] = next;
+      invoked[next++] = row;
+      open[processNumber] = next;
     } else {
-      if (operation < 0) throw wrong(place, 'completes an operation that it did not invoke');
-      completed[operation] = place;
-      open[who] = 0;
+      if (operation < 0) throw pairingError(row, 'completes an operation that it did not invoke');
+      completed[operation] = row;
+      open[processNumber] = 0;
     }
   }
   return { invoked: invoked.subarray(0, next), completed: completed.subarray(0, next) };
 }
 
-/** The operations of clients in columns, in the order of their invocations. */
+/** The operations of clients in columns, in invocation order. */
 export function operationsIn(columns: EntryColumns): Operation[] {
   const { invoked, completed } = pairEntries(columns);
-  return Array.from(invoked, (place, number) => operationAt(columns, place, completed[number]!));
+  return Array.from(invoked, (row, number) => operationAt(columns, row, completed[number]!));
 }

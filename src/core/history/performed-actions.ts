@@ -25,7 +25,7 @@ export interface PerformedAction<Name extends string = string, K extends Key = K
 }
 
 export class ActionLog {
-  /** In the order of their invocations. Later entries extend and update it in place. */
+  /** In invocation order. Later entries extend and update it in place. */
   readonly actions: PerformedAction[] = [];
   readonly #open = new Map<number, Writable<PerformedAction>>();
 

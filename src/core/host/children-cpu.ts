@@ -1,9 +1,9 @@
-/** The processor time of this process's children, which `process.cpuUsage` leaves out. */
+/** The CPU time of this process's children, which `process.cpuUsage` leaves out. */
 import { readFileSync } from 'node:fs';
 
 const ticksPerSecond = 100;
 
-/** Of all children that have ended, with theirs. 0 on systems other than Linux. */
+/** Counts all exited children and their descendants. 0 on systems other than Linux. */
 export function childrenCpuSeconds(): number {
   if (process.platform !== 'linux') return 0;
   const stat = readFileSync('/proc/self/stat', 'latin1');

@@ -124,9 +124,9 @@ const inHostList = (list: string, usualPort: number, port?: string): DatabaseAdd
     const written = entry.trim().replace(/^::1$/, '[::1]');
     if (written.startsWith('/'))
       return [{ address: { path: written.replace(/:\d+$/, '') }, usualPort }];
-    const [, ipv6, name, own] =
+    const [, ipv6, name, explicitPort] =
       /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d*))?$/i.exec(written) ?? [];
     const host = (ipv6 ?? name)?.toLowerCase();
     if (host === undefined) return [];
-    return [{ address: { host, port: Number(own ?? port) || usualPort }, usualPort }];
+    return [{ address: { host, port: Number(explicitPort ?? port) || usualPort }, usualPort }];
   });

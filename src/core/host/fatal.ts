@@ -9,10 +9,10 @@ export function reportFatalErrorsBy(write: (error: DspError) => void): void {
   report = write;
 }
 
-export function endAtOnce(error: DspError): never {
+export function exitImmediately(error: DspError): never {
   report(error);
   // The interrupt came through the inspector, so Node.js would print a debugger message.
   closeSync(2);
-  // Listeners of `exit` would take this for an exit by a user's code.
+  // Listeners of `exit` would take this for an exit by user code.
   return (process as unknown as { reallyExit(status: number): never }).reallyExit(exitStatus.usage);
 }

@@ -10,13 +10,13 @@ export type Agent = http.Agent;
 
 /**
  * A server for programs on this machine. Requests that a web page may have sent get a 403 and never
- * reach `answer`: otherwise any page open in a browser here could drive the server.
+ * reach `handler`: otherwise any page open in a browser here could drive the server.
  */
-export const createLocalServer = (answer: http.RequestListener): http.Server =>
+export const createLocalServer = (handler: http.RequestListener): http.Server =>
   createServer((request, response) => {
-    const why = foreignBecause(request);
-    if (why === undefined) return answer(request, response);
-    response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' }).end(`${why}\n`);
+    const reason = rejectionReason(request);
+    if (reason === undefined) return handler(request, response);
+    response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' }).end(`${reason}\n`);
   });
 
 /**
@@ -24,7 +24,7 @@ export const createLocalServer = (answer: http.RequestListener): http.Server =>
  * page and this server for the same origin and sends no `Origin`, but `Host` still has the page's
  * domain. `Sec-Fetch-Mode` proves nothing: Node's `fetch` sends it too.
  */
-function foreignBecause({ headers, socket }: http.IncomingMessage): string | undefined {
+function rejectionReason({ headers, socket }: http.IncomingMessage): string | undefined {
   if (headers.origin !== undefined || headers['sec-fetch-site'] !== undefined)
     return 'requests of web pages are not allowed';
   if (headers.host === undefined || isOwnHost(headers.host, socket.localAddress)) return undefined;

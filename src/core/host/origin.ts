@@ -10,7 +10,7 @@ const packageFolder = fileURLToPath(
   new URL(runsFromSources ? '../../../' : '../../../../', import.meta.url),
 );
 
-/** A checkout also has tests and examples, which count as a user's code. */
+/** A checkout also has tests and examples, which count as user code. */
 const ownFolders = /^(bin|checkers|dist|nemeses|nodes|src|workloads)\//;
 
 interface Frame {
@@ -19,7 +19,7 @@ interface Frame {
 }
 
 /** Whether the error comes from dsp's own code, by the top frame. False for a stack without any. */
-export function isOfDsp(thrown: unknown): boolean {
+export function isThrownByDsp(thrown: unknown): boolean {
   const [first] = framesOf(thrown);
   return first !== undefined && isOwn(first);
 }
@@ -33,15 +33,15 @@ export function originOf(thrown: unknown): string | undefined {
   return /^(@[^/]+\/)?[^/]+/.exec(parts.at(-1)!)![0];
 }
 
-const isOwn = ({ path }: Frame): boolean => isFileOfDsp(path);
+const isOwn = ({ path }: Frame): boolean => isDspFile(path);
 
 /** Whether this is a source file of dsp itself, in a checkout or in the package. */
-export const isFileOfDsp = (path: string): boolean =>
+export const isDspFile = (path: string): boolean =>
   path.startsWith(packageFolder) && ownFolders.test(path.slice(packageFolder.length));
 
 /** `nodes/kit/retries.ts` for a file of dsp, wherever it is installed. */
 export const pathInDsp = (path: string): string | undefined =>
-  isFileOfDsp(path) ? path.slice(packageFolder.length) : undefined;
+  isDspFile(path) ? path.slice(packageFolder.length) : undefined;
 
 /**
  * Maps the file that `dsp-harness` resolves to, which is in `dist`, to the running copy of dsp. A

@@ -13,12 +13,12 @@ export const withoutConnections = (shell: Variables): Variables =>
 export const isConnectionSetting = (name: string, value: string): boolean =>
   !locatesTools.test(name) &&
   (productIn(name) !== undefined ||
-    [ofService, ofAddress, ofCredential].some((names) => names.test(name)) ||
+    [serviceNames, addressNames, credentialNames].some((names) => names.test(name)) ||
     /:\/\/[^\s/@]+@/.test(value) ||
     databaseAddresses(name, value).length > 0);
 
 const locatesTools = /^(ORACLE|KAFKA)_HOME$|^PRISMA_\w+_(BINARY|LIBRARY)$/;
-const ofService =
+const serviceNames =
   /^(PG|MYSQL|REDIS|MONGO|ETCD|KUBE|CONNECTIONSTRINGS|(AWS|AZURE|ARM|GOOGLE|GCP|GCLOUD|CLOUDSDK|CLOUDFLARE|S3|VAULT|SMTP|MAIL|STRIPE|TWILIO|SENTRY)_)/i;
-const ofAddress = /_(URL|URI|DSN|HOST|ENDPOINT|PROXY|CONNECTION_?STRING)S?$/i;
-const ofCredential = /PASSW|SECRET|CREDENTIAL|(TOKEN|APIKEY|_KEY|_PASS|_PWD|_AUTH)(_|$)/i;
+const addressNames = /_(URL|URI|DSN|HOST|ENDPOINT|PROXY|CONNECTION_?STRING)S?$/i;
+const credentialNames = /PASSW|SECRET|CREDENTIAL|(TOKEN|APIKEY|_KEY|_PASS|_PWD|_AUTH)(_|$)/i;

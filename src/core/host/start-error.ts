@@ -1,4 +1,4 @@
-/** An error of a start that says what failed, so that a runtime can replace its advice. */
+/** A startup error that records what failed, so that a runtime can replace its hint. */
 import { DspError, type DspErrorOptions } from '../errors.ts';
 import type { NodeId } from '../model/ids.ts';
 

@@ -71,12 +71,12 @@ export function evict(cache: string, nowMs: number): void {
 /** The temporary directory is the fallback for a user without a home, and for `sudo -E`. */
 function cacheFolder(): string {
   const base = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  const usual = join(base, 'dsp', 'templates');
-  if (isBelowOwnFolder(usual) && makePrivate(usual)) return usual;
+  const preferred = join(base, 'dsp', 'templates');
+  if (isBelowOwnFolder(preferred) && makePrivate(preferred)) return preferred;
   const fallback = join(tmpdir(), `dsp-templates-${process.getuid?.()}`);
   if (makePrivate(fallback)) return fallback;
   throw environmentError(
-    `cannot create a private cache folder at ${usual} or ${fallback}`,
+    `cannot create a private cache folder at ${preferred} or ${fallback}`,
     'set XDG_CACHE_HOME to a folder that you own',
   );
 }

@@ -6,8 +6,8 @@ import { inspect } from 'node:util';
 
 export type UncaughtEvent = 'uncaughtException' | 'unhandledRejection';
 
-/** `more` is what Node.js gives beside the error: its origin, or the rejected promise. */
-type Listener = (thrown: unknown, more: unknown) => void;
+/** `detail` is Node's second argument: the error's origin, or the rejected promise. */
+type Listener = (thrown: unknown, detail: unknown) => void;
 
 const events: readonly UncaughtEvent[] = ['uncaughtException', 'unhandledRejection'];
 
@@ -17,29 +17,29 @@ const events: readonly UncaughtEvent[] = ['uncaughtException', 'unhandledRejecti
  * false go to the original listeners.
  */
 export function uncaughtListener(
-  handle: (event: UncaughtEvent, thrown: unknown, more: unknown) => boolean,
+  handle: (event: UncaughtEvent, thrown: unknown, detail: unknown) => boolean,
 ): () => Disposable {
-  let users = 0;
-  const others = new Map<UncaughtEvent, readonly Listener[]>();
-  const own = events.map((event) => {
-    const listener: Listener = (thrown, more) => {
-      if (!handle(event, thrown, more)) passOn(event, others.get(event)!, thrown, more);
+  let refCount = 0;
+  const originals = new Map<UncaughtEvent, readonly Listener[]>();
+  const replacements = events.map((event) => {
+    const listener: Listener = (thrown, detail) => {
+      if (!handle(event, thrown, detail)) forward(event, originals.get(event)!, thrown, detail);
     };
     return [event, listener] as const;
   });
   const restore = (): void => {
-    users -= 1;
-    if (users > 0) return;
-    for (const [event, listener] of own) {
+    refCount -= 1;
+    if (refCount > 0) return;
+    for (const [event, listener] of replacements) {
       process.off(event, listener);
-      for (const other of others.get(event)!) process.on(event, other);
+      for (const other of originals.get(event)!) process.on(event, other);
     }
   };
   return () => {
-    users += 1;
-    if (users === 1)
-      for (const [event, listener] of own) {
-        others.set(event, process.listeners(event as 'exit') as Listener[]);
+    refCount += 1;
+    if (refCount === 1)
+      for (const [event, listener] of replacements) {
+        originals.set(event, process.listeners(event as 'exit') as Listener[]);
         process.removeAllListeners(event);
         process.on(event, listener);
       }
@@ -47,18 +47,20 @@ export function uncaughtListener(
   };
 }
 
-function passOn(
+function forward(
   event: UncaughtEvent,
   listeners: readonly Listener[],
   thrown: unknown,
-  more: unknown,
+  detail: unknown,
 ): void {
-  if (listeners.length > 0) for (const listener of listeners) listener(thrown, more);
+  if (listeners.length > 0) for (const listener of listeners) listener(thrown, detail);
   else if (event === 'unhandledRejection') throw thrown;
   else endProcess(thrown);
 }
 
-/** As Node.js does without a listener. To throw here would end it with the status of a bad one. */
+/**
+ * Mimics Node.js without a listener. Throwing here would give the exit code of a failed handler.
+ */
 function endProcess(thrown: unknown): never {
   process.stderr.write(`Uncaught ${inspect(thrown)}\n`);
   process.exit(1);

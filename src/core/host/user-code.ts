@@ -1,11 +1,11 @@
 /**
- * Marks what runs on behalf of a user's own code: the clients, drivers and status requests of a
+ * Marks what runs on behalf of user code: the clients, drivers and status requests of a
  * `dsp.config.ts`. Promises that such code does not await and connections without an error listener
- * keep the mark, which distinguishes their late errors from faults of dsp.
+ * keep the mark, which distinguishes their late errors from bugs in dsp.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { DspError } from '../errors.ts';
-import { isOfDsp } from './origin.ts';
+import { isThrownByDsp } from './origin.ts';
 
 export type ErrorSink = (thrown: unknown) => void;
 
@@ -16,19 +16,19 @@ export const asUserCode = <T>(sink: ErrorSink, work: () => T): T => current.run(
 
 /**
  * The sink of the running code. In a handler of unhandled rejections or uncaught exceptions: of the
- * code that failed. Undefined outside of a user's code.
+ * code that failed. Undefined outside of user code.
  */
 export const currentErrorSink = (): ErrorSink | undefined => current.getStore();
 
-/** Whether an unhandled error belongs to a user's code. To be called in the error's handler. */
+/** Whether an unhandled error belongs to user code. To be called in the error's handler. */
 export const isOfUserCode = (thrown: unknown): boolean =>
-  currentErrorSink() !== undefined && !isFaultOfDsp(thrown);
+  currentErrorSink() !== undefined && !isDspBug(thrown);
 
 /**
- * A user's code also calls dsp's. Only these errors prove a fault of dsp: an aborted request's
- * error, for example, is made by the code that aborts it.
+ * User code also calls into dsp, so only these errors prove a bug in dsp. An aborted request's
+ * error, for example, is created by the code that aborts it.
  */
-const isFaultOfDsp = (thrown: unknown): boolean =>
+const isDspBug = (thrown: unknown): boolean =>
   thrown instanceof DspError ||
   ([TypeError, ReferenceError, RangeError].some((type) => thrown instanceof type) &&
-    isOfDsp(thrown));
+    isThrownByDsp(thrown));

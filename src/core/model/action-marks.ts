@@ -1,5 +1,5 @@
 /**
- * What a workload of actions records in the history besides its operations. The checkers read only
+ * What an actions workload records in the history besides its operations. The checkers read only
  * these marks, so `dsp check` needs neither the cluster nor the configuration.
  */
 import { type Entry, phaseProcess } from '../history/entry.ts';
@@ -21,7 +21,7 @@ export interface ActionMarks {
   readonly 'workload-error': { readonly message: string };
 }
 
-/** Why a result that is not yet right proves nothing. */
+/** Why a failing result is inconclusive. */
 export interface Ending {
   /** `cut-short`: the run did not wait for the bound. `catching-up`: it was still improving. */
   readonly unfinished?: 'cut-short' | 'catching-up';
@@ -36,8 +36,8 @@ export interface FailedAssertion {
 }
 
 /**
- * Ends the error of an action whose request was refused after another one had been accepted. Its
- * outcome is unknown, but the system has answered.
+ * Suffix of the error of an action whose request was rejected after an earlier one was accepted.
+ * The outcome is unknown, but the system did respond.
  */
 export const refusedHalfway = ' after another request';
 

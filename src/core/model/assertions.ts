@@ -5,11 +5,11 @@ import { type Entry, nemesisProcess, phaseProcess } from '../history/entry.ts';
 export interface Assertion {
   readonly kind: 'always' | 'sometimes' | 'reachable' | 'unreachable';
   readonly message: string;
-  /** `server.js:12`; absent if the program does not say. */
+  /** `server.js:12`; absent if the program does not report it. */
   readonly place?: string;
 }
 
-/** One line of a node. */
+/** One assertion event reported by a node. */
 export interface AssertionReport extends Assertion {
   readonly node: string;
   /** Undefined for an entry of a catalog, which only says that the assertion exists. */

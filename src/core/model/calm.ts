@@ -1,4 +1,4 @@
-/** What a system promises while nothing disturbs it, and the marks by which a run records that. */
+/** A system's performance bounds without faults, and the marks that record the measurements. */
 export interface CalmBounds {
   /** The longest time that an operation takes without any fault. */
   readonly responseMsMax?: number;

@@ -1,6 +1,6 @@
 /**
- * The description of what users define: their systems, workloads, models and checkers. It may also
- * stand under `says`, its name in the first releases.
+ * The description of a user-defined system, workload, model or checker. `says` is a deprecated
+ * alias.
  */
 export interface Described {
   /** One sentence, for `dsp list`. */

@@ -3,7 +3,7 @@ import {
   asRead,
   classify,
   errorRegistry,
-  isOfRegistry,
+  isRegisteredError,
   isSessionErrorCode,
   SessionError,
   type SessionErrorCode,
@@ -62,11 +62,11 @@ describe('a read that failed had no effect, and its error quotes the system', ()
     [new SessionError('no-leader', 'who?'), 'no-leader'],
   ])('%s', (thrown, error) => {
     expect(classify(asRead(thrown))).toEqual({ type: 'fail', error });
-    expect(isOfRegistry(error)).toBe(true);
+    expect(isRegisteredError(error)).toBe(true);
   });
 
   test('words of a system that only look like a code are its own', () => {
-    expect(isOfRegistry('timeout: the lock is held')).toBe(false);
-    expect(isOfRegistry('read-unanswered for long')).toBe(false);
+    expect(isRegisteredError('timeout: the lock is held')).toBe(false);
+    expect(isRegisteredError('read-unanswered for long')).toBe(false);
   });
 });

@@ -145,7 +145,7 @@ export const isSessionErrorCode = (code: unknown): code is SessionErrorCode =>
 /**
  * Whether the error is a registered code, with or without the system's message for a failed read.
  */
-export const isOfRegistry = (error: string | undefined): boolean =>
+export const isRegisteredError = (error: string | undefined): boolean =>
   isSessionErrorCode(error) || error?.startsWith(`${unanswered}: `) === true;
 
 const unanswered = 'read-unanswered';

@@ -9,8 +9,8 @@ import type { Stability } from '../seams/stability.ts';
 import type { PlannedRole } from './topology.ts';
 
 /**
- * Settings that a command can leave out, because the configuration file or `DSP_*` variables of the
- * place where the run was made supply them.
+ * The settings that came from the configuration file or `DSP_*` variables, and so may be missing
+ * from the original command line.
  */
 export interface Given {
   /** The value of `--config`. */
@@ -21,7 +21,7 @@ export interface Given {
   readonly options?: readonly string[];
 }
 
-/** `auto`: networks of their own where the host allows it and the servers can do without it. */
+/** `auto`: separate networks if the host supports them and the servers can run in them. */
 export const networkChoices = ['auto', 'own', 'host'] as const;
 export type NetworkChoice = (typeof networkChoices)[number];
 
@@ -54,7 +54,7 @@ export interface Plan {
   readonly options: Readonly<Record<string, string>>;
   readonly stability: Stability;
   /**
-   * Whether the first partition, kill and the like aim at the leader. Absent in plans of older
+   * Whether the first partition, kill and the like target the leader. Absent in plans of older
    * versions, which draw the first fault like all others.
    */
   readonly leaderFirst?: boolean;
@@ -77,7 +77,7 @@ export interface Plan {
    */
   readonly toxiproxy: string;
   /**
-   * Whether servers that run as processes have networks of their own, or the host's. Absent for
+   * Whether servers that run as processes have separate networks or share the host's. Absent for
    * `auto`, and in plans of older versions.
    */
   readonly network?: NetworkChoice;
@@ -98,7 +98,7 @@ export interface Plan {
    */
   readonly checks?: readonly CheckerSpec[];
   /**
-   * The exact load, in place of what workload and nemeses would generate. The time limit still
+   * The exact load, instead of what workload and nemeses would generate. The time limit still
    * applies.
    */
   readonly schedule?: Schedule;

@@ -1,4 +1,4 @@
-/** Looks up what a system's roles say about one node or link of its cluster. */
+/** Looks up the role settings that apply to a node or a link. */
 import { isDatabasePort } from '../host/database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
 import type { Role, ServerPorts } from '../seams/role.ts';
@@ -12,7 +12,7 @@ export interface Deployment {
 }
 
 /**
- * Whether the nodes are dsp's own programs. They listen at any address that they are given, skew
+ * Whether the nodes are dsp's own programs. They listen on any address that they are given, skew
  * their own clocks, and write nowhere but to a disk that they simulate themselves.
  */
 export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
@@ -61,7 +61,7 @@ export function portsOfLink(deployment: Deployment, link: Link): readonly number
   return [...new Set([...clientPortsOf(ports), ...ports.peers])];
 }
 
-/** The request that the receiver of each link answers at the link's first port. */
+/** The probe that gets a response from each link's receiver, on the link's first port. */
 export const probeScripts =
   (deployment: Deployment) =>
   (link: Link): ProbeScript => {
@@ -78,16 +78,16 @@ export const addressAt = (host: string, ports: ServerPorts | undefined): NodeAdd
   ),
 });
 
-/** Whether each role calls its nodes among `asked` settled. */
+/** Whether every role's `settled` accepts the statuses of its nodes among `polled`. */
 export const areSettled = (
   { system, topology }: Deployment,
-  asked: readonly NodeId[],
+  polled: readonly NodeId[],
   statuses: readonly NodeStatus[],
 ): boolean =>
   topology.roles.every(({ name, nodes, job }) => {
-    const count = asked.filter((node) => nodes.includes(node)).length;
-    const own = statuses.filter(({ node }) => nodes.includes(node));
-    return job || system.roles[name]!.settled(own, count);
+    const count = polled.filter((node) => nodes.includes(node)).length;
+    const roleStatuses = statuses.filter(({ node }) => nodes.includes(node));
+    return job || system.roles[name]!.settled(roleStatuses, count);
   });
 
 /** A database or broker: ready-made, or at the usual port of one. */

@@ -1,5 +1,5 @@
 /**
- * A schedule: the operations and faults of a run's load, one by one, in place of generators that
+ * A schedule: the operations and faults of a run's load, one by one, instead of generators that
  * draw them.
  *
  * It is extracted from a recorded history (`scheduleOf`), played by
@@ -14,8 +14,8 @@ export interface Schedule {
   /** In the order of their times. */
   readonly operations: readonly ScheduledOperation[];
   /**
-   * Whether recovery and final reads follow the load. Without them liveness is not judged; a
-   * violation of safety that the load alone shows needs neither.
+   * Whether recovery and final reads follow the load. Without them liveness is not judged; a safety
+   * violation that the load alone shows needs neither.
    */
   readonly calm: boolean;
 }

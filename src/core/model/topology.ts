@@ -24,11 +24,11 @@ export interface PlannedRole {
   /** Its definition has `next`. */
   readonly upgradable?: true;
   readonly servesClients: boolean;
-  /** Whether nemeses may strike its nodes and their links. */
+  /** Whether nemeses may target its nodes and their links. */
   readonly faults: boolean;
-  /** Without `faults`: the links from other roles to it may still be struck. */
+  /** Without `faults`: the links from other roles to it may still be targeted. */
   readonly linkFaults?: true;
-  /** Its nodes run once, to their end, before the load. */
+  /** Its nodes run once, to completion, before the load. */
   readonly job: boolean;
 }
 
@@ -42,7 +42,7 @@ export interface Topology {
 
 export interface RoleNodes extends Omit<PlannedRole, 'count'> {
   readonly nodes: readonly NodeId[];
-  /** In the view of one nemesis: why it cannot strike this role, which allows other faults. */
+  /** In the view of one nemesis: why it cannot target this role, which allows other faults. */
   readonly why?: string;
 }
 
@@ -53,7 +53,7 @@ export interface Sized {
   readonly firstNode?: 0;
 }
 
-/** Of roles and nodes: what Compose allows for a service, as long as a host name may be. */
+/** Valid role and node names: Compose's service names, limited to the length of a host name. */
 export const roleNameForm = /^[a-zA-Z0-9][\w.-]{0,59}$/;
 
 /** The name of the role of a system that declares none. */
@@ -63,20 +63,20 @@ export function topologyOf({ nodes: size, roles: planned, firstNode }: Sized): T
   const roles: readonly RoleNodes[] = planned?.map(({ count, ...role }) => ({
     ...role,
     nodes: namesOf(role.name, count, size) as readonly NodeId[],
-  })) ?? [{ ...alike, nodes: nodeIds(size, firstNode) }];
-  const placed = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
-  const receivers = placed.filter(({ role }) => role.listens);
-  const senders = placed.filter(({ role }) => role.external !== true);
-  const between = senders.flatMap((from) =>
+  })) ?? [{ ...defaultRole, nodes: nodeIds(size, firstNode) }];
+  const members = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
+  const receivers = members.filter(({ role }) => role.listens);
+  const senders = members.filter(({ role }) => role.external !== true);
+  const nodeLinks = senders.flatMap((from) =>
     receivers
       .filter((to) => to !== from && (to.role !== from.role || to.role.hasPeers))
       .map((to) => ({ from: from.id, to: to.id })),
   );
-  const ofClients = receivers.map(({ id }) => ({ from: clientsHost, to: id }));
-  return { roles, nodes: placed.map(({ id }) => id), links: [...between, ...ofClients] };
+  const clientLinks = receivers.map(({ id }) => ({ from: clientsHost, to: id }));
+  return { roles, nodes: members.map(({ id }) => id), links: [...nodeLinks, ...clientLinks] };
 }
 
-const alike: Omit<RoleNodes, 'nodes'> = {
+const defaultRole: Omit<RoleNodes, 'nodes'> = {
   name: soleRole,
   listens: true,
   hasPeers: true,
@@ -108,7 +108,7 @@ export const serviceNodes = (topology: Topology): readonly NodeId[] =>
 export const clientNodes = (topology: Topology): readonly NodeId[] =>
   nodesWhere(topology, ({ servesClients }) => servesClients);
 
-/** The nodes that nemeses may strike. */
+/** The nodes that nemeses may target. */
 export const faultNodes = (topology: Topology): readonly NodeId[] =>
   nodesWhere(topology, ({ faults, job }) => faults && !job);
 

@@ -59,7 +59,7 @@ export const nodeEvents = {
 /**
  * Every event that a node may trace, with its fields. Each pattern adds its own in its `events.ts`:
  *
- *   declare module '../../../src/core/trace.ts' {
+ *   declare module '../../../src/core/model/trace.ts' {
  *     interface TraceEvents extends EventsOf<typeof leaseEvents> {}
  *   }
  */

@@ -10,10 +10,10 @@ export const placeholders = /\[secret-\d+\]/g;
 export const hasPlaceholder = (text: string): boolean => text.includes('[secret-');
 
 /**
- * Whether two lines of JSON can be the same but for redaction. One may have been recorded without
- * it, or with other variables set.
+ * Whether two JSON lines can be equal apart from redaction. One may have been recorded without it,
+ * or with other variables set.
  */
-export const equalButForSecrets = (one: string, other: string): boolean =>
+export const equalIgnoringSecrets = (one: string, other: string): boolean =>
   one === other || covers(one, other) || covers(other, one);
 
 function covers(redacted: string, line: string): boolean {

@@ -1,7 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { messageTitle } from '../text/log-message.ts';
-import { equalButForSecrets, placeholders } from './placeholder.ts';
+import { equalIgnoringSecrets, placeholders } from './placeholder.ts';
 import { redactTitle } from './records.ts';
 import { Redactor } from './redactor.ts';
 import { redactSql } from './sql.ts';
@@ -121,9 +121,9 @@ test.each(['panic: token=ab12cd34 expired', 'panic: no pg://app1:letmein@db', 'p
 
 test('a redacted line equals its original, and no line that differs elsewhere', () => {
   const redacted = '{"pwd":"[secret-1]","path":"/a/[secret-2]","n":1}';
-  expect(equalButForSecrets('{"pwd":7,"path":"/a/x","n":1}', redacted)).toBe(true);
-  expect(equalButForSecrets('{"pwd":7,"path":"/b/x","n":1}', redacted)).toBe(false);
-  expect(equalButForSecrets('{"pwd":7,"path":"/a/x","n":2}', redacted)).toBe(false);
+  expect(equalIgnoringSecrets('{"pwd":7,"path":"/a/x","n":1}', redacted)).toBe(true);
+  expect(equalIgnoringSecrets('{"pwd":7,"path":"/b/x","n":1}', redacted)).toBe(false);
+  expect(equalIgnoringSecrets('{"pwd":7,"path":"/a/x","n":2}', redacted)).toBe(false);
 });
 
 const pieces = 'password|token|INSERT INTO |VALUES|Key |://|Bearer |$1|$a$|\ud800|%|--|/*'.split(

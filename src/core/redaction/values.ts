@@ -1,4 +1,4 @@
-/** Tells secrets from ordinary values by their look, and lists the forms in which they travel. */
+/** Heuristics that distinguish secrets from ordinary values, and the encodings of a secret. */
 import { unescape } from 'node:querystring';
 import type { Secrecy } from './names.ts';
 import { hasPlaceholder } from './placeholder.ts';

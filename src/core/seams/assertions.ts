@@ -2,7 +2,7 @@
 import type { AssertionReport, Firing } from '../model/assertions.ts';
 
 export interface Assertions {
-  /** Also reports what the nodes have said before this call. */
+  /** Also replays the reports that arrived before this call. */
   listen(listener: (report: AssertionReport) => void): void;
   /** Reports everything that the nodes have written. Returns where a line was damaged, if any. */
   flush(): string | undefined;

@@ -16,7 +16,7 @@ export interface CallInfo {
   readonly returns: ReturnType;
 }
 
-/** A valid return type of a call. Any other value is a mistake in the client, and ends the run. */
+/** A valid return type of a call. Any other value is a bug in the client, and ends the run. */
 export interface ReturnType {
   /** Completes "… must return". */
   readonly description: string;

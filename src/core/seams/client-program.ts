@@ -1,4 +1,4 @@
-/** How a system's `connect` says that its sessions are served by a program. */
+/** Marks a system's `connect` as served by a client program. */
 
 export interface ClientProgram {
   /** What `clientProgram` was given, unchecked. */

@@ -33,7 +33,7 @@ export interface Subject {
 export interface SubjectCall {
   readonly client: number;
   readonly f: string;
-  /** The node that the answer came from: the leader, if another node relayed it. */
+  /** The node that the response came from: the leader, if another node relayed it. */
   readonly node: string | undefined;
   readonly fromNs: number;
   readonly toNs: number;

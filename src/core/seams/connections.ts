@@ -3,21 +3,21 @@ import type { HostPair, NodeId } from '../model/ids.ts';
 
 export interface Connections {
   /**
-   * From now on the next message from each `from` to its `to` arrives this late, and another one
-   * after as long again without any. What follows it on its connection waits behind it.
+   * Delays the next message from each `from` to its `to` by `delayMs`, and another one after an
+   * equally long pause. Later messages on the same connection queue behind it.
    */
   delay(pairs: readonly HostPair[], delayMs: number): Promise<void>;
   /** How many messages were late since the last `stopDelaying`. */
   lateCount(): Promise<number>;
   stopDelaying(): Promise<LateTotals>;
   /**
-   * Called before the node is killed. The other ends of its connections get no sign of their end,
-   * and new connections no answer. Resolves with the number of its connections.
+   * Called before the node is killed. Its peers get no FIN or RST, and new connections get no
+   * response. Resolves with the number of its connections.
    */
   vanish(node: NodeId, staysHalfOpen: boolean): Promise<number>;
   /**
-   * The hosts are back, and know nothing of their old connections: each is reset as soon as the
-   * other end has sent anything, or now unless it stays half open. Resolves with how many do.
+   * The hosts return without their connection state. Each old connection is reset now or, if it
+   * stays half open, when the peer next sends. Resolves with the number that stay half open.
    */
   reappear(): Promise<number>;
   /** How many messages nodes have sent to each other until now. */

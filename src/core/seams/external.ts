@@ -15,14 +15,14 @@ export interface ExternalNode extends Address {
   /** `host:port`. */
   readonly endpoint: string;
   readonly commands: Readonly<Partial<Record<NodeCommandName, Command>>>;
-  /** The time for a command, and then again for its effect. */
+  /** The timeout of a command, and separately of its effect. */
   readonly timeoutMs: number;
 }
 
 export interface ExternalFault {
   /** Unique among the faults that can be active together: `kill of n1`. */
   readonly name: string;
-  /** The time for the effect of `apply` or `undo`. */
+  /** How long `apply` or `undo` may take to have an effect. */
   readonly timeoutMs: number;
   apply(): Promise<void>;
   undo(): Promise<void>;

@@ -81,16 +81,16 @@ export interface Disks {
    * interrupted.
    */
   damage(node: NodeId): Promise<string | undefined>;
-  /** Makes operations fail. A node may exit by itself while its disk has errors or damage. */
+  /** Makes operations fail. A node may crash while its disk has errors or damage. */
   fail(node: NodeId, errors: DiskErrors): Promise<void>;
   /** Ends the node, stops the errors of its disk, and flips damaged bits back. */
   repair(node: NodeId): Promise<void>;
   /**
-   * Leaves no free space: writes fail if they make a file longer. A node may exit by itself then,
-   * or later because of that.
+   * Leaves no free space: writes fail if they make a file longer. A node may crash then, or later
+   * because of that.
    */
   fill(node: NodeId): Promise<void>;
-  /** Gives the disk free space again; the node goes on. */
+  /** Gives the disk free space again; the node keeps running. */
   free(node: NodeId): Promise<void>;
   /** Makes every sync take this long. */
   slow(node: NodeId, syncMs: number): Promise<void>;

@@ -1,6 +1,6 @@
 /**
- * The inspection seam: a look at the state of the system, outside of any client's operation. The
- * run decides when to look and for how long to wait (`src/run/phases/inspector.ts`).
+ * The inspection seam: a check of the system's state, outside any client operation. The run decides
+ * when to inspect and how long to wait (`src/run/phases/inspector.ts`).
  */
 import type { Ending, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
@@ -19,29 +19,29 @@ export interface InspectionContext {
 export interface Inspection {
   /** For messages: `once.deposit`. */
   readonly name: string;
-  /** Whether it must also hold while faults and clients are at work. */
+  /** Whether it must also hold during the load and its faults. */
   readonly underLoad: boolean;
-  /** Called before the first operation, to see what is there from the start. May reject. */
+  /** Called before the first operation, to capture the initial state. May reject. */
   begin?(context: InspectionContext): Promise<void>;
   /** Rejects if the system could not be read, which may be temporary. */
-  look(context: InspectionContext): Promise<Look>;
+  inspect(context: InspectionContext): Promise<InspectionResult>;
 }
 
-export type Look =
-  | { readonly state: 'holds'; readonly record: RecordLook }
+export type InspectionResult =
+  | { readonly state: 'holds'; readonly record: RecordResult }
   | {
-      /** `late` may still come right; `broken` cannot. */
+      /** `late` may still pass later; `broken` cannot. */
       readonly state: 'late' | 'broken';
       /** Completes a sentence that begins with the inspection's name. */
       readonly problem: string;
-      /** How much is still to come, if that is known. */
+      /** The size of the backlog, if known. */
       readonly missing?: number;
-      readonly record: RecordLook;
+      readonly record: RecordResult;
     }
-  /** An error in the user's code, which another look would repeat. */
+  /** A bug in the user's code, so a retry would not help. */
   | { readonly state: 'mistaken'; readonly problem: string };
 
-export type RecordLook = (
+export type RecordResult = (
   note: NoteMark,
   circumstances: Ending & { readonly underLoad?: true; readonly times?: number },
 ) => void;

@@ -12,7 +12,7 @@ export interface Invariant<Name extends TraceEventName = TraceEventName> extends
   check(trace: Trace, healedNs?: HealedNs): Judgement;
   /**
    * Starts to judge a run event by event, so that one pass over its traces serves many invariants.
-   * Without it, `check` reads the traces in a pass of its own.
+   * Without it, `check` reads the traces in a separate pass.
    */
   begin?(run: TracedRun): EventJudge<Name>;
 }
@@ -31,7 +31,7 @@ interface Claim<Name extends TraceEventName> {
   readonly provedByItsEvents?: true;
 }
 
-/** When all faults had ended for good; undefined for a run that ended earlier. */
+/** When all faults had ended permanently; undefined for a run that ended earlier. */
 export type HealedNs = () => TrueTimeNs | undefined;
 
 export interface TracedRun {

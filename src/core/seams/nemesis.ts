@@ -44,7 +44,7 @@ export type FaultEffect =
     };
 
 export interface NemesisContext {
-  /** The nodes that it may strike. */
+  /** The nodes that it may target. */
   readonly nodes: readonly NodeId[];
   /** Absent where all nodes are alike. */
   readonly topology?: Topology;
@@ -53,7 +53,7 @@ export interface NemesisContext {
   readonly random: Random;
   readonly stability: Stability;
   readonly options: Readonly<Record<string, string>>;
-  /** Whether the first partition, kill and the like aim at the leader, if the options allow it. */
+  /** Whether the first partition, kill and the like target the leader, if the options allow it. */
   readonly leaderFirst: boolean;
 }
 
@@ -62,15 +62,15 @@ export type DuplicateMode = 'together' | 'elsewhere' | 'later';
 
 /** Faults that the clients carry out. */
 export interface ClientFaults {
-  /** From now on, idempotent actions may be sent twice in one of these ways; none ends that. */
+  /** Lets idempotent actions be sent twice in one of these modes; an empty list stops that. */
   duplicateRequests(modes: readonly DuplicateMode[]): void;
   /** How many second requests have been sent in the run. */
   requestsDuplicated(): number;
 }
 
-/** What only a nemesis of a configuration file has. */
+/** The extra fields of a nemesis defined in a configuration file. */
 export interface CustomNemesis {
-  /** The only system that it runs on, and the only role that it strikes. */
+  /** The only system that it runs on, and the only role that it targets. */
   readonly system?: string;
   readonly role?: string;
   /** What it does to the node, as lines for the user. */
@@ -91,7 +91,7 @@ export interface Nemesis {
   readonly isForServers?: true;
   /** It has no effect on a workload that declares no action idempotent. */
   readonly needsIdempotentActions?: true;
-  /** `all` has it only for systems that say that they have failpoints. */
+  /** `all` includes it only for systems that declare failpoints. */
   readonly needsFailpoints?: true;
   /** Calls of a session that it uses; it has no effect on a system that lacks one. */
   readonly needsCalls?: readonly string[];

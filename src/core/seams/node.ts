@@ -35,7 +35,7 @@ export interface NodeStatus {
   readonly held?: Readonly<Record<string, Held>>;
 }
 
-/** How many things of one kind a node holds. */
+/** How many resources of one kind a node holds. */
 export interface Held {
   readonly count: number;
   /** The limit once the node gets no more requests. */
@@ -49,6 +49,6 @@ export interface Held {
 export interface ProbeScript {
   /** The node sends something as soon as it accepts a connection. */
   readonly greets: boolean;
-  /** Bytes to which the node answers with at least one byte. */
+  /** A request that makes the node respond with at least one byte. */
   readonly ask: Uint8Array;
 }

@@ -29,8 +29,8 @@ export interface Pattern {
 }
 
 /**
- * Planted bugs by name: complete parts with one classic mistake each. The correct part has no code
- * for them.
+ * Planted bugs by name: complete parts with one classic bug each. The correct part has no code for
+ * them.
  */
 export type PlantedBugs<Part> = Readonly<Record<string, PlantedBug<Part>>>;
 
@@ -38,6 +38,6 @@ export interface PlantedBug<Part> {
   /** What the part does wrong: a clause that continues "it …". */
   readonly mistake: string;
   readonly shows: BugTrigger;
-  /** Called in place of the correct part, with the same arguments. */
+  /** Called instead of the correct part, with the same arguments. */
   readonly part: Part;
 }

@@ -17,15 +17,15 @@ export type RuntimeName = 'process' | 'docker' | 'sim';
 
 export interface Role extends Program {
   /**
-   * One of dsp's own programs, written against Env, in place of an image and a command. It reads
-   * its `NodeConfig` from the `DSP_NODE` environment variable.
+   * One of dsp's own programs, written against Env, instead of an image and a command. It reads its
+   * `NodeConfig` from the `DSP_NODE` environment variable.
    */
   readonly module?: URL;
   /** Its nodes by name, if they already run; it then has no image and no command. */
   readonly external?: Readonly<Record<string, ExternalNode>>;
   /** Another version: what differs from this one. Its environment is added to this one's. */
   readonly next?: Program;
-  /** Builds the image, in place of `image`. */
+  /** Builds the image, instead of `image`. */
   readonly build?: ImageBuild;
   container?(node: RoleNode): ContainerSettings;
   /** The working folder outside containers [that of dsp]. */
@@ -41,9 +41,9 @@ export interface Role extends Program {
   readonly ports?: ServerPorts;
   /** Roles that must be ready, or finished, before its first start. */
   readonly dependsOn?: readonly string[];
-  /** What asks it to shut down [SIGTERM, or the STOPSIGNAL of its image]. */
+  /** The signal for a graceful shutdown [SIGTERM, or the STOPSIGNAL of its image]. */
   readonly stopSignal?: string;
-  /** How long it may then take. */
+  /** How long a graceful shutdown may take. */
   readonly stopGraceSeconds?: number;
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
@@ -55,22 +55,22 @@ export interface Role extends Program {
   url?(address: Address): string;
   /** Called once, before any node starts. */
   prepare?(context: PrepareContext): Promise<void>;
-  /** How a probe through a link gets an answer from a node; see `LinkProbe`. */
+  /** How a probe through a link gets a response from a node; see `LinkProbe`. */
   readonly probe: ProbeScript;
   /** The same for its client port, if that uses another protocol than its peers' port. */
   readonly clientProbe?: ProbeScript;
-  /** Requests a node's status without a link; rejects when it has not answered in time. */
+  /** Requests a node's status without a link; rejects when it has not responded in time. */
   readonly status: HealthRequest<NodeStatus>;
   /** Replaces `status` on a new node, where that only works after the system's `setUp`. */
   readonly canBeSetUp?: HealthRequest<unknown>;
   /**
-   * Whether its nodes are ready for clients, judged by the statuses of those that answer: for
+   * Whether its nodes are ready for clients, judged by the statuses of those that respond: for
    * example, whether all know a leader.
    */
   readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
 }
 
-/** Storage of the run that a node finds in place of this host's files. */
+/** Storage of the run that a node finds instead of this host's files. */
 export interface HostMount {
   /** Absolute paths, all of which lead to it. They need not exist on this host. */
   readonly paths: readonly string[];
@@ -107,17 +107,17 @@ export interface ComposeService {
 }
 
 /**
- * Returns what goes before the commands that run these init files, to keep them from the user's
- * databases. They then run as root of a namespace, unless it is empty.
+ * Returns a command prefix that isolates these init files from the user's databases. Unless the
+ * prefix is empty, they run as root in a namespace.
  */
 export type Confine = (initFiles: readonly string[]) => readonly string[];
 
-export type HealthRequest<Answer> = (
+export type HealthRequest<Result> = (
   address: NodeAddress,
   timeoutMs: number,
   node: NodeId,
   options: OptionValues,
-) => Promise<Answer>;
+) => Promise<Result>;
 
 /**
  * An unmodified server. It knows other nodes only by host name and port. On each node a name
@@ -144,7 +144,7 @@ export interface ImageBuild {
 
 /** What applies to a node in a container only. */
 export interface ContainerSettings {
-  /** Arguments for the entrypoint, in place of the role's `command`. Empty for the image's own. */
+  /** Arguments for the entrypoint, instead of the role's `command`. Empty for the image's own. */
   readonly command?: readonly string[];
   readonly entrypoint?: readonly string[];
   /** Files and folders of this host, by their path in the container. They are read-only there. */
@@ -205,7 +205,7 @@ export interface ServerNode<Option extends string = string> {
   readonly options: OptionValues<Option>;
 }
 
-/** A server's inputs, with its place among the roles. */
+/** A server's inputs, with its role and the addresses of the other nodes. */
 export interface RoleNode<Option extends string = string> extends ServerNode<Option> {
   readonly role: string;
   readonly runtime: RuntimeName;

@@ -67,9 +67,9 @@ export interface Runtime<Started extends Cluster = Cluster> {
    * it must send no requests to its nodes, because each request would change the run.
    */
   readonly isVirtual: boolean;
-  /** How a user's code runs in virtual time. Absent in runtimes whose time is the host's. */
+  /** How user code runs in virtual time. Absent in runtimes whose time is the host's. */
   simulated?(): Promise<{
-    /** Resolves with the exports of the module at this path, loaded anew. */
+    /** Resolves with the exports of the module at this path, freshly loaded. */
     load(path: string): Promise<object>;
     readonly surroundings: Surroundings;
   }>;
@@ -107,8 +107,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   /** Which network the nodes are in, for the log, where a runtime has several. */
   readonly network?: string;
   /**
-   * Takes the error of clients that could do nothing. Returns it, or another that says what the
-   * nodes' network has to do with it. Absent where the network has no influence.
+   * Takes the error of a run in which no operation succeeded. Returns it, or one that explains how
+   * the nodes' network caused it. Absent where the network cannot be the cause.
    */
   explain?(error: unknown): Promise<unknown>;
   /** What nodes have tried to reach outside the cluster. Absent where nothing blocks them. */
@@ -125,7 +125,7 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly clientAddresses?: NodeAddresses;
   /** Opens a client's session with a node, through the link from the clients to that node. */
   connect(client: ClientIdentity): Promise<Session>;
-  /** Present in a run with external roles or a user's nemeses. */
+  /** Present in a run with external roles or custom nemeses. */
   readonly ledger?: FaultLedger;
   /** Precedes every key of the workload, in a cluster that has the data of earlier runs. */
   readonly keyPrefix?: string;
@@ -178,11 +178,11 @@ export interface Nodes {
   restart(node: NodeId): Promise<void>;
   /** Looked up at each call, never cached. */
   state(node: NodeId): Promise<NodeState>;
-  /** Asks the node directly, without a link; undefined if it does not answer in time. */
+  /** Asks the node directly, without a link; undefined if it does not respond in time. */
   status(node: NodeId): Promise<NodeStatus | undefined>;
   /** Where the controller reaches the node, without a link. */
   readonly address?: (node: NodeId) => Address;
-  /** Whether every node answers and the system calls the cluster settled. */
+  /** Whether every node responds and the system's `settled` accepts their statuses. */
   areSettled(): Promise<boolean>;
   /** The leader of the newest generation that any status has reported; undefined if none has. */
   lastKnownLeader(): NodeId | undefined;
@@ -243,7 +243,7 @@ export type LinkFaultKind = LinkFault['kind'];
 
 /**
  * The result of a probe through a link. `forward` is open when bytes sent by `from` reached `to`
- * and were answered, `backward` when bytes that `to` sends on accepting a connection arrived at
+ * and got a response, `backward` when bytes that `to` sends on accepting a connection arrived at
  * `from`.
  */
 export interface LinkProbe {
@@ -301,7 +301,7 @@ export interface DroppedReplies {
 
 /** Loses replies on connections that the senders of links opened, except those of probes. */
 export interface Replies {
-  /** Replaces the fault that is in force. It affects existing connections too. */
+  /** Replaces the active fault. It affects existing connections too. */
   lose(links: readonly Link[], fault: ReplyFault): Promise<void>;
   /** How many were lost since the last healing. */
   lostCount(): Promise<number>;

@@ -37,7 +37,7 @@ export type ResponseFields = Readonly<Record<string, ReturnType>>;
 export interface MessageCalls {
   /**
    * Resolves with the response of type `TYPE_ok`, or with that of type `error`. Any other response
-   * is a mistake in the node's program, and ends the run.
+   * is a bug in the node's program, and ends the run.
    */
   request(body: Body, fields: ResponseFields, signal: AbortSignal): Promise<Body>;
 }

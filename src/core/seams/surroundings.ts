@@ -1,6 +1,6 @@
 /**
- * What code that talks to nodes needs of Node.js: real sockets and time, or simulated ones when the
- * whole cluster is simulated.
+ * The sockets and timers for code that talks to nodes: real ones, or simulated ones when the whole
+ * cluster is simulated.
  */
 import { connect, type Socket } from 'node:net';
 import type { Address } from './system.ts';

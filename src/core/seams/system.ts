@@ -63,7 +63,7 @@ export type Session<Calls extends object = object> = Calls & SessionFields;
 /** The members that any session may have besides its calls. */
 export interface SessionFields {
   /**
-   * The node that answered last, for a client that moves between nodes, such as one that follows
+   * The node that responded last, for a client that moves between nodes, such as one that follows
    * the leader. Absent for a client that stays with the node that it was opened for.
    */
   readonly answeredBy?: string | undefined;
@@ -137,7 +137,7 @@ export interface System<Opened extends Session = Session> {
   readonly failpoints?: boolean;
   /** Not judged where it is absent or undefined. */
   calm?(run: CalmContext): CalmBounds | undefined;
-  /** What it holds as a whole, such as rows of a table, and how to count that. */
+  /** System-wide resources to check for leaks, such as rows of a table, and how to count them. */
   readonly held?: Readonly<Record<string, Counted>>;
   /**
    * Sets of options with which the system keeps its guarantees, for tests of all options. Each

@@ -83,7 +83,7 @@ export interface Workload<Calls extends object = object> {
   trial?(context: WorkloadContext, unique: number, phase: TrialPhase, ordinal?: number): Generator;
   /** A trial may end holding something that the trials of other clients wait for. */
   readonly trialsMayBlock?: true;
-  /** A healthy system may come to refuse a kind of operation for good, as in `sold out`. */
+  /** A healthy system may permanently reject a kind of operation, as in `sold out`. */
   readonly refusalsMayLast?: true;
   /** The keys of an operation, where they are not in its `key`. */
   keysOf?(operation: Pick<OperationSpec, 'value'>): readonly Key[];
@@ -93,7 +93,7 @@ export interface Workload<Calls extends object = object> {
   finalReads(context: WorkloadContext, keys: readonly Key[]): Generator;
   /** `own` is the session as the system opened it, for workloads written for one system. */
   client(session: Session<Calls>, own: Session, context?: ClientContext): Performs;
-  /** Only a workload of actions has it: `once` and `invariants`, made anew for each run. */
+  /** Only an actions workload has it: `once` and `invariants`, recreated for each run. */
   inspections?(): readonly Inspection[];
   /** The functions whose operations may be sent twice. */
   readonly idempotent?: readonly string[];

@@ -1,4 +1,4 @@
-/** Lengths of time in sentences. */
+/** Formats durations for messages. */
 import { nsPerMs, nsPerSecond } from '../time.ts';
 
 /** `2.1 ms`, `0.46 s`, `31 s`. */

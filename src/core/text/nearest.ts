@@ -4,30 +4,30 @@
  * The candidate that contains the input, or else the one with the smallest edit distance to it, if
  * that is small enough for a typo.
  */
-export function nearest(typed: string, candidates: readonly string[]): string | undefined {
+export function nearest(input: string, candidates: readonly string[]): string | undefined {
   const distances = candidates.map((candidate) => ({
     candidate,
-    distance: distanceOf(typed, candidate),
+    distance: distanceOf(input, candidate),
   }));
   const best = distances.toSorted((a, b) => a.distance - b.distance)[0];
-  return best !== undefined && best.distance <= Math.max(2, typed.length / 2)
+  return best !== undefined && best.distance <= Math.max(2, input.length / 2)
     ? best.candidate
     : undefined;
 }
 
 /** One sentence: the nearest value if there is one, then all of them. */
-export function nearestHint(typed: string, candidates: readonly string[]): string {
-  const meant = nearest(typed, candidates);
+export function nearestHint(input: string, candidates: readonly string[]): string {
+  const suggestion = nearest(input, candidates);
   const all = `valid: ${candidates.join(', ')}`;
-  return meant === undefined ? all : `did you mean ${meant}? (${all})`;
+  return suggestion === undefined ? all : `did you mean ${suggestion}? (${all})`;
 }
 
 const abbreviationLengthMin = 3;
 
-const distanceOf = (typed: string, candidate: string): number =>
-  typed.length >= abbreviationLengthMin && candidate.includes(typed)
+const distanceOf = (input: string, candidate: string): number =>
+  input.length >= abbreviationLengthMin && candidate.includes(input)
     ? 0
-    : editDistance(typed, candidate);
+    : editDistance(input, candidate);
 
 /** Levenshtein distance, one row at a time. */
 function editDistance(a: string, b: string): number {

@@ -1,4 +1,4 @@
-/** Formats any value for a sentence, cut short. */
+/** Formats any value for a message, truncated. */
 import { inspect } from 'node:util';
 import { shortened } from './visible-text.ts';
 

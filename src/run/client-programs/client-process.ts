@@ -1,6 +1,6 @@
 /**
- * One process of a client program: requests go to its stdin, and their results come from its stdout
- * in the same order. After a mistake of the program, no further line is believed.
+ * One process of a client program: requests go to its stdin, and results come from its stdout in
+ * the same order. After a protocol error, further output is ignored.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
@@ -16,11 +16,11 @@ import { readResult, type Request, type Result } from './protocol.ts';
 export interface ProcessSpec {
   readonly command: readonly string[];
   readonly workingFolder: string;
-  /** Gets its `stderr.log`; removed if that stays empty. */
+  /** Holds its `stderr.log`; removed if the log stays empty. */
   readonly folder: string;
   readonly nodes: readonly string[];
   readonly supervisor: Supervisor;
-  readonly onMistake: (error: DspError) => void;
+  readonly onError: (error: DspError) => void;
 }
 
 interface Pending extends Request {
@@ -47,14 +47,14 @@ export class ClientProcess {
 
   constructor(spec: ProcessSpec) {
     this.#spec = spec;
-    const child = (this.#child = spawned(spec));
+    const child = (this.#child = spawnClient(spec));
     const { promise, resolve } = Promise.withResolvers<void>();
     this.ended = promise;
     child.on('error', (error) => {
-      this.#mistake(`cannot be started: ${error.message}`, 'if it is a script, check its #! line');
+      this.#fail(`cannot be started: ${error.message}`, 'if it is a script, check its #! line');
       resolve();
     });
-    // Its exit says more than a failed write.
+    // The exit handler reports a more useful error than a failed write.
     child.stdin?.on('error', () => {});
     if (child.pid === undefined) return;
     spec.supervisor.started(child.pid, 'client');
@@ -63,7 +63,7 @@ export class ClientProcess {
   }
 
   /** The oldest request without a result, for messages. */
-  get unanswered(): string {
+  get pendingRequest(): string {
     return quoted(this.#pending[0]?.line ?? '');
   }
 
@@ -76,21 +76,19 @@ export class ClientProcess {
     this.#child.stdin?.write(`${line}\n`);
   }
 
-  /** Reports that the program has not answered within the time that it has to start. */
-  blameSilence(ms: number): void {
+  /** Reports that the program did not respond within its startup timeout. */
+  reportTimeout(ms: number): void {
     const wrote =
       this.#partialLine === '' ? '' : `, and wrote ${quoted(this.#partialLine)} without a newline`;
-    this.#mistake(
-      `did not respond to ${this.unanswered} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
+    this.#fail(
+      `did not respond to ${this.pendingRequest} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
       'flush stdout after each line; if the program needs longer to start, raise --ready-timeout-ms',
     );
   }
 
   /** Reports a result that is well-formed and cannot be accepted. */
-  blameResult(call: string, result: Result, expected: string): void {
-    this.#mistake(
-      `responded to ${call} with ${quoted(JSON.stringify(result))}: expected ${expected}`,
-    );
+  reportBadResult(call: string, result: Result, expected: string): void {
+    this.#fail(`responded to ${call} with ${quoted(JSON.stringify(result))}: expected ${expected}`);
   }
 
   /** Closes its stdin, and kills it if it is still there after `graceMs`. */
@@ -110,80 +108,80 @@ export class ClientProcess {
     for (let to; !this.#isRetired && (to = chunk.indexOf('\n', from)) >= 0; from = to + 1) {
       const line = this.#partialLine + chunk.slice(from, to);
       this.#partialLine = '';
-      if (line.trim() !== '') this.#take(line);
+      if (line.trim() !== '') this.#handleLine(line);
     }
     if (this.#isRetired) return;
     this.#partialLine += chunk.slice(from);
     if (this.#partialLine.length > lineLengthMax)
-      this.#mistake(`wrote ${quoted(this.#partialLine)}: expected a newline within 64 MB`);
+      this.#fail(`wrote ${quoted(this.#partialLine)}: expected a newline within 64 MB`);
   }
 
-  #take(line: string): void {
+  #handleLine(line: string): void {
     const request = this.#pending[0];
     const result = readResult(line, request, this.#spec.nodes);
     if (typeof result !== 'string') return this.#pending.shift()!.onResult(result);
-    const inReply = request === undefined ? '' : ` in reply to ${this.unanswered}`;
-    this.#mistake(`wrote ${quoted(line)}${inReply}: expected ${result}`);
+    const inReply = request === undefined ? '' : ` in reply to ${this.pendingRequest}`;
+    this.#fail(`wrote ${quoted(line)}${inReply}: expected ${result}`);
   }
 
   #watchEnd(pid: number, onEnd: () => void): void {
     const child = this.#child;
     let timer: NodeJS.Timeout | undefined;
-    const soon = () => {
+    const restartTimer = () => {
       clearTimeout(timer);
       timer = setTimeout(() => {
         if (this.#hasExited) child.stdout!.destroy();
-        else this.#mistake('closed its stdout: expected it to respond until stdin ends');
+        else this.#fail('closed its stdout: expected it to respond until stdin ends');
       }, endMsMax);
     };
-    child.stdout!.once('end', soon);
+    child.stdout!.once('end', restartTimer);
     child.once('exit', () => {
       // A launcher, such as a shell or `go run`, may leave the client behind.
       this.#kill();
       this.#hasExited = true;
       this.#spec.supervisor.ended(pid);
-      soon();
+      restartTimer();
     });
     child.once('close', (code, signal) => {
       clearTimeout(timer);
-      this.#blameExit(signal === null ? `exited with code ${code}` : `was killed by ${signal}`);
+      this.#reportExit(signal === null ? `exited with code ${code}` : `was killed by ${signal}`);
       const { folder } = this.#spec;
-      if (statSync(logIn(folder), { throwIfNoEntry: false })?.size === 0)
+      if (statSync(logPath(folder), { throwIfNoEntry: false })?.size === 0)
         rmSync(folder, { recursive: true, force: true });
       onEnd();
     });
   }
 
-  #blameExit(how: string): void {
+  #reportExit(how: string): void {
     if (this.#isRetired) return;
     const { folder } = this.#spec;
-    const said = errorLine(folder, { stderr: 0, stdout: 0 });
+    const loggedError = errorLine(folder, { stderr: 0, stdout: 0 });
     const [when, expected] =
       this.#pending.length > 0
-        ? [`before it responded to ${this.unanswered}`, 'a result']
+        ? [`before it responded to ${this.pendingRequest}`, 'a result']
         : [`after it responded with ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
-    const saying = said === undefined ? '' : `, after logging "${quoted(said)}"`;
-    this.#mistake(
-      `${how} ${when}${saying}: expected ${expected}`,
-      said === undefined ? protocolHint : `its stderr is in ${logIn(folder)}`,
+    const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;
+    this.#fail(
+      `${how} ${when}${logSuffix}: expected ${expected}`,
+      loggedError === undefined ? protocolHint : `its stderr is in ${logPath(folder)}`,
     );
   }
 
-  #mistake(what: string, hint = protocolHint): void {
+  #fail(what: string, hint = protocolHint): void {
     if (this.#isRetired) return;
     this.#isRetired = true;
     const name = shortened(visibleLine(this.#spec.command.join(' ')), 60);
-    this.#spec.onMistake(environmentError(`the client \`${name}\` ${what}`, hint));
+    this.#spec.onError(environmentError(`the client \`${name}\` ${what}`, hint));
   }
 }
 
-const logIn = (folder: string): string => join(folder, 'stderr.log');
+const logPath = (folder: string): string => join(folder, 'stderr.log');
 
 const quoted = (line: string): string => visibleLine(shortened(line.trim(), 200));
 
-function spawned({ command, workingFolder, folder, supervisor }: ProcessSpec): ChildProcess {
+function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec): ChildProcess {
   mkdirSync(folder, { recursive: true });
-  const log = openSync(logIn(folder), 'w');
+  const log = openSync(logPath(folder), 'w');
   try {
     return spawn(command[0]!, command.slice(1), {
       cwd: workingFolder,

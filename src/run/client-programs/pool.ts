@@ -3,7 +3,7 @@
  * plain loop, and a call that hangs blocks no other session. Sessions are replaced after every
  * error, and a JVM takes a second to start, so processes are started before the run and reused.
  *
- * A process is reused only once it has answered `close`, and so every earlier request: a late
+ * A process is reused only once it has responded to `close`, and so every earlier request: a late
  * result cannot reach another session. One that takes long is replaced, and later killed.
  */
 import { mkdirSync } from 'node:fs';
@@ -21,14 +21,14 @@ export interface PoolSpec extends Pick<ProcessSpec, 'command' | 'workingFolder' 
   readonly sessions: number;
   readonly operationTimeoutMs: number;
   readonly readyTimeoutMs: number;
-  /** A process that has not answered `close` after this time is replaced. */
+  /** A process that has not responded to `close` after this time is replaced. */
   readonly overdueMs?: number;
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 /** A driver whose timeout is that of the operation returns within this time after it. */
 const overdueMsMin = 250;
-/** A new JVM's first call takes several times as long as its start, and must not get it killed. */
+/** A new JVM's first call takes several times its startup time, and must not get it killed. */
 const startsBeforeKill = 4;
 const exitGraceMs = 500;
 const noArguments = '"args":[]';
@@ -40,15 +40,15 @@ export class ClientPool implements AsyncDisposable {
   readonly #all = new Set<ClientProcess>();
   readonly #idle: ClientProcess[] = [];
   readonly #starting = new Set<ClientProcess>();
-  /** Not expected back: others are started in their place. */
+  /** Processes that are presumed hung, and are being replaced. */
   readonly #overdue = new Set<ClientProcess>();
-  readonly #takers = new Set<(process: ClientProcess) => void>();
+  readonly #waiters = new Set<(process: ClientProcess) => void>();
   readonly #timers = new Set<NodeJS.Timeout>();
   readonly #filled = Promise.withResolvers<void>();
   #started = 0;
   /** Grows with each overdue process, so that a client that often hangs has its successor ready. */
   #spares = 1;
-  /** How long the last start took; undefined before the first has ended. */
+  /** Duration of the latest startup; undefined until the first process is ready. */
   #startMs: number | undefined;
   #isDisposed = false;
 
@@ -57,7 +57,7 @@ export class ClientPool implements AsyncDisposable {
     this.#supervisor = superviseRun(spec.folder);
   }
 
-  /** Aborts with the first mistake of the program. */
+  /** Aborts on the program's first protocol error or crash. */
   get failed(): AbortSignal {
     return this.#failure.signal;
   }
@@ -79,18 +79,18 @@ export class ClientPool implements AsyncDisposable {
     signal.throwIfAborted();
   }
 
-  /** Hands over a process, at once if one is idle. The result withdraws the request. */
-  take(taker: (process: ClientProcess) => void): () => void {
+  /** Passes a process to `waiter`, synchronously if one is idle. Returns a cancel function. */
+  acquire(waiter: (process: ClientProcess) => void): () => void {
     const process = this.#idle.pop();
-    if (process === undefined) this.#takers.add(taker);
-    else taker(process);
-    return () => void this.#takers.delete(taker);
+    if (process === undefined) this.#waiters.add(waiter);
+    else waiter(process);
+    return () => void this.#waiters.delete(waiter);
   }
 
   /** Ends the session of a process, which may be in the middle of a call. */
-  giveBack(process: ClientProcess): void {
-    if (this.#isOver) return;
-    // Replacing a process costs a start, so it pays to wait as long as a start takes.
+  release(process: ClientProcess): void {
+    if (this.#isClosed) return;
+    // A replacement costs one startup, so it is worth waiting that long.
     const startMs = this.#startMs ?? 0;
     const { overdueMs = Math.max(overdueMsMin, startMs), operationTimeoutMs } = this.#spec;
     let cancel = this.#after(overdueMs, () => {
@@ -98,7 +98,7 @@ export class ClientPool implements AsyncDisposable {
       this.#spares = Math.min(this.#spares + 1, this.#spec.sessions);
       this.#fill();
       cancel = this.#after(Math.max(operationTimeoutMs, startsBeforeKill * startMs), () => {
-        this.#spec.say(`killed a client process that did not respond to ${process.unanswered}`);
+        this.#spec.log(`killed a client process that did not respond to ${process.pendingRequest}`);
         void process.end(0);
       });
     });
@@ -121,16 +121,18 @@ export class ClientPool implements AsyncDisposable {
     await this.#supervisor[Symbol.asyncDispose]();
   }
 
-  get #isOver(): boolean {
+  get #isClosed(): boolean {
     return this.#isDisposed || this.failed.aborted;
   }
 
   /** The first process starts alone, because it may compile what the others then find cached. */
   #fill(): void {
-    const atOnce = this.#startMs === undefined ? 1 : availableParallelism();
-    const isShort = () => this.#all.size - this.#overdue.size < this.#spec.sessions + this.#spares;
+    const parallelStarts = this.#startMs === undefined ? 1 : availableParallelism();
+    const needsMore = () =>
+      this.#all.size - this.#overdue.size < this.#spec.sessions + this.#spares;
     try {
-      while (!this.#isOver && isShort() && this.#starting.size < atOnce) this.#startOne();
+      while (!this.#isClosed && needsMore() && this.#starting.size < parallelStarts)
+        this.#startOne();
     } catch (thrown) {
       this.fail(asEnvironmentError(thrown));
     }
@@ -140,25 +142,25 @@ export class ClientPool implements AsyncDisposable {
   /** The `close` shows at once whether the program survives one without a session. */
   #startOne(): void {
     const { folder, readyTimeoutMs } = this.#spec;
-    const beganMs = performance.now();
+    const startedMs = performance.now();
     const process = new ClientProcess({
       ...this.#spec,
       folder: join(folder, String(++this.#started)),
       supervisor: this.#supervisor,
-      onMistake: (error) => this.fail(error),
+      onError: (error) => this.fail(error),
     });
     this.#all.add(process);
     this.#starting.add(process);
     void process.ended.then(() => (this.#all.delete(process), this.#overdue.delete(process)));
-    const cancel = this.#after(readyTimeoutMs, () => process.blameSilence(readyTimeoutMs));
-    const ask = (call: string, next: () => void) =>
+    const cancel = this.#after(readyTimeoutMs, () => process.reportTimeout(readyTimeoutMs));
+    const request = (call: string, next: () => void) =>
       process.send(call, noArguments, (result: Result) =>
-        result.type === 'ok' ? next() : process.blameResult(call, result, '"type":"ok"'),
+        result.type === 'ok' ? next() : process.reportBadResult(call, result, '"type":"ok"'),
       );
-    ask('init', () =>
-      ask('close', () => {
+    request('init', () =>
+      request('close', () => {
         cancel();
-        this.#startMs = performance.now() - beganMs;
+        this.#startMs = performance.now() - startedMs;
         this.#starting.delete(process);
         this.#offer(process, 'unshift');
         this.#fill();
@@ -168,10 +170,10 @@ export class ClientPool implements AsyncDisposable {
 
   /** The process that ran last is taken first, and a new one last, because its JIT is cold. */
   #offer(process: ClientProcess, put: 'push' | 'unshift'): void {
-    const [taker] = this.#takers;
-    if (taker === undefined) return void this.#idle[put](process);
-    this.#takers.delete(taker);
-    taker(process);
+    const [waiter] = this.#waiters;
+    if (waiter === undefined) return void this.#idle[put](process);
+    this.#waiters.delete(waiter);
+    waiter(process);
   }
 
   #after(ms: number, work: () => void): () => void {

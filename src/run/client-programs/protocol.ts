@@ -26,8 +26,8 @@ export interface Result {
 const fields = new Set(['id', 'type', 'value', 'error', 'isOpen', 'answeredBy']);
 
 /**
- * The result of the oldest open request, or what was expected in place of the line. `nodes` are the
- * valid values of `answeredBy`.
+ * Parses the result of the oldest open request. For an invalid line, returns a description of what
+ * was expected. `nodes` are the valid values of `answeredBy`.
  */
 export function readResult(
   line: string,

@@ -26,7 +26,7 @@ function poolOf(mode = '', spec: Partial<PoolSpec> = {}) {
     sessions: 1,
     operationTimeoutMs: 200_000,
     readyTimeoutMs: 200_000,
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     ...spec,
   });
   onTestFinished(async () => {

@@ -10,29 +10,29 @@ import type { ClientPool } from './pool.ts';
 import { controlCalls, type Result } from './protocol.ts';
 
 /**
- * The `connect` of a system. It gets no signal, so it gives up by itself after `patienceMs`.
- * `timeoutMs` is that of operations.
+ * Builds a system's `connect`. It receives no signal, so it times out after `connectTimeoutMs`.
+ * `timeoutMs` is the operation timeout.
  */
 export function connectThrough(
   pool: ClientPool,
   offers: readonly string[],
   timeoutMs: number,
-  patienceMs = timeoutMs,
+  connectTimeoutMs = timeoutMs,
 ): (address: NodeAddress, context: ConnectContext) => Promise<Session> {
   const offered = offeredCalls(offers);
   return async (address, { client, node, nodes, options }) => {
     const fields = { args: [], ...address, timeoutMs, node, client, options, nodes };
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     let session: OpenSession | undefined;
-    const withdraw = pool.take((process) => {
+    const cancelAcquire = pool.acquire((process) => {
       session = new OpenSession(pool, process, offered);
       resolve(session.request('connect', JSON.stringify(fields).slice(1, -1)));
     });
     const timer = setTimeout(() => {
-      withdraw();
+      cancelAcquire();
       session?.close();
       reject(new SessionError('not-connected', 'no client process was free in time'));
-    }, patienceMs);
+    }, connectTimeoutMs);
     // An interrupted run does not wait for it.
     timer.unref();
     try {
@@ -67,7 +67,7 @@ class OpenSession {
     }
   }
 
-  /** A field, so that an action can take it out of its session. */
+  /** An arrow function, so that an action can destructure it from its session. */
   readonly call = (name: string, ...args: unknown[]): Promise<unknown> => {
     if (typeof name === 'string' && !controlCalls.includes(name)) return this.#send(name, args);
     const error = usageError(
@@ -102,7 +102,7 @@ class OpenSession {
     this.#process = undefined;
     this.isOpen = false;
     for (const reject of this.#rejects.splice(0)) reject(new SessionError('timeout'));
-    this.#pool.giveBack(process);
+    this.#pool.release(process);
   }
 
   #send(name: string, args: unknown[], returns?: ReturnType): Promise<unknown> {

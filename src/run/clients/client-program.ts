@@ -13,15 +13,15 @@ import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { isCommand } from '../../config/definitions/check-definition.ts';
 import { refuseMissingProgram } from '../../runtimes/process/find-program.ts';
 import { runFiles } from '../../store/run-folder.ts';
-import { type ClientGate, clientGate } from './client-gate.ts';
+import { type ClientAdmission, clientAdmission } from './client-admission.ts';
 import type { Definitions } from '../plan/definitions.ts';
 
 export interface RunningProgram extends AsyncDisposable {
-  /** Replaces that of the system. */
+  /** Replaces the system's `connect`. */
   readonly connect: System['connect'];
-  /** Aborts with the first mistake of the program, which ends the run. */
+  /** Aborts on the program's first protocol error or crash, which ends the run. */
   readonly failed: AbortSignal;
-  readonly gate: ClientGate;
+  readonly admission: ClientAdmission;
   /**
    * Lets every process open and close one session, outside any operation: a JVM loads its driver
    * only then, which may take longer than an operation's timeout. Errors are left to the trials.
@@ -31,9 +31,9 @@ export interface RunningProgram extends AsyncDisposable {
 
 interface Context {
   readonly definitions: Definitions;
-  /** The run's. */
+  /** The run's folder. */
   readonly folder: string;
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
   readonly signal: AbortSignal;
 }
 
@@ -43,7 +43,7 @@ const concurrencyMax = 250;
 /** Undefined for a system with any other `connect`. */
 export async function startClientProgram(
   plan: Plan,
-  { definitions, folder, say, signal }: Context,
+  { definitions, folder, log, signal }: Context,
 ): Promise<RunningProgram | undefined> {
   const program = definitions.systems[plan.system]?.clientProgram;
   if (program === undefined) return undefined;
@@ -63,18 +63,18 @@ export async function startClientProgram(
       sessions: concurrency * (plan.nemeses.includes('duplicate-request') ? 2 : 1),
       operationTimeoutMs,
       readyTimeoutMs,
-      say,
+      log,
     }),
   );
   await pool.start(signal);
-  say(`${pool.idleCount} client processes are ready`);
-  const kept = resources.move();
+  log(`${pool.idleCount} client processes are ready`);
+  const owned = resources.move();
   return {
     connect: connectThrough(pool, definitions.systems[system]!.offers, operationTimeoutMs),
     failed: pool.failed,
-    gate: clientGate(pool, concurrency),
+    admission: clientAdmission(pool, concurrency),
     loadDrivers: (cluster, until) => loadDrivers(pool, plan, cluster, until),
-    [Symbol.asyncDispose]: () => kept.disposeAsync(),
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }
 
@@ -101,17 +101,20 @@ async function loadDrivers(
 }
 
 function commandOf(program: ClientProgram, { options }: Plan): readonly string[] {
-  const { command: given, folder } = program;
-  const place = `${program.place}.connect`;
+  const { command: configured, folder } = program;
+  const configPath = `${program.place}.connect`;
   let command: unknown;
   try {
-    command = typeof given === 'function' ? Reflect.apply(given, undefined, [{ options }]) : given;
+    command =
+      typeof configured === 'function'
+        ? Reflect.apply(configured, undefined, [{ options }])
+        : configured;
   } catch (cause) {
-    throw usageError(`${place}: the command threw "${messageOf(cause)}"`, undefined, cause);
+    throw usageError(`${configPath}: the command threw "${messageOf(cause)}"`, undefined, cause);
   }
   if (!isCommand(command))
     throw usageError(
-      `${place}: the command is ${shown(command)}: expected a list of strings (program and arguments)`,
+      `${configPath}: the command is ${shown(command)}: expected a list of strings (program and arguments)`,
       "clientProgram(['python3', 'client.py'])",
     );
   try {

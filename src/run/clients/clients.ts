@@ -21,7 +21,7 @@ export interface Clients {
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
-  keepTo(offset: number): void;
+  pinToNodes(offset: number): void;
   /** Makes every thread open a new session for its next operation. */
   renew(): void;
   /**
@@ -29,8 +29,8 @@ export interface Clients {
    * after the other.
    */
   faultChanged(): void;
-  /** If true, each new session uses the next node; if false, the thread's own again. */
-  goRound(on: boolean): void;
+  /** While on, each new session uses the next node instead of the thread's usual one. */
+  setRoundRobin(on: boolean): void;
   /** The error of the last failed call at each node. */
   readonly failures: ReadonlyMap<NodeId, unknown>;
   /** The node that each thread last connected to, or tried to. */
@@ -52,9 +52,9 @@ export function clientsOf(
   const ids = clientNodes(cluster.topology);
   const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
-  const areReplaced = system.sessions.pooled && workload.poolsSessions === true;
+  const sessionsExpire = system.sessions.pooled && workload.poolsSessions === true;
   let fixedOffset: number | undefined;
-  let goesRound = false;
+  let isRoundRobin = false;
   /** Incremented when all sessions are to be renewed. */
   let generation = 0;
   const nodeOf = (thread: number): NodeId =>
@@ -77,21 +77,21 @@ export function clientsOf(
     faults: duplicates,
     failures,
     lastNodes,
-    keepTo: (offset) => void (fixedOffset = offset),
+    pinToNodes: (offset) => void (fixedOffset = offset),
     renew: () => void (generation += 1),
     faultChanged: () => ages.faultChanged(),
-    goRound: (on) => void ((fixedOffset = on ? 0 : undefined), (goesRound = on)),
+    setRoundRobin: (on) => void ((fixedOffset = on ? 0 : undefined), (isRoundRobin = on)),
     async open(process, thread) {
       const node = nodeOf(thread);
       lastNodes.set(thread, node);
-      if (goesRound) fixedOffset! += 1;
-      let openedIn = generation;
+      if (isRoundRobin) fixedOffset! += 1;
+      let openedGeneration = generation;
       const client = await openAt(node, String(process), {
         isRefused: (thrown) => isRefused(thread, thrown),
-        isWanted: () => openedIn === generation && nodeOf(thread) === node,
+        isWanted: () => openedGeneration === generation && nodeOf(thread) === node,
       });
-      openedIn = generation;
-      if (areReplaced) client.isOver = ages.begin(thread);
+      openedGeneration = generation;
+      if (sessionsExpire) client.isOver = ages.begin(thread);
       if (idempotent.length === 0) return client;
       return duplicates.wrap(client, (other) => openAt(other, `${process}/again`));
     },

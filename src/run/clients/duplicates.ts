@@ -1,4 +1,4 @@
-/** Sends idempotent actions twice while `--nemesis duplicate-request` asks for it. */
+/** Sends idempotent actions twice while a `duplicate-request` fault is active. */
 import { classify } from '../../core/model/error-registry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -6,7 +6,7 @@ import type { Client, Completion } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { ClientFaults, DuplicateMode } from '../../core/seams/nemesis.ts';
 
-/** Of the idempotent actions during a fault. */
+/** The share of idempotent actions that are duplicated during a fault. */
 const duplicatedShare = 0.5;
 
 export interface Duplicates extends ClientFaults {
@@ -22,21 +22,21 @@ export function duplicatesOf(
   const randoms = seededRandom(seed).fork('duplicates');
   let modes: readonly DuplicateMode[] = [];
   let count = 0;
-  const planFor = ({ f, value }: OperationSpec, own: NodeId) => {
+  const planFor = ({ f, value }: OperationSpec, firstNode: NodeId) => {
     if (modes.length === 0 || !idempotent.includes(f)) return undefined;
     const random = randoms.fork(String(value));
     if (!random.chance(duplicatedShare)) return undefined;
     const mode = random.pick(modes);
-    const others = nodes.filter((node) => node !== own);
+    const others = nodes.filter((node) => node !== firstNode);
     if (mode === 'later') return { isLater: true, node: random.pick(nodes) };
-    const node = mode === 'elsewhere' && others.length > 0 ? random.pick(others) : own;
+    const node = mode === 'elsewhere' && others.length > 0 ? random.pick(others) : firstNode;
     return { isLater: false, node };
   };
   return {
     duplicateRequests: (chosen) => void (modes = chosen),
     requestsDuplicated: () => count,
     wrap(client, open) {
-      let second: { readonly twin: Client; readonly label: string } | undefined;
+      let second: { readonly secondClient: Client; readonly label: string } | undefined;
       return {
         get node() {
           return client.node!;
@@ -46,31 +46,32 @@ export function duplicatesOf(
         requests() {
           const first = client.requests?.() ?? [];
           if (second === undefined) return first;
-          const { twin, label } = second;
-          const again = twin.requests?.() ?? [];
+          const { secondClient, label } = second;
+          const repeated = secondClient.requests?.() ?? [];
           return [
             ...first,
-            ...(again.length > 0 ? again.map((each) => `${label}: ${each}`) : [label]),
+            ...(repeated.length > 0 ? repeated.map((each) => `${label}: ${each}`) : [label]),
           ];
         },
         async invoke(operation, signal) {
           second = undefined;
           const plan = planFor(operation, client.node!);
-          const twin = plan && (await open(plan.node).catch(() => undefined));
-          if (plan === undefined || twin === undefined) return client.invoke(operation, signal);
+          const secondClient = plan && (await open(plan.node).catch(() => undefined));
+          if (plan === undefined || secondClient === undefined)
+            return client.invoke(operation, signal);
           try {
             const send = (to: Client) => to.invoke(operation, signal).catch(classify);
             const first = send(client);
             if (plan.isLater) await first;
             if (signal.aborted) return await first;
             second = {
-              twin,
+              secondClient,
               label: `again ${plan.isLater ? 'afterwards' : 'at once'} at ${plan.node}`,
             };
             count += 1;
-            return together(await Promise.all([first, send(twin)]));
+            return mergeCompletions(await Promise.all([first, send(secondClient)]));
           } finally {
-            twin.close().catch(() => {});
+            secondClient.close().catch(() => {});
           }
         },
       };
@@ -78,6 +79,6 @@ export function duplicatesOf(
   };
 }
 
-/** The action happened if either request did, and did not only if neither did. */
-const together = (both: readonly Completion[]): Completion =>
+/** The action took effect if either request did, and failed only if both did. */
+const mergeCompletions = (both: readonly Completion[]): Completion =>
   both.find(({ type }) => type === 'ok') ?? both.find(({ type }) => type === 'info') ?? both[0]!;

@@ -26,12 +26,12 @@ export function sessionAges(seed: string): SessionAges {
     faultChanged: () => void (changes += 1),
     begin(thread) {
       const changesBefore = changes;
-      let left: number | undefined;
+      let remaining: number | undefined;
       return () => {
         if (changes === changesBefore) return false;
-        left ??= random.fork(`${thread}/${changes}`).integer(0, operationsMax);
-        left -= 1;
-        return left < 0;
+        remaining ??= random.fork(`${thread}/${changes}`).integer(0, operationsMax);
+        remaining -= 1;
+        return remaining < 0;
       };
     },
   };

@@ -3,7 +3,7 @@ import { set } from '../../../workloads/set.ts';
 import { registerCalls, type RegisterCalls } from '../../../workloads/register-calls.ts';
 import { SessionError } from '../../core/model/error-registry.ts';
 import { builtIn } from '../plan/definitions.ts';
-import { checkedCalls, fitOf } from './session-calls.ts';
+import { checkedCalls, bindCalls } from './session-calls.ts';
 
 const { signal } = new AbortController();
 const calls = (session: object) => checkedCalls('my-kv', session, registerCalls) as RegisterCalls;
@@ -89,16 +89,16 @@ describe('a workload fits a system', () => {
   const offering = (...offers: string[]) => ({ ...builtIn.systems['etcd']!, offers });
 
   test('that offers its own calls, and prefers them', () => {
-    const fit = fitOf(set, offering('get', 'compare-and-set', 'add-to-set', 'read-set'));
+    const fit = bindCalls(set, offering('get', 'compare-and-set', 'add-to-set', 'read-set'));
     expect(Object.keys(fit!.calls)).toEqual(['add-to-set', 'read-set']);
   });
 
   test('that offers the calls that can substitute them', () => {
-    const fit = fitOf(set, offering('get', 'put', 'compare-and-set', 'add-to-set'));
+    const fit = bindCalls(set, offering('get', 'put', 'compare-and-set', 'add-to-set'));
     expect(Object.keys(fit!.calls)).toEqual(['get', 'compare-and-set']);
   });
 
   test('no other', () => {
-    expect(fitOf(set, offering('get', 'read-set'))).toBeUndefined();
+    expect(bindCalls(set, offering('get', 'read-set'))).toBeUndefined();
   });
 });

@@ -9,13 +9,16 @@ import type { Session, System } from '../../core/seams/system.ts';
 import type { Substitute, Workload } from '../../core/seams/workload.ts';
 
 /** How a workload runs on a system: with its own calls, or with substitutes. */
-export interface Fit {
+export interface CallBinding {
   readonly calls: CallTable<object>;
   readonly build: Substitute<object>['build'];
 }
 
 /** Undefined for a system that offers neither the workload's own calls nor the substitutes. */
-export function fitOf({ calls, substitute }: Workload, { offers }: System): Fit | undefined {
+export function bindCalls(
+  { calls, substitute }: Workload,
+  { offers }: System,
+): CallBinding | undefined {
   const has = (table: CallTable<object>) => missingIn(table, offers).length === 0;
   if (has(calls)) return { calls, build: (session) => session };
   return substitute !== undefined && has(substitute.calls) ? substitute : undefined;
@@ -28,15 +31,15 @@ export const missingIn = (table: CallTable<object>, offers: readonly string[]): 
   );
 
 /**
- * The session's calls, checked. A missing call or an invalid return value is a mistake in the
- * client and ends the run, because a verdict on such a history would mean nothing.
+ * The session's calls, checked. A missing call or an invalid return value is a bug in the client
+ * and ends the run, because a verdict on such a history would mean nothing.
  */
 export function checkedCalls(system: string, session: Session, calls: CallTable<object>): Session {
-  const own = session as Readonly<Record<string, unknown>>;
+  const methods = session as Readonly<Record<string, unknown>>;
   const checked: Record<string, unknown> = {};
   for (const [name, info] of Object.entries<CallInfo>(calls as CallTable<Record<string, unknown>>))
-    if (info.optional !== true || own[name] !== undefined)
-      checked[name] = checkedCall(system, own, name, info);
+    if (info.optional !== true || methods[name] !== undefined)
+      checked[name] = checkedCall(system, methods, name, info);
   return checked;
 }
 

@@ -11,9 +11,9 @@ import { withKeyPrefix } from '../external/key-prefix.ts';
 import { withLargeValues } from './large-values.ts';
 import { valueBytes } from '../plan/load-options.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { checkedCalls, fitOf } from './session-calls.ts';
+import { checkedCalls, bindCalls } from './session-calls.ts';
 
-interface Parties
+interface SessionClientOptions
   extends Pick<ResolvedPlan, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options'> {
   readonly cluster: Cluster;
   readonly sink: ErrorSink | undefined;
@@ -24,7 +24,7 @@ interface Parties
 
 /** The thread that a client belongs to. */
 interface Owner {
-  /** Receives every error; true if the node has turned the client away. */
+  /** Receives every error; true if the node rejected the client. */
   isRefused(thrown: unknown): boolean;
   isWanted(): boolean;
 }
@@ -32,9 +32,9 @@ interface Owner {
 /** `name` is unique among the clients of the run. */
 type OpenClient = (node: NodeId, name: string, owner?: Owner) => Promise<Client>;
 
-export function sessionClients(parties: Parties): OpenClient {
-  const { cluster, system, workload, seed, options, sink, note, failures } = parties;
-  const fit = fitOf(workload, system)!;
+export function sessionClients(clientOptions: SessionClientOptions): OpenClient {
+  const { cluster, system, workload, seed, options, sink, note, failures } = clientOptions;
+  const binding = bindCalls(workload, system)!;
   const bytes = Number(options[valueBytes] ?? 0);
   const { clientAddresses: nodes = {}, keyPrefix } = cluster;
   const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
@@ -49,10 +49,10 @@ export function sessionClients(parties: Parties): OpenClient {
     }
     const client = new SessionNode(session, node);
     let onClose: (() => void) | undefined;
-    const plain = checkedCalls(system.name, session, fit.calls);
+    const plain = checkedCalls(system.name, session, binding.calls);
     const checked = keyPrefix === undefined ? plain : withKeyPrefix(plain, keyPrefix);
-    const calls = fit.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
-    const performs = workload.client(calls, session, {
+    const calls = binding.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
+    const handlers = workload.client(calls, session, {
       seed,
       options,
       node,
@@ -62,10 +62,10 @@ export function sessionClients(parties: Parties): OpenClient {
       describeRequests: (requests) => void Object.assign(client, { requests }),
       onClose: (close) => void (onClose = close),
     });
-    let isSpoiled = false;
+    let isBroken = false;
     return Object.assign(client, {
       async invoke(operation, signal) {
-        const perform = typeof performs === 'function' ? performs : performs[operation.f];
+        const perform = typeof handlers === 'function' ? handlers : handlers[operation.f];
         if (perform === undefined)
           throw harnessError(
             `the workload ${workload.name} generates ${operation.f} and its client cannot perform it`,
@@ -77,11 +77,11 @@ export function sessionClients(parties: Parties): OpenClient {
           return value;
         } catch (thrown) {
           failures.set(node, thrown);
-          isSpoiled = owner?.isRefused(thrown) === true || session.isOpen === undefined;
+          isBroken = owner?.isRefused(thrown) === true || session.isOpen === undefined;
           throw thrown;
         }
       },
-      isOpen: () => !isSpoiled && owner?.isWanted() !== false && isOpen(session),
+      isOpen: () => !isBroken && owner?.isWanted() !== false && isOpen(session),
       async close() {
         onClose?.();
         await run(() => session.close?.());

@@ -27,7 +27,7 @@ async function left(behind: () => unknown): Promise<{ lines: string[]; notes: un
   const errors = uncaughtErrors((line) => void lines.push(line));
   asUserCode(errors.sink, behind);
   await new Promise((resolve) => setImmediate(resolve));
-  errors.noteBy({ note: (_name, value) => void notes.push(value) });
+  errors.attach({ note: (_name, value) => void notes.push(value) });
   return { lines, notes };
 }
 

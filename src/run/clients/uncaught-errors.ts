@@ -1,7 +1,7 @@
 /**
- * Errors that a user's code does not catch, such as a driver's rejected promise that is never
- * awaited, or an error of a connection without an error listener. They are no evidence about the
- * system and do not end the run: they are written to its log, and the verdict notes them.
+ * Errors that user code does not catch, such as a driver's rejected promise that is never awaited,
+ * or an error of a connection without an error listener. They are no evidence about the system and
+ * do not end the run: they are written to its log, and the verdict notes them.
  *
  * An uncaught error of dsp itself still goes to the other listeners of the process, and ends it.
  */
@@ -21,13 +21,13 @@ const linesMax = 100;
 
 export interface UncaughtErrors {
   readonly sink: ErrorSink;
-  /** Notes past and future errors in the history. */
-  noteBy(interpreter: Pick<Interpreter, 'note'>): void;
+  /** Records past and future errors in the history. */
+  attach(interpreter: Pick<Interpreter, 'note'>): void;
 }
 
-/** Writes a line for each to the log, up to a limit, and notes each kind once. */
-export function uncaughtErrors(say: (line: string) => void): UncaughtErrors {
-  const noted = new Map<string, object>();
+/** Logs each error, up to a limit, and records each distinct one in the history once. */
+export function uncaughtErrors(log: (line: string) => void): UncaughtErrors {
+  const recorded = new Map<string, object>();
   let count = 0;
   let interpreter: Pick<Interpreter, 'note'> | undefined;
   return {
@@ -35,17 +35,17 @@ export function uncaughtErrors(say: (line: string) => void): UncaughtErrors {
       count += 1;
       const message = rootCauseOf(thrown);
       const origin = originOf(thrown) ?? 'a client';
-      if (count <= linesMax) say(`uncaught error of ${origin}: ${message}`);
-      if (count === linesMax) say('further uncaught errors are left out');
+      if (count <= linesMax) log(`uncaught error of ${origin}: ${message}`);
+      if (count === linesMax) log('further uncaught errors are left out');
       const kind = `${origin}: ${message}`;
-      if (noted.has(kind) || noted.size >= notesMax) return;
+      if (recorded.has(kind) || recorded.size >= notesMax) return;
       const value = { message, origin };
-      noted.set(kind, value);
+      recorded.set(kind, value);
       interpreter?.note(uncaughtError, value);
     },
-    noteBy(opened) {
+    attach(opened) {
       interpreter = opened;
-      for (const value of noted.values()) opened.note(uncaughtError, value);
+      for (const value of recorded.values()) opened.note(uncaughtError, value);
     },
   };
 }
@@ -61,9 +61,9 @@ export function uncaughtErrorNote({ index, value }: Entry): Finding {
   };
 }
 
-/** Until this is disposed of, errors of a user's code go to its sink. */
+/** Until this is disposed of, errors of user code go to its sink. */
 export const interceptUncaughtErrors = uncaughtListener((_, thrown) => {
-  const isOfUser = isOfUserCode(thrown);
-  if (isOfUser) currentErrorSink()!(thrown);
-  return isOfUser;
+  const isUserError = isOfUserCode(thrown);
+  if (isUserError) currentErrorSink()!(thrown);
+  return isUserError;
 });

@@ -1,4 +1,4 @@
-/** Wraps a system that a user defines: its code is marked as a user's, and its errors are kept. */
+/** Wraps a user-defined system, to attribute errors to the user's code and collect them. */
 import { environmentError, messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { originOf } from '../../core/host/origin.ts';
@@ -7,49 +7,49 @@ import type { System } from '../../core/seams/system.ts';
 import { asUserCode } from '../../core/host/user-code.ts';
 import { uncaughtErrors, type UncaughtErrors } from './uncaught-errors.ts';
 
-/** What the run knows about the user's code. */
+/** The errors collected from the user's code. */
 export interface UserCode {
   readonly errors: UncaughtErrors;
   /** The error of the last failed status request to each node. */
-  readonly unanswered: ReadonlyMap<NodeId, unknown>;
+  readonly statusErrors: ReadonlyMap<NodeId, unknown>;
 }
 
-/** `say` writes a line to the run's log. */
+/** `log` writes a line to the run's log. */
 export function userSystem(
   system: System,
-  say: (line: string) => void,
-): { readonly system: System; readonly ofUser: UserCode } {
-  const errors = uncaughtErrors(say);
-  const unanswered = new Map<NodeId, unknown>();
+  log: (line: string) => void,
+): { readonly system: System; readonly userCode: UserCode } {
+  const errors = uncaughtErrors(log);
+  const statusErrors = new Map<NodeId, unknown>();
   const setUp = system.setUp?.bind(system);
   const roles = Object.entries(system.roles).map(([name, role]) => {
     const owner = system.plannedRoles === undefined ? system.name : name;
-    return [name, userRole(owner, role, { errors, unanswered })] as const;
+    return [name, userRole(owner, role, { errors, statusErrors })] as const;
   });
-  const asked: System = {
+  const wrapped: System = {
     ...system,
-    ...(setUp && { setUp: (...given) => asUserCode(errors.sink, () => setUp(...given)) }),
+    ...(setUp && { setUp: (...args) => asUserCode(errors.sink, () => setUp(...args)) }),
     roles: Object.fromEntries(roles),
   };
-  return { system: asked, ofUser: { errors, unanswered } };
+  return { system: wrapped, userCode: { errors, statusErrors } };
 }
 
 function userRole(
   name: string,
   role: Role,
-  { errors, unanswered }: UserCode & { readonly unanswered: Map<NodeId, unknown> },
+  { errors, statusErrors }: UserCode & { readonly statusErrors: Map<NodeId, unknown> },
 ): Role {
   const { canBeSetUp, status, settled } = role;
   return {
     ...role,
     ...(canBeSetUp && {
-      canBeSetUp: (...given) => asUserCode(errors.sink, () => canBeSetUp(...given)),
+      canBeSetUp: (...args) => asUserCode(errors.sink, () => canBeSetUp(...args)),
     }),
     async status(address, timeoutMs, node, options) {
       try {
         return await asUserCode(errors.sink, () => status(address, timeoutMs, node, options));
       } catch (thrown) {
-        unanswered.set(node, thrown);
+        statusErrors.set(node, thrown);
         throw thrown;
       }
     },

@@ -1,4 +1,4 @@
-/** One fault of a user's nemesis at one node: its steps with their time limits and errors. */
+/** One fault of a custom nemesis on one node: its steps, with timeouts and error handling. */
 import { DspError, environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { originOf } from '../../core/host/origin.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -9,59 +9,61 @@ import type { FaultContext, FaultStepContext } from '../../config/definitions/de
 import type { DefinedNemesis } from '../../config/definitions/definitions.ts';
 import { checkedCommand, timeoutSecondsDefault } from '../../config/definitions/external-role.ts';
 
-export interface Strike extends Omit<FaultContext, 'random'> {
+export interface FaultTarget extends Omit<FaultContext, 'random'> {
   readonly seed: string;
 }
 
-/** Undefined for a step that is code. */
+/** Undefined if the step is a function. */
 export function commandOfStep(
   { place, definition }: DefinedNemesis,
-  which: 'start' | 'stop',
-  strike: Strike,
+  stepName: 'start' | 'stop',
+  faultTarget: FaultTarget,
 ): Command | undefined {
-  const step = definition[which];
+  const step = definition[stepName];
   if (typeof step === 'function') return undefined;
-  const make = () => step.command(contextOf(strike));
-  return checkedCommand(`${place}.${which}.command`, strike.node.id, make);
+  const make = () => step.command(contextOf(faultTarget));
+  return checkedCommand(`${place}.${stepName}.command`, faultTarget.node.id, make);
 }
 
-const contextOf = ({ seed, ...nodes }: Strike): FaultContext => ({
+const contextOf = ({ seed, ...nodes }: FaultTarget): FaultContext => ({
   ...nodes,
   random: seededRandom(seed),
 });
 
 export function customFault(
   defined: DefinedNemesis,
-  strike: Strike,
+  faultTarget: FaultTarget,
   ledger: FaultLedger,
 ): ExternalFault {
   const { place, name, definition } = defined;
   const timeoutMs = Math.ceil((definition.timeoutSeconds ?? timeoutSecondsDefault) * 1000);
-  const labelOf = (which: string) => `${which} of ${name} at ${strike.node.id}`;
-  const call = (which: string, code: (context: FaultStepContext) => unknown) =>
-    withinLimit(labelOf(which), timeoutMs, (signal) => {
+  const labelOf = (stepName: string) => `${stepName} of ${name} at ${faultTarget.node.id}`;
+  const call = (stepName: string, code: (context: FaultStepContext) => unknown) =>
+    withTimeout(labelOf(stepName), timeoutMs, (signal) => {
       const run = async (command: unknown) => {
         signal.throwIfAborted();
-        if (isCommand(command)) return ledger.run(labelOf(which), command, timeoutMs);
-        throw usageError(`${place}.${which}: run takes a list of strings, not ${shown(command)}`);
+        if (isCommand(command)) return ledger.run(labelOf(stepName), command, timeoutMs);
+        throw usageError(
+          `${place}.${stepName}: run takes a list of strings, not ${shown(command)}`,
+        );
       };
-      return code({ ...contextOf(strike), run, signal });
+      return code({ ...contextOf(faultTarget), run, signal });
     });
-  const perform = async (which: 'start' | 'stop'): Promise<void> => {
-    const step = definition[which];
+  const perform = async (stepName: 'start' | 'stop'): Promise<void> => {
+    const step = definition[stepName];
     await (typeof step === 'function'
-      ? call(which, step)
-      : ledger.run(labelOf(which), commandOfStep(defined, which, strike)!, timeoutMs));
+      ? call(stepName, step)
+      : ledger.run(labelOf(stepName), commandOfStep(defined, stepName, faultTarget)!, timeoutMs));
   };
-  const targets = strike.targets.map(({ id }) => id).join(', ');
+  const targets = faultTarget.targets.map(({ id }) => id).join(', ');
   return {
-    name: `${name} of ${strike.node.id}`,
+    name: `${name} of ${faultTarget.node.id}`,
     timeoutMs,
     apply: () => perform('start'),
     undo: () => perform('stop'),
     undoneBy:
-      commandOfStep(defined, 'stop', strike) ??
-      `what ${place}.stop does at ${strike.node.host} (targets: ${targets})`,
+      commandOfStep(defined, 'stop', faultTarget) ??
+      `what ${place}.stop does at ${faultTarget.node.host} (targets: ${targets})`,
     async isActive() {
       const result = await call('verify', (context) => definition.verify(context));
       if (typeof result === 'boolean') return result;
@@ -76,19 +78,19 @@ export function customFault(
 }
 
 /** Code that ignores its signal cannot delay the run. */
-async function withinLimit(
+async function withTimeout(
   label: string,
   timeoutMs: number,
   work: (signal: AbortSignal) => unknown,
 ): Promise<unknown> {
   const limit = new AbortController();
-  const late = Promise.withResolvers<never>();
+  const timedOut = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
-    late.reject(environmentError(`${label} did not finish within ${timeoutMs / 1000} s`));
+    timedOut.reject(environmentError(`${label} did not finish within ${timeoutMs / 1000} s`));
     limit.abort();
   }, timeoutMs);
   try {
-    return await Promise.race([work(limit.signal), late.promise]);
+    return await Promise.race([work(limit.signal), timedOut.promise]);
   } catch (thrown) {
     if (thrown instanceof DspError) throw thrown;
     const origin = originOf(thrown);

@@ -1,4 +1,4 @@
-/** Converts a checked definition of a user's nemesis into a nemesis of the harness. */
+/** Converts a checked definition of a custom nemesis into a nemesis of the harness. */
 import { attemptAll } from '../../../nemeses/attempt.ts';
 import { cycle } from '../../../nemeses/cycle.ts';
 import { strikableNodes } from '../../../nemeses/roles.ts';
@@ -18,9 +18,9 @@ import type { Address } from '../../core/seams/system.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 import { roleOf, type Topology } from '../../core/model/topology.ts';
 import type { DefinedNemesis } from '../../config/definitions/definitions.ts';
-import { commandOfStep, customFault, type Strike } from './custom-fault.ts';
+import { commandOfStep, customFault, type FaultTarget } from './custom-fault.ts';
 
-type Drawn = TargetedFault & { readonly seed: string };
+type DrawnFault = TargetedFault & { readonly seed: string };
 
 export function customNemesis(defined: DefinedNemesis): Nemesis {
   const { place, name: family, system, definition } = defined;
@@ -33,9 +33,9 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
     custom: {
       ...present({ system, role }),
       preview(topology, node, addressOf) {
-        const strike = strikeAt(node, [node], 'preview', topology, addressOf);
+        const faultTarget = faultTargetAt(node, [node], 'preview', topology, addressOf);
         return (['start', 'stop'] as const).map((which) => {
-          const command = commandOfStep(defined, which, strike);
+          const command = commandOfStep(defined, which, faultTarget);
           return `${which}: ${command ? commandLine(command) : `the function ${place}.${which}`}`;
         });
       },
@@ -45,24 +45,24 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
       const { random, stability, leaderFirst } = context;
       const options = { ...(target && { [`${family}.target`]: target }), ...context.options };
       const drawTarget = drawTargets(family, options, context, { leaderFirst });
-      const draw = (drawn: Random, isFirst: boolean): Drawn => ({
+      const draw = (drawn: Random, isFirst: boolean): DrawnFault => ({
         ...drawTarget(drawn, isFirst),
         seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
       });
       return cycle({ random, stability, draw });
     },
-    apply: ({ value }, cluster) => apply(defined, value as Drawn, cluster),
+    apply: ({ value }, cluster) => apply(defined, value as DrawnFault, cluster),
     heal: (cluster) => heal(family, cluster),
   };
 }
 
-function strikeAt(
+function faultTargetAt(
   node: NodeId,
   targets: readonly NodeId[],
   seed: string,
   topology: Topology,
   addressOf: (node: NodeId) => Address,
-): Strike {
+): FaultTarget {
   const describe = (id: NodeId) => {
     const { host, port } = addressOf(id);
     return { id, role: roleOf(topology, id)!.name, host, port };
@@ -79,14 +79,14 @@ function strikeAt(
 /** A node at which the fault is active beforehand is left out: it would prove nothing. */
 async function apply(
   defined: DefinedNemesis,
-  drawn: Drawn,
+  drawn: DrawnFault,
   cluster: Cluster,
 ): Promise<FaultReport> {
   const { nodes, topology } = cluster;
   const ledger = cluster.ledger!;
-  const { targets: aimed, evidence: aim } = await resolveTarget(drawn, cluster);
+  const { targets: candidates, evidence: targetEvidence } = await resolveTarget(drawn, cluster);
   // A recorded schedule may name any node.
-  const targets = aimed.filter((node) => strikableNodes(cluster).includes(node));
+  const targets = candidates.filter((node) => strikableNodes(cluster).includes(node));
   const after: Record<string, string> = {};
   let why = 'none of its targets was running';
   const failures = await attemptAll(targets, async (node) => {
@@ -94,8 +94,8 @@ async function apply(
     if (await isDown()) return;
     // The state lags: a kill may not be read back yet, and a restarted node may not listen yet.
     const isDisturbed = async () => (await isDown()) || (await nodes.status(node)) === undefined;
-    const strike = strikeAt(node, targets, drawn.seed, topology, nodes.address!);
-    const fault = { ...customFault(defined, strike, ledger), isDisturbed };
+    const faultTarget = faultTargetAt(node, targets, drawn.seed, topology, nodes.address!);
+    const fault = { ...customFault(defined, faultTarget, ledger), isDisturbed };
     if (ledger.state(fault.name) !== undefined || (await ledger.isActiveAlready(fault))) {
       why = 'verify returned true before start';
       return;
@@ -104,7 +104,7 @@ async function apply(
     await ledger.inject(fault);
     after[node] = 'active';
   });
-  const evidence = { ...aim, custom: true, after, failures };
+  const evidence = { ...targetEvidence, custom: true, after, failures };
   const states = Object.values(after);
   if (states.length === 0)
     return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? why } };

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Session, System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { fitOf } from '../clients/session-calls.ts';
+import { bindCalls } from '../clients/session-calls.ts';
 
 /**
  * Not from the seed, which may be run twice. It has no punctuation, which some databases ignore
@@ -84,7 +84,7 @@ export function withKeyPrefix(calls: Session, prefix: string): Session {
 /** Completes "the workload …"; undefined if all its keys can get a prefix. */
 export function whyNoPrefix(workload: Workload, system: System): string | undefined {
   if (workload.namesItsKeys) return 'names its keys itself';
-  const calls = Object.keys(fitOf(workload, system)?.calls ?? {});
+  const calls = Object.keys(bindCalls(workload, system)?.calls ?? {});
   const others = calls.filter((name) => !Object.hasOwn(wraps, name));
   return others.length === 0 ? undefined : `uses the whole store (${others.join(', ')})`;
 }

@@ -10,8 +10,11 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { reachOf } from './reach.ts';
 
 /** Lines for the user; none for a run without external nodes and custom nemeses. */
-export function previewOf(plan: Plan, cast: Pick<ResolvedPlan, 'system' | 'nemeses'>): string[] {
-  const { system, nemeses } = cast;
+export function previewOf(
+  plan: Plan,
+  resolved: Pick<ResolvedPlan, 'system' | 'nemeses'>,
+): string[] {
+  const { system, nemeses } = resolved;
   if (!hasExternalRoles(system) && !nemeses.some(({ custom }) => custom)) return [];
   const topology = topologyOf(plan);
   const roleOf = (node: NodeId) => roleAt({ system, topology }, node);

@@ -1,6 +1,6 @@
 /**
- * Which roles a nemesis can strike. An external role allows only faults of the links that lead to
- * it, and those for which it has commands; a user's nemesis may name its role. The nemesis then
+ * Which roles a nemesis can target. An external role allows only faults of the links that lead to
+ * it, and those for which it has commands; a custom nemesis may name its role. The nemesis then
  * sees the other roles as if they had `faults: false`.
  */
 import { type DspError, usageError } from '../../core/errors.ts';
@@ -19,7 +19,7 @@ interface Obstacle {
 
 const useCustom = 'defineNemesis can inject it with your commands: docs/custom-faults.md';
 
-/** The error for a nemesis that can strike no role of the system; undefined if it can. */
+/** The error for a nemesis that can target no role of the system; undefined if it can. */
 export function unreachable(nemesis: Nemesis, system: System): DspError | undefined {
   const { family, custom } = nemesis;
   const refusal = (why: string, hint?: string) => usageError(`--nemesis: ${family} ${why}`, hint);
@@ -35,7 +35,7 @@ export function unreachable(nemesis: Nemesis, system: System): DspError | undefi
   return refusal(`cannot strike ${system.name}: ${obstacles[0]!.why}`, obstacles[0]!.hint);
 }
 
-/** The nemesis, kept away from the roles that it cannot strike. */
+/** Restricts the nemesis to the roles that it can target. */
 export function withinReach(nemesis: Nemesis, system: System): Nemesis {
   if (!hasExternalRoles(system) && nemesis.custom?.role === undefined) return nemesis;
   const narrow = (cluster: Cluster): Cluster => ({
@@ -87,7 +87,7 @@ function obstacleAt(
     return running('has no links between them to cut');
   if (family === 'kill' && options['kill.disk'] === 'empty')
     return running('cannot empty their disks');
-  if (needs.some((need) => ofOwnProcesses.has(need)))
+  if (needs.some((need) => needsManagedProcess.has(need)))
     return running('does not control their processes and connections');
   const lacks = (need: Capability, fault: 'kill' | 'pause', undo: string) =>
     needs.includes(need) && node.commands[fault] === undefined
@@ -99,7 +99,7 @@ function obstacleAt(
   return lacks('nodes.kill', 'kill', 'start') ?? lacks('nodes.pause', 'pause', 'resume');
 }
 
-const ofOwnProcesses: ReadonlySet<Capability> = new Set<Capability>([
+const needsManagedProcess: ReadonlySet<Capability> = new Set<Capability>([
   'nodes.terminate',
   'nodes.upgrade',
   'links.half-open',

@@ -1,4 +1,4 @@
-/** Refuses the settings of a plan that cannot work with external nodes or a user's nemeses. */
+/** Rejects plan settings that cannot work with external nodes or custom nemeses. */
 import { roleShapeNames, shapeNames } from '../../../nemeses/partition-roles.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -10,8 +10,8 @@ import { previewOf } from './preview.ts';
 import { whyNoPrefix } from './key-prefix.ts';
 import { unreachable } from './reach.ts';
 
-export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
-  const { system, workload, nemeses, runtime } = cast;
+export function validateExternal(plan: Plan, resolved: ResolvedPlan): void {
+  const { system, workload, nemeses, runtime } = resolved;
   const custom = nemeses.find((nemesis) => nemesis.custom !== undefined);
   if (custom !== undefined && runtime.isVirtual)
     throw usageError(
@@ -22,8 +22,8 @@ export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
     const error = unreachable(nemesis, system);
     if (error !== undefined) throw error;
   }
-  // Evaluates the commands of custom nemeses, so that a mistake in them shows before the run.
-  previewOf(plan, cast);
+  // Evaluates the commands of custom nemeses, so that their errors surface before the run.
+  previewOf(plan, resolved);
   if (!hasExternalRoles(system)) return;
   const running = `${system.name} has nodes that already run`;
   if (!runtime.hasHostProxies)
@@ -39,11 +39,11 @@ export function refuseForExternal(plan: Plan, cast: ResolvedPlan): void {
       `--workload: ${workload.name} ${why}, so dsp cannot keep it apart from the data of earlier runs`,
       "remove that data in the system's setUp, and set keyPrefix: false: docs/running-clusters.md",
     );
-  refusePeerLinks(plan, cast);
+  rejectPeerLinkOptions(plan, resolved);
 }
 
-/** Options that aim at the links between external nodes would otherwise hit less than they say. */
-function refusePeerLinks(plan: Plan, { system }: ResolvedPlan): void {
+/** Options that target links between external nodes would silently affect fewer links. */
+function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
   const { roles } = topologyOf(plan);
   const external = roles.filter((role) => role.external);
   const refuse = (option: string): never => {
@@ -60,10 +60,10 @@ function refusePeerLinks(plan: Plan, { system }: ResolvedPlan): void {
   }
   if (!plan.nemeses.includes('partition')) return;
   const betweenRoles = new Set(['one', ...roleShapeNames]);
-  const ofPeers = (shape: string) =>
+  const isPeerShape = (shape: string) =>
     shapeNames.some((each) => each === shape && !betweenRoles.has(each));
   const startsPeers = roles.some(({ hasPeers, nodes }) => hasPeers && nodes.length > 1);
-  if (!startsPeers && plan.options['partition.shape']?.split(',').some(ofPeers))
+  if (!startsPeers && plan.options['partition.shape']?.split(',').some(isPeerShape))
     refuse('partition.shape');
   const names = new Set<string>(external.flatMap(({ name, nodes }) => [name].concat(nodes)));
   const groups = plan.options['partition.groups']?.split('/') ?? [];

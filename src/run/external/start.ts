@@ -1,4 +1,4 @@
-/** Starts a run's cluster, with a ledger if it has external nodes or a user's nemeses. */
+/** Starts a run's cluster, with a ledger if it has external nodes or custom nemeses. */
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
@@ -9,29 +9,30 @@ import { previewOf } from './preview.ts';
 
 interface Start {
   readonly plan: Plan;
-  readonly cast: ResolvedPlan;
+  readonly resolved: ResolvedPlan;
   readonly runtime: Runtime;
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
   readonly signal: AbortSignal;
 }
 
 /** Disposal undoes the external faults before it stops anything. */
 export async function startWithLedger(
   spec: ClusterSpec,
-  { plan, cast, runtime, say, signal }: Start,
+  { plan, resolved, runtime, log, signal }: Start,
 ): Promise<Cluster> {
   const { system, runFolder } = spec;
   const isExternal = hasExternalRoles(system);
-  if (!isExternal && !cast.nemeses.some(({ custom }) => custom)) return runtime.start(spec, signal);
-  for (const line of previewOf(plan, cast)) say(line);
+  if (!isExternal && !resolved.nemeses.some(({ custom }) => custom))
+    return runtime.start(spec, signal);
+  for (const line of previewOf(plan, resolved)) log(line);
   const nodes = Object.values(system.roles).flatMap(({ external = {} }) => Object.values(external));
   const endpoints = nodes.map(({ endpoint }) => endpoint);
   await using starting = new AsyncDisposableStack();
-  const ledger = starting.use(openLedger(runFolder, endpoints, say));
+  const ledger = starting.use(openLedger(runFolder, endpoints, log));
   const cluster = starting.use(await runtime.start({ ...spec, ledger }, signal));
   starting.defer(() => ledger.undoAll());
   const keyPrefix = isExternal && system.keyPrefix !== false ? newKeyPrefix() : undefined;
-  if (keyPrefix !== undefined) say(`every key of this run begins with ${keyPrefix}`);
+  if (keyPrefix !== undefined) log(`every key of this run begins with ${keyPrefix}`);
   const started = starting.move();
   return {
     ...cluster,

@@ -5,13 +5,13 @@ import type { Cancel, Clock } from '../../core/time.ts';
 
 export class Alarm {
   readonly #clock: Clock;
-  readonly #ring: () => void;
+  readonly #onFire: () => void;
   #dueNs = Number.POSITIVE_INFINITY;
   #cancel: Cancel | undefined;
 
-  constructor(clock: Clock, ring: () => void) {
+  constructor(clock: Clock, onFire: () => void) {
     this.#clock = clock;
-    this.#ring = ring;
+    this.#onFire = onFire;
   }
 
   /**
@@ -27,7 +27,7 @@ export class Alarm {
     this.#cancel = this.#clock.after(delayNs, () => {
       this.#dueNs = Number.POSITIVE_INFINITY;
       this.#cancel = undefined;
-      this.#ring();
+      this.#onFire();
     });
   }
 

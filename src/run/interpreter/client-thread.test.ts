@@ -19,7 +19,7 @@ describe('processes and clients', () => {
   test('after info the thread goes on as a fresh process with a fresh client; the old one is closed', async () => {
     const { clock, entries, clients, interpreter } = world({
       clientThreads: 3,
-      answer: inOrder([info('lost')]),
+      respond: inOrder([info('lost')]),
     });
     await clock.until(interpreter.interpret(limit(2, constant({ ...read, thread: 1 }))));
     expect(lines(entries)).toEqual([
@@ -36,7 +36,7 @@ describe('processes and clients', () => {
 
   test('after ok and fail it stays the same process with the same client', async () => {
     const { clock, entries, clients, interpreter } = world({
-      answer: inOrder([ok(1), fail('no')]),
+      respond: inOrder([ok(1), fail('no')]),
     });
     await clock.until(interpreter.interpret(limit(3, writes)));
     expect(lines(entries)).toEqual([
@@ -52,7 +52,9 @@ describe('processes and clients', () => {
 
   test('what a client throws is classified: definite is fail, anything else info', async () => {
     const thrown = [new Refused(), new Error('gone')];
-    const { clock, entries, interpreter } = world({ answer: ({ n }) => Promise.reject(thrown[n]) });
+    const { clock, entries, interpreter } = world({
+      respond: ({ n }) => Promise.reject(thrown[n]),
+    });
     await clock.until(interpreter.interpret(repeat(2, read)));
     expect(lines(entries.filter((entry) => entry.type !== 'invoke'))).toEqual([
       '0 fail read refused',
@@ -62,7 +64,7 @@ describe('processes and clients', () => {
 
   test('what a client throws of the harness itself ends the run, and is not taken for the world', async () => {
     const { clock, entries, interpreter } = world({
-      answer: () => Promise.reject(harnessError('no such function')),
+      respond: () => Promise.reject(harnessError('no such function')),
     });
     const interpreted = clock.until(interpreter.interpret(repeat(2, read)));
     await expect(interpreted).rejects.toThrow('no such function');
@@ -71,7 +73,7 @@ describe('processes and clients', () => {
 
   test('a thrown error is never taken for ok, whatever the classification says', async () => {
     const { clock, entries, interpreter } = world({
-      answer: () => Promise.reject(new Error('gone')),
+      respond: () => Promise.reject(new Error('gone')),
       classify: () => ok(),
     });
     await clock.until(interpreter.interpret(once(read)));
@@ -79,18 +81,18 @@ describe('processes and clients', () => {
   });
 
   test('a client that throws is replaced for the same process, unless it says that it is still open', async () => {
-    const answer = () => Promise.reject(new Refused());
-    const silent = world({ answer });
+    const respond = () => Promise.reject(new Refused());
+    const silent = world({ respond });
     await silent.clock.until(silent.interpreter.interpret(repeat(3, read)));
     expect(silent.clients.map((each) => each.process)).toEqual([0, 0, 0]);
-    const open = world({ answer, isOpen: () => true });
+    const open = world({ respond, isOpen: () => true });
     await open.clock.until(open.interpreter.interpret(repeat(3, read)));
     expect(open.clients).toMatchObject([{ process: 0, closed: false }]);
   });
 
   test('one whose connection goes between two operations is replaced before the next', async () => {
     let open = true;
-    const { clock, clients, interpreter } = world({ answer: inOrder([]), isOpen: () => open });
+    const { clock, clients, interpreter } = world({ respond: inOrder([]), isOpen: () => open });
     await clock.until(interpreter.interpret(repeat(2, read)));
     open = false;
     await clock.until(interpreter.interpret(once(read)));
@@ -103,7 +105,7 @@ describe('processes and clients', () => {
   test('one that is over is replaced, and a new process goes on', async () => {
     let over = false;
     const { clock, clients, entries, interpreter } = world({
-      answer: inOrder([]),
+      respond: inOrder([]),
       isOver: () => over,
     });
     await clock.until(interpreter.interpret(repeat(2, read)));
@@ -118,7 +120,7 @@ describe('processes and clients', () => {
 
   test('one whose connection goes with every answer is replaced without rest', async () => {
     const { clock, entries, clients, interpreter } = world({
-      answer: inOrder([]),
+      respond: inOrder([]),
       isOpen: () => false,
     });
     await clock.until(interpreter.interpret(repeat(20, read)));
@@ -128,7 +130,7 @@ describe('processes and clients', () => {
 
   test('where no client can be opened the operation is fail, and nothing was sent', async () => {
     const { clock, entries, clients, interpreter } = world({
-      answer: inOrder([]),
+      respond: inOrder([]),
       openClient: () => Promise.reject(new Error('no route')),
     });
     await clock.until(interpreter.interpret(repeat(2, read)));
@@ -146,7 +148,7 @@ describe('timeouts', () => {
   test('an operation without an answer is info when its time is over, and its signal aborts', async () => {
     let signal: AbortSignal | undefined;
     const { clock, entries, interpreter } = world({
-      answer: (call) => ((signal = call.signal), never()),
+      respond: (call) => ((signal = call.signal), never()),
     });
     await clock.until(interpreter.interpret(once(read)));
     expect(lines(entries)).toEqual(['0 invoke read null', '0 info read timeout']);
@@ -157,7 +159,7 @@ describe('timeouts', () => {
   test('an answer just before is the answer, and its signal does not abort later', async () => {
     let signal: AbortSignal | undefined;
     const { clock, entries, interpreter } = world({
-      answer: (call) => ((signal ??= call.signal), afterMs(clock, 999, ok('late'))),
+      respond: (call) => ((signal ??= call.signal), afterMs(clock, 999, ok('late'))),
     });
     await clock.until(interpreter.interpret(repeat(3, read)));
     expect(lines(entries)[1]).toBe('0 ok read "late"');
@@ -166,7 +168,7 @@ describe('timeouts', () => {
 
   test('a late answer is not heard, and not taken for the answer to the next operation', async () => {
     const { clock, entries, interpreter } = world({
-      answer: ({ n }) => afterMs(clock, n === 0 ? 1_200 : 900, ok(n)),
+      respond: ({ n }) => afterMs(clock, n === 0 ? 1_200 : 900, ok(n)),
     });
     await clock.until(interpreter.interpret(limit(2, writes)));
     expect(lines(entries)).toEqual([
@@ -180,7 +182,7 @@ describe('timeouts', () => {
 
   test('a late error does not cost the client that has come in the place of the one it is from', async () => {
     const { clock, clients, interpreter } = world({
-      async answer({ n }) {
+      async respond({ n }) {
         await afterMs(clock, n === 0 ? 1_100 : 300, ok());
         if (n === 0) throw new Refused();
         return fail('no');
@@ -191,7 +193,7 @@ describe('timeouts', () => {
   });
 
   test('each operation has its own time, though one timer serves all', async () => {
-    const { clock, entries, interpreter } = world({ clientThreads: 4, answer: never });
+    const { clock, entries, interpreter } = world({ clientThreads: 4, respond: never });
     await clock.until(
       interpreter.interpret(limit(8, stagger(seededRandom(1), 10, constant(read)))),
     );
@@ -203,7 +205,7 @@ describe('timeouts', () => {
 
   test('given up while its client was still being opened it is fail; the late client is closed, unused', async () => {
     const { clock, entries, clients, interpreter, open } = world({
-      answer: inOrder([]),
+      respond: inOrder([]),
       async openClient(process, thread) {
         if (clients.length === 0) await afterMs(clock, 1_500, ok());
         return open(process, thread);
@@ -220,7 +222,7 @@ describe('timeouts', () => {
 
   test('too many calls that never return end the run as an error of the harness', async () => {
     const { clock, entries, interpreter } = world({
-      answer: never,
+      respond: never,
       limits: { abandonedCallsMax: 5 },
     });
     const interpreted = clock.until(interpreter.interpret(constant(read)));
@@ -231,7 +233,7 @@ describe('timeouts', () => {
 
   test('calls that return when their signal aborts are not counted', async () => {
     const { clock, entries, interpreter } = world({
-      answer: ({ signal }) =>
+      respond: ({ signal }) =>
         new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
       limits: { abandonedCallsMax: 5 },
     });
@@ -241,7 +243,7 @@ describe('timeouts', () => {
 });
 
 test('clients that answer without end while the clock stands still end the run as an error of the harness', async () => {
-  const { clock, interpreter } = world({ answer: inOrder([]), limits: { turnsPerMomentMax: 10 } });
+  const { clock, interpreter } = world({ respond: inOrder([]), limits: { turnsPerMomentMax: 10 } });
   const interpreted = clock.until(interpreter.interpret(timeLimit(1, constant(read))));
   await expect(interpreted).rejects.toThrow('while the clock stands still');
 });
@@ -252,7 +254,7 @@ describe('a thread that loses one client after another', () => {
 
   test('rests longer and longer, up to a bound, before it opens the next', async () => {
     const { clock, entries, interpreter } = world({
-      answer: inOrder([]),
+      respond: inOrder([]),
       openClient: () => Promise.reject(new Refused()),
     });
     await clock.until(interpreter.interpret(timeLimit(10, constant(read))));
@@ -261,14 +263,14 @@ describe('a thread that loses one client after another', () => {
   });
 
   test('so too when clients can be opened and then give no certain answer', async () => {
-    const { clock, entries, interpreter } = world({ answer: () => Promise.resolve(info('lost')) });
+    const { clock, entries, interpreter } = world({ respond: () => Promise.resolve(info('lost')) });
     await clock.until(interpreter.interpret(timeLimit(10, constant(read))));
     expect(firstSecond(entries)).toBeLessThan(12);
   });
 
   test('so too when its client stays open and fails at once', async () => {
     const { clock, entries, interpreter } = world({
-      answer: () => Promise.reject(new Refused()),
+      respond: () => Promise.reject(new Refused()),
       isOpen: () => true,
     });
     await clock.until(interpreter.interpret(timeLimit(10, constant(read))));
@@ -277,19 +279,20 @@ describe('a thread that loses one client after another', () => {
 
   test('but not when a node refuses, or says that nothing was done', async () => {
     const refused = world({
-      answer: ({ n }) => afterMs(refused.clock, 1, ok(n)).then(() => Promise.reject(new Refused())),
+      respond: ({ n }) =>
+        afterMs(refused.clock, 1, ok(n)).then(() => Promise.reject(new Refused())),
       isOpen: () => true,
     });
     await refused.clock.until(refused.interpreter.interpret(repeat(100, read)));
     expect(timesMs(refused.entries, 'fail').at(-1)).toBeCloseTo(100);
-    const differed = world({ answer: () => Promise.resolve(fail('no')) });
+    const differed = world({ respond: () => Promise.resolve(fail('no')) });
     await differed.clock.until(differed.interpreter.interpret(repeat(100, read)));
     expect(timesMs(differed.entries, 'fail').at(-1)).toBe(0);
   });
 
   test('rests no more once an operation went well', async () => {
     const answers = Array.from({ length: 6 }, () => info('lost'));
-    const { clock, entries, interpreter } = world({ answer: inOrder(answers) });
+    const { clock, entries, interpreter } = world({ respond: inOrder(answers) });
     await clock.until(interpreter.interpret(repeat(100, read)));
     expect(timesMs(entries, 'invoke').at(-1)).toBe(timesMs(entries, 'ok')[0]);
   });
@@ -297,7 +300,7 @@ describe('a thread that loses one client after another', () => {
   test('the other threads go on meanwhile', async () => {
     const { clock, entries, interpreter } = world({
       clientThreads: 2,
-      answer: ({ process }) =>
+      respond: ({ process }) =>
         process % 2 === 0 ? Promise.resolve(info('lost')) : afterMs(clock, 10, ok()),
     });
     await clock.until(interpreter.interpret(timeLimit(1, constant(read))));

@@ -2,9 +2,9 @@
  * A client thread: one client at a time, opened when an operation needs it, closed and replaced
  * when it is no longer reliable.
  *
- * After `info` its client is dropped, because a late answer to the old operation could be mistaken
- * for the answer to the next. An operation that was never sent definitely did not happen: if no
- * client can be opened the operation is `fail`, even if opening timed out.
+ * After `info` its client is dropped, because a late response to the old operation could be
+ * mistaken for the response to the next. An operation that was never sent definitely did not
+ * happen: if no client can be opened the operation is `fail`, even if opening timed out.
  */
 import { DspError, messageOf } from '../../core/errors.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
@@ -13,7 +13,7 @@ import { type Client, type Completion, fail } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { InterpreterLimits } from './limits.ts';
-import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
+import type { AbandonReason, RecordedCompletion, Performer } from './performer.ts';
 
 export interface ClientSource {
   /**
@@ -22,13 +22,13 @@ export interface ClientSource {
    */
   openClient(process: number, thread: number, signal: AbortSignal): Promise<Client>;
   /**
-   * False while a client could not be opened for a reason of the harness. The thread then gets no
-   * operation, so that the wait does not count against a timeout.
+   * False while the harness has no capacity to open a client. The thread then gets no operation, so
+   * that the wait does not count against a timeout.
    */
   mayOpen?(thread: number): boolean;
   /**
    * Distinguishes errors that mean "definitely did not happen" from all others. Not called for a
-   * DspError that reports a fault of the harness: that ends the run.
+   * harness error, which ends the run.
    */
   classify(thrown: unknown): Completion;
 }
@@ -41,13 +41,13 @@ export class ClientThread implements Performer {
   readonly #closing = new Set<Promise<void>>();
   #client: Client | undefined;
   /** The last result showed that the client cannot be used again. */
-  #spoiled = false;
+  #isBroken = false;
   /** The signal of the operation for which a client is being opened, or last failed to open. */
   #opening: AbortSignal | undefined;
   /** The client's last call threw. */
   #hasThrown = false;
-  /** Consecutive operations that lost their client, got none, or failed at once. */
-  #inVain = 0;
+  /** Consecutive operations that lost their client, got none, or failed immediately. */
+  #consecutiveFailures = 0;
 
   constructor(thread: number, timeoutNs: number, source: ClientSource, limits: InterpreterLimits) {
     this.#thread = thread;
@@ -78,18 +78,18 @@ export class ClientThread implements Performer {
     return this.#openAndInvoke(operation, process as number, signal);
   }
 
-  abandon({ value }: OperationSpec, why: Abandonment): RecordedCompletion {
+  abandon({ value }: OperationSpec, reason: AbandonReason): RecordedCompletion {
     const sent = this.#opening === undefined;
     this.#opening = undefined;
     const requests = this.#client?.requests?.();
-    return { type: sent ? 'info' : 'fail', value, error: why, node: this.node, requests };
+    return { type: sent ? 'info' : 'fail', value, error: reason, node: this.node, requests };
   }
 
-  ended({ type }: RecordedCompletion, tookNs: number): number {
-    if (type === 'info' || this.#spoiled) this.#drop();
-    const failedAtOnce = this.#hasThrown && tookNs < atOnceNs;
-    const isInVain = type !== 'ok' && (this.#client === undefined || failedAtOnce);
-    this.#inVain = isInVain ? this.#inVain + 1 : 0;
+  ended({ type }: RecordedCompletion, durationNs: number): number {
+    if (type === 'info' || this.#isBroken) this.#drop();
+    const failedImmediately = this.#hasThrown && durationNs < immediateFailureNs;
+    const countsAsFailure = type !== 'ok' && (this.#client === undefined || failedImmediately);
+    this.#consecutiveFailures = countsAsFailure ? this.#consecutiveFailures + 1 : 0;
     return this.#backOffMs() * nsPerMs;
   }
 
@@ -140,10 +140,10 @@ export class ClientThread implements Performer {
       thrown = true;
       completion = neverOk(this.#source.classify(error), error);
     }
-    // A late answer must not affect the client that has replaced this one.
+    // A late response must not affect the client that has replaced this one.
     if (this.#client === client) {
       this.#hasThrown = thrown;
-      this.#spoiled = client.isOpen?.() === false || (thrown && client.isOpen === undefined);
+      this.#isBroken = client.isOpen?.() === false || (thrown && client.isOpen === undefined);
     }
     return outcomeOf(operation, completion, client);
   }
@@ -159,18 +159,18 @@ export class ClientThread implements Performer {
   #drop(): void {
     if (this.#client !== undefined) this.#close(this.#client);
     this.#client = undefined;
-    this.#spoiled = false;
+    this.#isBroken = false;
   }
 
   #backOffMs(): number {
     const { backOffMsFirst, backOffMsMax } = this.#limits;
-    if (this.#inVain < 2) return 0;
-    return Math.min(backOffMsMax, backOffMsFirst * 2 ** (this.#inVain - 2));
+    if (this.#consecutiveFailures < 2) return 0;
+    return Math.min(backOffMsMax, backOffMsFirst * 2 ** (this.#consecutiveFailures - 2));
   }
 }
 
-/** Real answers of a node almost never arrive this soon. */
-const atOnceNs = nsPerMs;
+/** A real response from a node almost never arrives this fast. */
+const immediateFailureNs = nsPerMs;
 
 /** An error in the client's own code: a verdict on such a history would mean nothing. */
 const isHarnessError = (thrown: unknown): boolean =>

@@ -22,7 +22,7 @@ const inOrder =
 describe('interruption', () => {
   const interruptedAfter = async (ms: number, latencyMs: number) => {
     const controller = new AbortController();
-    const it = world({ clientThreads: 2, answer: () => afterMs(it.clock, latencyMs, ok()) });
+    const it = world({ clientThreads: 2, respond: () => afterMs(it.clock, latencyMs, ok()) });
     it.clock.after(ms * nsPerMs, () => controller.abort());
     const interpreted = it.interpreter.interpret(constant(read), controller.signal);
     return { ...it, ...(await it.clock.until(interpreted)) };
@@ -46,7 +46,7 @@ describe('interruption', () => {
 
   test('what is open after the grace is info, however long its own time', async () => {
     const controller = new AbortController();
-    const { clock, entries, interpreter } = world({ answer: never, operationTimeoutMs: 30_000 });
+    const { clock, entries, interpreter } = world({ respond: never, operationTimeoutMs: 30_000 });
     clock.after(250 * nsPerMs, () => controller.abort());
     await clock.until(interpreter.interpret(constant(read), controller.signal));
     expect(lines(entries)).toEqual(['0 invoke read null', '0 info read interrupted']);
@@ -54,7 +54,7 @@ describe('interruption', () => {
   });
 
   test('before anything began, nothing begins', async () => {
-    const { clock, entries, interpreter } = world({ answer: inOrder([]) });
+    const { clock, entries, interpreter } = world({ respond: inOrder([]) });
     const interpreted = interpreter.interpret(constant(read), AbortSignal.abort());
     expect(await clock.until(interpreted)).toEqual({ ended: 'interrupted' });
     expect(entries).toEqual([]);
@@ -68,7 +68,7 @@ describe('interruption', () => {
 
   test('answers that need no I/O do not starve whoever would interrupt', async () => {
     const controller = new AbortController();
-    const it = world({ answer: inOrder([]), clock: hostClock, originNs: hostClock.now() });
+    const it = world({ respond: inOrder([]), clock: hostClock, originNs: hostClock.now() });
     setTimeout(() => controller.abort(), 1);
     const { ended } = await it.interpreter.interpret(constant(read), controller.signal);
     expect(ended).toBe('interrupted');
@@ -78,7 +78,7 @@ describe('interruption', () => {
 describe('several generators one after another', () => {
   test('go on with processes, clients, indexes and time, with marks between them', async () => {
     const { clock, entries, clients, interpreter } = world({
-      answer: ({ n }) => afterMs(clock, 10, n === 0 ? info('lost') : ok()),
+      respond: ({ n }) => afterMs(clock, 10, n === 0 ? info('lost') : ok()),
     });
     interpreter.markPhase('load');
     await clock.until(interpreter.interpret(repeat(2, read)));
@@ -99,7 +99,7 @@ describe('several generators one after another', () => {
   });
 
   test('a note is an entry like a mark, but no phase, and may come while operations are open', async () => {
-    const { clock, entries, interpreter } = world({ answer: () => afterMs(clock, 10, ok()) });
+    const { clock, entries, interpreter } = world({ respond: () => afterMs(clock, 10, ok()) });
     interpreter.markPhase('load');
     clock.after(5 * nsPerMs, () => interpreter.note('node-exited', { node: 'n1' }));
     await clock.until(interpreter.interpret(once(read)));
@@ -113,14 +113,14 @@ describe('several generators one after another', () => {
   });
 
   test('never two at a time', async () => {
-    const { clock, interpreter } = world({ answer: () => afterMs(clock, 10, ok()) });
+    const { clock, interpreter } = world({ respond: () => afterMs(clock, 10, ok()) });
     const first = interpreter.interpret(once(read));
     await expect(interpreter.interpret(once(read))).rejects.toThrow(/already/);
     expect(await clock.until(first)).toEqual({ ended: 'done' });
   });
 
   test('time never goes back, though the clock does', async () => {
-    const { clock, entries, interpreter } = world({ answer: () => afterMs(clock, 10, ok()) });
+    const { clock, entries, interpreter } = world({ respond: () => afterMs(clock, 10, ok()) });
     await clock.until(interpreter.interpret(once(read)));
     clock.turnBack(5 * nsPerMs);
     interpreter.markPhase('next');
@@ -132,7 +132,7 @@ describe('what cannot be right ends the run', () => {
   const rejection = (generator: Generator, record?: () => void) => {
     const { clock, interpreter } = world({
       clientThreads: 2,
-      answer: () => afterMs(clock, 10, ok()),
+      respond: () => afterMs(clock, 10, ok()),
       ...(record === undefined ? {} : { record }),
     });
     return expect(clock.until(interpreter.interpret(generator))).rejects;
@@ -175,7 +175,7 @@ describe('what cannot be right ends the run', () => {
 describe('a note', () => {
   test('that cannot be recorded ends the run, and does not throw at whoever noted it', async () => {
     const { clock, interpreter } = world({
-      answer: () => afterMs(clock, 10, ok()),
+      respond: () => afterMs(clock, 10, ok()),
       record: ({ process }) => {
         if (process === 'phase') throw new Error('disk full');
       },
@@ -185,7 +185,7 @@ describe('a note', () => {
   });
 
   test('after disposal is not recorded', async () => {
-    const { clock, entries, interpreter } = world({ answer: () => afterMs(clock, 10, ok()) });
+    const { clock, entries, interpreter } = world({ respond: () => afterMs(clock, 10, ok()) });
     await clock.until(interpreter[Symbol.asyncDispose]());
     interpreter.note('node-exited');
     expect(entries).toEqual([]);
@@ -196,7 +196,7 @@ describe('disposal', () => {
   test('closes every client', async () => {
     const { clock, clients, interpreter } = world({
       clientThreads: 3,
-      answer: () => afterMs(clock, 1, ok()),
+      respond: () => afterMs(clock, 1, ok()),
     });
     await clock.until(interpreter.interpret(repeat(3, read)));
     expect(clients.map((each) => each.closed)).toEqual([false, false, false]);
@@ -207,7 +207,7 @@ describe('disposal', () => {
 
   test('gives up what is open, and does not wait long for a client that will not close', async () => {
     const { clock, entries, interpreter } = world({
-      answer: never,
+      respond: never,
       openClient: () => Promise.resolve({ invoke: never, close: never }),
     });
     const interpreted = interpreter.interpret(constant(read));
@@ -234,7 +234,7 @@ describe('the same seed', () => {
     const random = seededRandom(worldSeed);
     const { clock, entries, interpreter } = world({
       clientThreads: 5,
-      answer: ({ n }) => {
+      respond: ({ n }) => {
         const drawn = random.fork(String(n));
         const completion = drawn.pick([ok(), ok(), fail('no'), info('lost')]);
         return afterMs(clock, drawn.integer(0, 150), completion);

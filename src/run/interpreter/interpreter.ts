@@ -5,7 +5,7 @@
  * before the call and its completion after it, by true time. It is single-threaded and
  * event-driven: code runs only in response to a completion or a timer, and all time comes from the
  * given clock, so that the same code runs in virtual time. It stores no entries, so memory does not
- * grow with the run. Whatever clients and nemeses do (refuse, throw, hang, answer late), every
+ * grow with the run. Whatever clients and nemeses do (refuse, throw, hang, respond late), every
  * operation is completed exactly once, within its timeout, and `info` retires its process.
  */
 import { harnessError } from '../../core/errors.ts';
@@ -52,7 +52,7 @@ export interface Interpreter extends AsyncDisposable {
   /**
    * Runs one generator to its end. The next one continues with the same threads, processes, clients
    * and count of entries. Only one can run at a time. Rejects when the generator or `record`
-   * throws, or when a limit shows a fault of the harness.
+   * throws, or when a limit shows a harness error.
    */
   interpret(generator: Generator, signal?: AbortSignal): Promise<Interpretation>;
   /**
@@ -63,9 +63,9 @@ export interface Interpreter extends AsyncDisposable {
   /** Records the beginning of a phase of the run. */
   markPhase(name: string, value?: unknown): void;
   /**
-   * Records a fact that belongs to no operation and begins no phase, such as a node that exited by
-   * itself. May be called from any event at any time: an entry that cannot be recorded ends the
-   * run, and after disposal nothing is recorded.
+   * Records a fact that belongs to no operation and begins no phase, such as a node that exited
+   * unexpectedly. May be called from any event at any time: an entry that cannot be recorded ends
+   * the run, and after disposal nothing is recorded.
    */
   note(name: string, value?: unknown): void;
   progress(): Progress;
@@ -99,9 +99,9 @@ class EventDrivenInterpreter implements Interpreter {
   readonly #recorder: Recorder;
   readonly #counter = new ProgressCounter();
   readonly #calls: OpenCalls;
-  readonly #wake: Alarm;
+  readonly #wakeTimer: Alarm;
   #run: Run | undefined;
-  #resting = 0;
+  #threadsBackingOff = 0;
   /** Operations begun in this turn of the event loop. */
   #operationsThisTurn = 0;
   #yielding = false;
@@ -110,7 +110,7 @@ class EventDrivenInterpreter implements Interpreter {
   /** The timer that abandons open operations after an interruption. */
   #cancelGrace: Cancel | undefined;
   #disposed = false;
-  #defect: { readonly error: unknown } | undefined;
+  #fatal: { readonly error: unknown } | undefined;
 
   constructor(options: InterpreterOptions) {
     const { clock, clientThreads, nemeses, originNs } = options;
@@ -128,19 +128,19 @@ class EventDrivenInterpreter implements Interpreter {
       ended: (call, outcome) => this.#ended(call, outcome),
       failed: (error) => this.#fail(error),
     });
-    this.#wake = new Alarm(clock, () => this.#ask());
+    this.#wakeTimer = new Alarm(clock, () => this.#dispatch());
   }
 
   interpret(generator: Generator, signal?: AbortSignal): Promise<Interpretation> {
     return new Promise((resolve, reject) => {
-      if (this.#defect !== undefined) throw this.#defect.error;
+      if (this.#fatal !== undefined) throw this.#fatal.error;
       if (this.#run !== undefined) throw harnessError('the interpreter runs a generator already');
       const onAbort = () => this.#interrupt();
       signal?.addEventListener('abort', onAbort, { once: true });
       const cleanUp = () => signal?.removeEventListener('abort', onAbort);
       this.#run = { generator, ending: undefined, resolve, reject, cleanUp };
       if (signal?.aborted === true) this.#interrupt();
-      else this.#ask();
+      else this.#dispatch();
     });
   }
 
@@ -177,8 +177,8 @@ class EventDrivenInterpreter implements Interpreter {
     });
   }
 
-  /** Gets operations from the generator until there is none to begin at this time. */
-  #ask(): void {
+  /** Starts operations from the generator until none is due or no thread is free. */
+  #dispatch(): void {
     const run = this.#run;
     if (run === undefined || this.#yielding) return;
     try {
@@ -209,22 +209,22 @@ class EventDrivenInterpreter implements Interpreter {
     const process = this.#threads.processOf(thread);
     const { value } = operation;
     this.#record(process, operation, 'invoke', { value, error: undefined, node: performer.node });
-    const beganNs = this.#recorder.nowNs();
-    this.#calls.begin({ thread, process, operation, performer, beganNs });
+    const startedNs = this.#recorder.nowNs();
+    this.#calls.begin({ thread, process, operation, performer, startedNs });
   }
 
   #ended(call: Call, outcome: RecordedCompletion): void {
-    const { thread, process, operation, performer, beganNs } = call;
+    const { thread, process, operation, performer, startedNs } = call;
     try {
-      const restNs = performer.ended(outcome, this.#recorder.nowNs() - beganNs);
-      if (restNs === 0 && performer.isReady?.() !== false) this.#threads.release(thread);
-      else this.#rest(thread, restNs);
+      const backOffNs = performer.ended(outcome, this.#recorder.nowNs() - startedNs);
+      if (backOffNs === 0 && performer.isReady?.() !== false) this.#threads.release(thread);
+      else this.#backOff(thread, backOffNs);
       this.#record(process, operation, outcome.type, outcome);
       if (outcome.type === 'info') this.#threads.retire(thread);
     } catch (error) {
       this.#fail(error);
     }
-    this.#ask();
+    this.#dispatch();
   }
 
   #record(
@@ -239,19 +239,20 @@ class EventDrivenInterpreter implements Interpreter {
   }
 
   #wait(nowNs: number, untilNs: number | undefined): void {
-    if (untilNs !== undefined && untilNs > nowNs) this.#wake.at(this.#options.originNs + untilNs);
-    else if (this.#calls.size === 0 && this.#resting === 0)
+    if (untilNs !== undefined && untilNs > nowNs)
+      this.#wakeTimer.at(this.#options.originNs + untilNs);
+    else if (this.#calls.size === 0 && this.#threadsBackingOff === 0)
       throw harnessError('the generator waits for a completion while no operation is open');
   }
 
-  #rest(thread: ThreadId, restNs: number): void {
-    this.#resting += 1;
-    this.#options.clock.after(restNs, () => {
-      this.#resting -= 1;
+  #backOff(thread: ThreadId, backOffNs: number): void {
+    this.#threadsBackingOff += 1;
+    this.#options.clock.after(backOffNs, () => {
+      this.#threadsBackingOff -= 1;
       if (!this.#disposed && this.#performers.get(thread)!.isReady?.() === false)
-        return this.#rest(thread, readyPollNs);
+        return this.#backOff(thread, readyPollNs);
       this.#threads.release(thread);
-      this.#ask();
+      this.#dispatch();
     });
   }
 
@@ -267,7 +268,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#options.clock.after(0, () => {
       this.#yielding = false;
       this.#operationsThisTurn = 0;
-      this.#ask();
+      this.#dispatch();
     });
   }
 
@@ -286,22 +287,22 @@ class EventDrivenInterpreter implements Interpreter {
   #finish(): void {
     const run = this.#run;
     if (run?.ending === undefined || this.#calls.size > 0) return;
-    this.#leave();
+    this.#endRun();
     run.resolve({ ended: run.ending });
   }
 
   #fail(error: unknown): void {
-    this.#defect ??= { error };
+    this.#fatal ??= { error };
     const run = this.#run;
-    this.#leave();
+    this.#endRun();
     run?.reject(error);
   }
 
-  #leave(): void {
+  #endRun(): void {
     this.#run?.cleanUp();
     this.#run = undefined;
     this.#cancelGrace?.();
-    this.#wake.cancel();
+    this.#wakeTimer.cancel();
     this.#calls.drop();
   }
 }

@@ -15,13 +15,13 @@ export interface InterpreterLimits {
    */
   readonly interruptGraceMs: number;
   /**
-   * Calls that timed out and still have not returned. Exceeding this ends the run with an error of
-   * the harness.
+   * Calls that timed out and still have not returned. Exceeding this ends the run with a harness
+   * error.
    */
   readonly abandonedCallsMax: number;
   /**
-   * A thread that loses one client after another, or whose calls fail at once, pauses: this long at
-   * first, then twice as long …
+   * A thread that loses one client after another, or whose calls fail immediately, pauses: this
+   * long at first, then twice as long …
    */
   readonly backOffMsFirst: number;
   /**
@@ -35,8 +35,8 @@ export interface InterpreterLimits {
    */
   readonly operationsPerTurnMax: number;
   /**
-   * Consecutive turns of this kind at one time of the clock. Exceeding this ends the run with an
-   * error of the harness, because virtual time would never advance.
+   * Consecutive turns of this kind at one time of the clock. Exceeding this ends the run with a
+   * harness error, because virtual time would never advance.
    */
   readonly turnsPerMomentMax: number;
 }

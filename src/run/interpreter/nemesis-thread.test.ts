@@ -16,7 +16,7 @@ const stop: OperationSpec = { f: 'stop', value: null };
 function withNemesis(apply: (operation: OperationSpec) => Promise<FaultReport>) {
   const it = world({
     nemeses: ['kill', 'partition'],
-    answer: () => afterMs(it.clock, 10, ok()),
+    respond: () => afterMs(it.clock, 10, ok()),
     applyNemesis: (_, operation) => apply(operation),
   });
   return it;
@@ -77,7 +77,7 @@ describe('the time of a nemesis', () => {
   });
 
   test('a client that hangs meanwhile still has its own time', async () => {
-    const it = world({ nemeses: ['kill'], answer: never, applyNemesis: never });
+    const it = world({ nemeses: ['kill'], respond: never, applyNemesis: never });
     const read = onClients(delay(1, once({ f: 'read', value: null })));
     await it.clock.until(it.interpreter.interpret(any(onNemesis('kill', once(start)), read)));
     expect(timesMs(it.entries, 'info')).toEqual([1_000, 60_000]);

@@ -5,7 +5,7 @@
 import { messageOf } from '../../core/errors.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
-import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
+import type { AbandonReason, RecordedCompletion, Performer } from './performer.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
 
 /** Applies an operation of a nemesis to the cluster. */
@@ -40,8 +40,8 @@ export class NemesisThread implements Performer {
     }
   }
 
-  abandon({ value }: OperationSpec, why: Abandonment): RecordedCompletion {
-    return { type: 'info', value, error: why, node: undefined };
+  abandon({ value }: OperationSpec, reason: AbandonReason): RecordedCompletion {
+    return { type: 'info', value, error: reason, node: undefined };
   }
 
   ended(): number {

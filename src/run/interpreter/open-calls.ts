@@ -9,21 +9,21 @@ import type { ProcessId } from '../../core/history/entry.ts';
 import type { OperationSpec, ThreadId } from '../../core/seams/generator.ts';
 import type { Clock } from '../../core/time.ts';
 import { Alarm } from './alarm.ts';
-import type { Abandonment, RecordedCompletion, Performer } from './performer.ts';
+import type { AbandonReason, RecordedCompletion, Performer } from './performer.ts';
 
 export interface Call {
   readonly thread: ThreadId;
   readonly process: ProcessId;
   readonly operation: OperationSpec;
   readonly performer: Performer;
-  readonly beganNs: number;
+  readonly startedNs: number;
 }
 
 export interface OpenCallsOptions {
   readonly clock: Clock;
   readonly abandonedMax: number;
   readonly ended: (call: Call, outcome: RecordedCompletion) => void;
-  /** Called for a defect of the harness, or when too many calls never return. */
+  /** Called for a harness error, or when too many calls never return. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -56,14 +56,14 @@ export class OpenCalls {
     this.#open.add(open);
     this.#deadline.at(deadlineNs);
     performer.perform(operation, process, controller.signal).then(
-      (outcome) => this.#answered(open, outcome),
-      (defect: unknown) => this.#answered(open, undefined, defect),
+      (outcome) => this.#onSettled(open, outcome),
+      (error: unknown) => this.#onSettled(open, undefined, error),
     );
   }
 
   /** Abandons all open operations; no new one may begin meanwhile. */
-  abandonAll(why: Abandonment): void {
-    for (const open of this.#open) this.#abandon(open, why);
+  abandonAll(reason: AbandonReason): void {
+    for (const open of this.#open) this.#abandon(open, reason);
   }
 
   /** Discards all open operations and their timers without reporting an outcome. */
@@ -72,26 +72,26 @@ export class OpenCalls {
     this.#deadline.cancel();
   }
 
-  #answered(open: OpenCall, outcome: RecordedCompletion | undefined, defect?: unknown): void {
+  #onSettled(open: OpenCall, outcome: RecordedCompletion | undefined, error?: unknown): void {
     if (!this.#open.delete(open)) this.#abandoned -= 1;
-    else if (outcome === undefined) this.#options.failed(defect);
+    else if (outcome === undefined) this.#options.failed(error);
     else this.#options.ended(open.call, outcome);
   }
 
   #expire(): void {
     const nowNs = this.#options.clock.now();
-    const late: OpenCall[] = [];
+    const expired: OpenCall[] = [];
     for (const open of this.#open) {
-      if (open.deadlineNs <= nowNs) late.push(open);
+      if (open.deadlineNs <= nowNs) expired.push(open);
       else this.#deadline.at(open.deadlineNs);
     }
-    for (const open of late) this.#abandon(open, 'timeout');
+    for (const open of expired) this.#abandon(open, 'timeout');
   }
 
-  #abandon(open: OpenCall, why: Abandonment): void {
+  #abandon(open: OpenCall, reason: AbandonReason): void {
     if (!this.#open.has(open)) return;
     const { performer, operation } = open.call;
-    const outcome = performer.abandon(operation, why);
+    const outcome = performer.abandon(operation, reason);
     this.#release(open);
     this.#options.ended(open.call, outcome);
     const { abandonedMax } = this.#options;

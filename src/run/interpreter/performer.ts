@@ -19,7 +19,7 @@ export interface RecordedCompletion {
   readonly requests?: readonly string[] | undefined;
 }
 
-export type Abandonment = 'timeout' | 'interrupted';
+export type AbandonReason = 'timeout' | 'interrupted';
 
 export interface Performer {
   readonly timeoutNs: number;
@@ -27,19 +27,19 @@ export interface Performer {
   readonly node: NodeId | undefined;
   /** Called before each operation: whether the operation needs a new process. */
   endsProcess?(): boolean;
-  /** Rejects only for a defect of the harness. */
+  /** Rejects only for a harness error. */
   perform(
     operation: OperationSpec,
     process: ProcessId,
     signal: AbortSignal,
   ): Promise<RecordedCompletion>;
   /** The outcome to record for an operation that is abandoned at this time. */
-  abandon(operation: OperationSpec, why: Abandonment): RecordedCompletion;
+  abandon(operation: OperationSpec, reason: AbandonReason): RecordedCompletion;
   /**
    * Called with every recorded outcome and its duration. Returns how long the thread must pause.
    */
-  ended(outcome: RecordedCompletion, tookNs: number): number;
-  /** Called after the pause, and again and again while it is false: the thread stays paused. */
+  ended(outcome: RecordedCompletion, durationNs: number): number;
+  /** Polled after the pause; the thread stays paused until it returns true. */
   isReady?(): boolean;
   close(): Promise<void>;
 }

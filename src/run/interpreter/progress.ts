@@ -12,22 +12,22 @@ export interface Progress {
   readonly fail: number;
   readonly info: number;
   readonly inFlight: number;
-  /** By family; contains only faults that are or may be in force. */
-  readonly faults: Readonly<Record<string, FaultInForce>>;
+  /** By family; contains only faults that are or may be active. */
+  readonly faults: Readonly<Record<string, ActiveFault>>;
 }
 
-export interface FaultInForce {
+export interface ActiveFault {
   /** The value of its `start`, with the evidence. */
   readonly value: unknown;
   readonly sinceNs: number;
-  /** False for a fault that may or may not be in force. */
+  /** False for a fault that may or may not be active. */
   readonly certain: boolean;
 }
 
 export class ProgressCounter {
   phase: string | undefined;
   readonly #counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
-  readonly #faults = new Map<string, FaultInForce>();
+  readonly #faults = new Map<string, ActiveFault>();
 
   count(entry: Entry): void {
     const { process } = entry;
@@ -51,9 +51,9 @@ export class ProgressCounter {
   /** Any operation other than `start` ends the fault, once it is known to have happened. */
   #countFault(family: string, { type, f, value, timeNs }: Entry): void {
     if (type === 'invoke' || type === 'fail') return;
-    const inForce = this.#faults.get(family);
+    const active = this.#faults.get(family);
     if (f === 'start') this.#faults.set(family, { value, sinceNs: timeNs, certain: type === 'ok' });
     else if (type === 'ok') this.#faults.delete(family);
-    else if (inForce !== undefined) this.#faults.set(family, { ...inForce, certain: false });
+    else if (active !== undefined) this.#faults.set(family, { ...active, certain: false });
   }
 }

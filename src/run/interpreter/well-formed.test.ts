@@ -69,7 +69,7 @@ async function historyOf({ clientThreads, calls, opens, faults, interruptMs }: S
     nemeses: ['kill'],
     operationTimeoutMs: 100,
     limits: { nemesisTimeoutMs: 300, interruptGraceMs: 60 },
-    answer({ n }) {
+    respond({ n }) {
       const behaviour = calls[n % calls.length]!;
       if (behaviour.does === 'throws at once') throw new Error('at once');
       return behave(it, behaviour);

@@ -26,8 +26,8 @@ export interface OpenedClient {
 }
 
 export interface WorldOptions extends Partial<InterpreterOptions> {
-  /** How clients answer. */
-  readonly answer: (call: Call) => Promise<Completion>;
+  /** How clients respond. */
+  readonly respond: (call: Call) => Promise<Completion>;
   readonly isOpen?: () => boolean;
   readonly isOver?: () => boolean;
 }
@@ -47,7 +47,7 @@ export function world(options: WorldOptions) {
       invoke(operation, signal) {
         if (opened.closed) throw new Error('invoked after it was closed');
         opened.calls.push(operation);
-        return options.answer({ operation, signal, n: calls++, process });
+        return options.respond({ operation, signal, n: calls++, process });
       },
       ...(options.isOpen === undefined ? {} : { isOpen: options.isOpen }),
       ...(options.isOver === undefined ? {} : { isOver: options.isOver }),

@@ -1,4 +1,4 @@
-/** Writes the marks of a workload of actions into the history, and keeps repeats of them few. */
+/** Records the marks of an actions workload in the history, and limits duplicates. */
 import type { ActionMarks, NoteMark } from '../../core/model/action-marks.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -21,7 +21,9 @@ export function actionNotes(
   const errors = new Set<string>();
   const assertions = new Map<string, number>();
   /** Each returns whether the mark is written. */
-  const admit: { readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean } = {
+  const shouldRecord: {
+    readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean;
+  } = {
     once: () => true,
     invariant({ name: title, failure, underLoad }) {
       const summary = `the invariant "${title}" is broken: ${failure?.message}`;
@@ -45,7 +47,7 @@ export function actionNotes(
   };
   return {
     note(name, value) {
-      if (admit[name](value)) interpreter().note(name, value);
+      if (shouldRecord[name](value)) interpreter().note(name, value);
     },
     hasProblem: () => errors.size + assertions.size > 0,
   };

@@ -1,18 +1,18 @@
-/** What a workload of actions adds to the phases of a run. */
+/** The hooks that an actions workload adds to the phases of a run. */
 import { rootCauseOf } from '../../core/errors.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { type ActionNotes, actionNotes } from './action-notes.ts';
 import { Inspector } from './inspector.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import type { Stage } from './stage.ts';
+import type { RunContext } from './run-context.ts';
 
 export interface ActionsRun extends ActionNotes {
   readonly log: ActionLog;
   readonly inspector: Inspector;
   /**
-   * Notes what is wrong with the workload. False if the clients did not even reach the service,
-   * which is more likely a matter of ports or the network.
+   * Records workload errors. False if the clients never reached the service, which points to ports
+   * or the network instead.
    */
   afterWarmUp(anySucceeded: boolean, failures: ReadonlyMap<NodeId, unknown>): Promise<boolean>;
   /** Checks the invariants that must hold under load, until the load has ended. */
@@ -21,12 +21,14 @@ export interface ActionsRun extends ActionNotes {
 
 /** Undefined for other workloads. */
 export function actionsRun(
-  { plan, cast, cluster, ofUser, loadWatch, signal }: Stage,
+  { plan, resolved, cluster, userCode, loadWatch, signal }: RunContext,
   interpreter: () => Interpreter,
 ): ActionsRun | undefined {
-  const inspections = cast.workload.inspections?.();
+  const inspections = resolved.workload.inspections?.();
   if (inspections === undefined) return undefined;
-  const { note, hasProblem } = actionNotes(interpreter, (seen) => loadWatch?.report(seen));
+  const { note, hasProblem } = actionNotes(interpreter, (violation) =>
+    loadWatch?.report(violation),
+  );
   const log = new ActionLog();
   const inspector = new Inspector({
     plan,
@@ -34,7 +36,7 @@ export function actionsRun(
     inspections,
     operations: log.actions,
     note,
-    sink: ofUser?.errors.sink,
+    sink: userCode?.errors.sink,
     signal,
   });
   return {
@@ -46,7 +48,8 @@ export function actionsRun(
       if (hasProblem() || signal.aborted) return true;
       if (anySucceeded) await inspector.beforeLoad();
       else if (!log.actions.some(({ error }) => error?.startsWith('HTTP '))) return false;
-      else note('workload-error', { message: `no action succeeds: ${answersIn(failures)}` });
+      else
+        note('workload-error', { message: `no action succeeds: ${firstErrorMessage(failures)}` });
       return true;
     },
     async during(load) {
@@ -62,5 +65,5 @@ export function actionsRun(
   };
 }
 
-const answersIn = (failures: ReadonlyMap<NodeId, unknown>): string =>
+const firstErrorMessage = (failures: ReadonlyMap<NodeId, unknown>): string =>
   rootCauseOf([...failures.values()][0]);

@@ -13,10 +13,10 @@ import type { Assertions } from '../../core/seams/assertions.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { LoadWatch } from './load-watch.ts';
 
-/** For each list. Messages that contain values would make the history grow without end. */
+/** Messages that contain values would otherwise make the history grow without bound. */
 const [goalsMax, violationsMax] = [2000, 200];
 
-/** Disposal ends the recording; it may be repeated. */
+/** Disposal stops the recording, and is idempotent. */
 export function recordAssertions(
   assertions: Assertions | undefined,
   interpreter: Pick<Interpreter, 'note'>,
@@ -25,12 +25,12 @@ export function recordAssertions(
   if (assertions === undefined) return undefined;
   const [evaluated, violated] = [new Set<string>(), new Set<string>()];
   const goals = new Map<string, Goal>();
-  let isOver = false;
+  let isClosed = false;
   assertions.listen((report) => {
     const { condition, isGoal, ...failed } = report;
     const { kind, message, place } = report;
     const key = assertionKey(report);
-    if (isOver) return;
+    if (isClosed) return;
     if (kind === 'always' && condition !== undefined) evaluated.add(key);
     if (isGoal && goals.get(key)?.isMet !== true && (goals.has(key) || goals.size < goalsMax)) {
       const isMet = kind === 'sometimes' ? condition === true : condition !== undefined;
@@ -43,9 +43,9 @@ export function recordAssertions(
     loadWatch?.report({ checker: 'assertions', type, title, summary });
   });
   const end = (): void => {
-    if (isOver) return;
+    if (isClosed) return;
     const damaged = assertions.flush();
-    isOver = true;
+    isClosed = true;
     if (evaluated.size + goals.size === 0 && damaged === undefined) return;
     const totals: AssertionTotals = {
       evaluated: evaluated.size,

@@ -16,7 +16,7 @@ import type { Interpreter } from '../interpreter/interpreter.ts';
 export const calmBoundsOf = (plan: Plan, system: System, isVirtual: boolean): CalmBounds =>
   (rulesOf(plan).calmBounds && system.calm?.({ ...plan, isVirtual })) || {};
 
-/** For the mark of the load. */
+/** The `calm` field of the load phase's mark. */
 export function calmLoad(
   { responseMsMax, failureShareMax }: CalmBounds,
   { hasHarshConditions }: Cluster,
@@ -26,7 +26,7 @@ export function calmLoad(
   return { calm: present({ responseMsMax, failureShareMax, isHarsh }) };
 }
 
-/** A backlog may still be worked off, so one quiet second within `secondsMax` is enough. */
+/** A backlog may still be draining, so one quiet second within `secondsMax` is enough. */
 export async function noteIdleTraffic(
   { idleMessagesPerSecondMax: max }: CalmBounds,
   { links, clock }: Cluster,

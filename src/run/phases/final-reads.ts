@@ -1,92 +1,106 @@
 /**
- * The final reads of a run that is judged by `converged`. Every node is read, then read again for
- * the objects on which the nodes disagree, until they agree or the bound has passed. One round
- * proves nothing, because a write of unknown outcome may take effect between two reads.
+ * The phase of the final reads: which clients read, at which nodes, on which sessions.
+ *
+ * An old session may know only the node that it was opened with. If every client still uses the
+ * primary that it started with, a second primary goes unnoticed. Only a client that reconnects, as
+ * a service does after a restart, finds it. So servers are also read on new sessions, at every
+ * node. dsp's own nodes forward requests to their leader from any session.
  */
-import { compare } from '../../../checkers/converged/compare.ts';
-import { lastAnswers, type ReadObject } from '../../../checkers/converged/last-answers.ts';
+import { firstReadsDone } from '../../core/model/calm.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
-import { pair } from '../../core/history/operation.ts';
-import type { Generator } from '../../core/seams/generator.ts';
-import { type Clock, nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
-import { eachThread } from '../../core/generator/each-thread.ts';
-import { onClients, onThreads } from '../../core/generator/on-threads.ts';
+import { present } from '../../core/data/present.ts';
+import { nsPerSecond, sleep } from '../../core/time.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import { untilCompletion } from '../../core/generator/until.ts';
+import { readAtEveryNode, readUntilConverged, type NodeReadOptions } from './convergence-reads.ts';
+import { finalGenerator } from './generators.ts';
+import { checkerSpecsOf } from '../verdict/checker-specs.ts';
+import type { ActiveRun } from './active-run.ts';
 
-export interface ReadAtNodes {
-  readonly nodes: number;
-  readonly threads: number;
-  /** The workload's final reads of these keys. */
-  readonly finalReads: (keys: readonly Key[]) => Generator;
-  /**
-   * Runs the generator with each thread t at node t + `offset`, and resolves with the clients'
-   * entries.
-   */
-  readonly run: (generator: Generator, offset: number) => Promise<readonly Entry[]>;
-  readonly signal: AbortSignal;
+/**
+ * Any clients read first, then every node is read on new sessions. For a run that is judged by
+ * convergence, clients instead read every node until the nodes agree.
+ */
+export async function runFinalReads(run: ActiveRun): Promise<void> {
+  const { plan, resolved, cluster, interpreter, clients, observations, signal } = run;
+  const finalReads = (keys: readonly Key[]) => finalGenerator(plan, resolved, keys);
+  const { pooled } = resolved.system.sessions;
+  const renew = () => {
+    clients.renew();
+    interpreter.renewProcesses();
+  };
+  const atNodes: NodeReadOptions = {
+    nodes: clientNodes(cluster.topology).length,
+    threads: plan.concurrency,
+    finalReads,
+    async run(generator, offset) {
+      const entries: Entry[] = [];
+      clients.pinToNodes(offset);
+      observations.collectInto(entries);
+      await interpreter.interpret(generator, signal);
+      return entries;
+    },
+    signal,
+  };
+  const leader = cluster.nodes.lastKnownLeader();
+  const leadership = leader === undefined ? {} : { leader };
+  const converged = checkerSpecsOf(plan).find(({ checker }) => checker === 'converged');
+  if (converged !== undefined) {
+    const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
+    return runConvergenceReads(run, atNodes, { leadership, anyOrder, renew });
+  }
+  interpreter.markPhase('final-reads', leadership);
+  observations.startPhase();
+  const keys = observations.keys();
+  await interpreter.interpret(finalReads(keys), signal);
+  if (!pooled) return;
+  renew();
+  // The newest keys come first, because the time is limited. A node that refuses a read is not read
+  // again.
+  const untilRefused = (keysToRead: readonly Key[]) =>
+    untilCompletion(({ type }) => type !== 'ok', finalReads(keysToRead));
+  await readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
 }
 
-export interface ReadEverywhere extends ReadAtNodes {
-  readonly clock: Clock;
-  readonly boundSeconds: number;
-  /** Whether lists with the same elements are equal in any order; undefined if not specified. */
+interface ConvergenceOptions {
+  readonly leadership: object;
   readonly anyOrder: boolean | undefined;
-  readonly keys: readonly Key[];
-  /** A node that gave no answer at all in the first round is read once more. */
-  readonly retriesSilent?: boolean;
-  readonly onFirstRound?: () => void;
+  readonly renew: () => void;
 }
 
-const pauseMsFirst = 250;
-const pauseMsMax = 4000;
-
-/** Resolves when the nodes agree, the bound has passed, or the signal has aborted. */
-export async function readEverywhere(options: ReadEverywhere): Promise<void> {
-  const { clock, boundSeconds, keys, anyOrder, signal } = options;
-  const deadlineNs = clock.now() + boundSeconds * nsPerSecond;
-  const entries: Entry[] = [];
-  let due = keys;
-  for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
-    const isLast = clock.now() >= deadlineNs;
-    entries.push(...(await readAtEveryNode(options, due)));
-    if (pauseMs === pauseMsFirst) options.onFirstRound?.();
-    const differing = differingIn(entries, anyOrder);
-    const answering = new Set(entries.filter(({ type }) => type === 'ok').map(({ node }) => node));
-    const isSilent =
-      options.retriesSilent === true && pauseMs === pauseMsFirst && answering.size < options.nodes;
-    if ((differing.length === 0 && !isSilent) || isLast || signal.aborted) return;
-    const named = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));
-    due = named.length === differing.length && !isSilent ? [...new Set(named)] : keys;
-    await sleep(clock, Math.min(pauseMs * nsPerMs, Math.max(0, deadlineNs - clock.now())));
-  }
-}
-
-/**
- * Reads the keys once at each node; resolves with the clients' entries. With fewer clients than
- * nodes, it takes several rounds.
- */
-export async function readAtEveryNode(
-  { nodes, threads, finalReads, run, signal }: ReadAtNodes,
-  keys: readonly Key[],
-): Promise<readonly Entry[]> {
-  const entries: Entry[] = [];
-  for (let offset = 0; offset < nodes && !signal.aborted; offset += threads) {
-    const reads = onThreads((_, place) => place < nodes - offset, eachThread(finalReads(keys)));
-    entries.push(...(await run(onClients(reads), offset)));
-  }
-  return entries;
-}
-
-/**
- * The objects for which nodes returned different results, or that only some of the responsive nodes
- * returned.
- */
-function differingIn(entries: readonly Entry[], anyOrder?: boolean): readonly ReadObject[] {
-  const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  const objects = lastAnswers(pair(entries).operations, (entry) => nodeOf.get(entry));
-  const answering = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
-  return objects.filter(({ answers }) => {
-    const comparison = compare(answers, anyOrder);
-    const isDifferent = comparison === 'contradicting' || comparison === 'changing';
-    return isDifferent || answers.length < answering.size;
+async function runConvergenceReads(
+  { plan, rules, resolved, cluster, calm, interpreter, observations, signal }: ActiveRun,
+  atNodes: NodeReadOptions,
+  { leadership, anyOrder, renew }: ConvergenceOptions,
+): Promise<void> {
+  const boundSeconds = plan.recoveryBoundSeconds;
+  const { withoutClients } = resolved.system;
+  const afterSeconds = calm.agreeWithinSeconds;
+  // The quiet period has passed without any client.
+  if (afterSeconds !== undefined && afterSeconds > plan.quietSeconds)
+    await sleep(cluster.clock, (afterSeconds - plan.quietSeconds) * nsPerSecond, signal).catch(
+      () => {},
+    );
+  interpreter.markPhase('final-reads', {
+    agreeWithinSeconds: boundSeconds,
+    ...(withoutClients === undefined ? {} : { withoutClients }),
+    ...leadership,
+  });
+  if (resolved.system.sessions.pooled) renew();
+  const { clock } = cluster;
+  const onFirstRound = (): void => {
+    if (afterSeconds === undefined || signal.aborted) return;
+    interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
+  };
+  const keys = observations.keys();
+  const retriesSilent = rules.rereadsSilentNodes && withoutClients === undefined;
+  return readUntilConverged({
+    ...atNodes,
+    clock,
+    boundSeconds,
+    anyOrder,
+    keys,
+    retriesSilent,
+    onFirstRound,
   });
 }

@@ -1,6 +1,6 @@
 /**
  * One operation before the load, tried at one node after the other until it succeeds. Runs of rules
- * 1 do this in place of `warm-up.ts`.
+ * 1 do this instead of `warm-up.ts`.
  *
  * If no client ever succeeds, the cause is a wrong password or a bug in the client, but the verdict
  * would blame the system for not recovering. The operation is recorded like any other, so checkers
@@ -19,47 +19,44 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
 export interface FirstOperation {
   readonly plan: Plan;
-  readonly cast: ResolvedPlan;
+  readonly resolved: ResolvedPlan;
   readonly clients: Clients;
   readonly interpreter: Interpreter;
-  readonly seen: Observations;
+  readonly observations: Observations;
   readonly signal: AbortSignal;
 }
 
 /**
- * The operation must succeed within this share of the time that a node has to become ready. A
- * system may need some more time after it is ready until it serves clients.
+ * The operation must succeed within this share of the ready timeout. A system may report ready some
+ * time before it serves clients.
  */
 const shareOfReadyTime = 2 / 3;
 
 /** Whether a client has succeeded in time. */
-export async function isServed(run: FirstOperation): Promise<boolean> {
-  const { plan, cast, clients, interpreter, seen, signal } = run;
-  seen.phaseBegins();
-  clients.goRound(true);
-  await interpreter.interpret(firstGenerator(plan, cast, firstOperationSeconds(plan)), signal);
-  clients.goRound(false);
-  return seen.threadsWithOk(plan.concurrency).size > 0;
+export async function tryFirstOperation(run: FirstOperation): Promise<boolean> {
+  const { plan, resolved, clients, interpreter, observations, signal } = run;
+  observations.startPhase();
+  clients.setRoundRobin(true);
+  await interpreter.interpret(firstGenerator(plan, resolved, firstOperationSeconds(plan)), signal);
+  clients.setRoundRobin(false);
+  return observations.threadsWithOk(plan.concurrency).size > 0;
 }
 
 export const firstOperationSeconds = ({ readyTimeoutMs }: Plan): number =>
   Math.ceil((readyTimeoutMs / 1000) * shareOfReadyTime);
 
-/**
- * Begins with the clients' own messages, without duplicates, and with the place in the user's file
- * if it is known.
- */
-export function noClientWorks({ plan, clients: { failures } }: FirstOperation): DspError {
+/** The error quotes the clients' distinct messages, and the source location if it is known. */
+export function noOperationSucceeded({ plan, clients: { failures } }: FirstOperation): DspError {
   const seconds = firstOperationSeconds(plan);
   const byMessage = Map.groupBy(failures, ([, thrown]) => rootCauseOf(thrown));
-  const said = Array.from(byMessage, ([message, nodes]) =>
+  const messages = Array.from(byMessage, ([message, nodes]) =>
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
   );
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
-  const slow = said.every((each) => /abort|time/i.test(each));
+  const slow = messages.every((each) => /abort|time/i.test(each));
   return new StartError(
     { kind: 'no-operation-succeeded' },
-    `${said.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
+    `${messages.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
     {
       hint: `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
       cause: [...failures.values()][0],
@@ -71,11 +68,11 @@ export interface NodeExit {
   readonly node: NodeId;
   /** `exit code 1`. */
   readonly how: string;
-  /** The line of its output that says why. */
+  /** The log line that explains the exit. */
   readonly error: string | undefined;
 }
 
-/** The clients' errors are then only a consequence. */
+/** Reported instead of the clients' errors, which are only a symptom. */
 export const exitedBeforeLoad = ({ node, how, error }: NodeExit): DspError =>
   environmentError(
     `node ${node} exited before any operation succeeded: ${how}${error ? `, after logging "${error}"` : ''}`,

@@ -14,7 +14,7 @@ import { topologyOf, faultNodes } from '../../core/model/topology.ts';
 import { any } from '../../core/generator/any.ts';
 import { onClients, onNemesis, onThreads } from '../../core/generator/on-threads.ts';
 import { once } from '../../core/generator/operations.ts';
-import { ownWork } from '../../core/generator/own-work.ts';
+import { perThread } from '../../core/generator/per-thread.ts';
 import { delay, stagger } from '../../core/generator/pace.ts';
 import { withReadOnlyPhases } from '../../core/generator/read-only-phases.ts';
 import { scheduled } from '../../core/generator/scheduled.ts';
@@ -27,7 +27,7 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 /** Pause between a client's attempts while it waits for the system to recover. */
 const recoveryIntervalSeconds = 0.1;
 const finalReadsSecondsMax = 60;
-/** The same for the first operation, before the load. */
+/** Pause between attempts of the first operation, before the load. */
 const firstIntervalSeconds = 0.2;
 /** A number that no thread has and that no thread's recovery attempts use. */
 const firstThread = 1_005_000;
@@ -36,15 +36,15 @@ const firstThread = 1_005_000;
  * The plan's schedule, or clients at the plan's rate and each nemesis at its own intervals. Ends at
  * the time limit.
  */
-export function loadGenerator(plan: Plan, cast: ResolvedPlan): Generator {
+export function loadGenerator(plan: Plan, resolved: ResolvedPlan): Generator {
   const load =
-    plan.schedule === undefined ? drawnLoad(plan, cast) : scheduled(plan.schedule.operations);
+    plan.schedule === undefined ? randomLoad(plan, resolved) : scheduled(plan.schedule.operations);
   return timeLimit(plan.timeLimitSeconds, load);
 }
 
-function drawnLoad(plan: Plan, cast: ResolvedPlan): Generator {
+function randomLoad(plan: Plan, resolved: ResolvedPlan): Generator {
   const random = seededRandom(plan.seed);
-  const all = cast.workload.generator(workloadContext(plan, cast, 'load'));
+  const all = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
   const operations =
     plan.options[readOnlyPhases] === 'true'
       ? withReadOnlyPhases(random.fork('read-only'), (each) => isRead(kindOf(each)), all)
@@ -53,12 +53,12 @@ function drawnLoad(plan: Plan, cast: ResolvedPlan): Generator {
     plan.rateOpsPerSec === 0
       ? operations
       : stagger(random.fork('pace'), plan.rateOpsPerSec, operations);
-  const faults = cast.nemeses.map((nemesis) =>
+  const faults = resolved.nemeses.map((nemesis) =>
     onNemesis(
       nemesis.family,
       nemesis.generator({
         ...faultTargets(plan),
-        readyMade: readyMadeRoles(cast.system),
+        readyMade: readyMadeRoles(resolved.system),
         random: random.fork(`nemesis/${nemesis.family}`),
         stability: plan.stability,
         options: plan.options,
@@ -80,12 +80,12 @@ export const healGenerator = (nemeses: readonly Nemesis[]): Generator =>
   any(...nemeses.map(({ family }) => onNemesis(family, once({ f: 'stop', value: null }))));
 
 /** Rules 1: each client until its first `ok`, within the bound. */
-export function recoveryGenerator(plan: Plan, cast: ResolvedPlan): Generator {
-  const context = workloadContext(plan, cast, 'recover');
-  const attempts = ownWork({
+export function recoveryGenerator(plan: Plan, resolved: ResolvedPlan): Generator {
+  const context = workloadContext(plan, resolved, 'recover');
+  const attempts = perThread({
     begin: (thread) =>
       typeof thread === 'number'
-        ? untilOk(delay(recoveryIntervalSeconds, cast.workload.recovery(context, thread)))
+        ? untilOk(delay(recoveryIntervalSeconds, resolved.workload.recovery(context, thread)))
         : nothing,
     first: 'next-in-turn',
   });
@@ -97,7 +97,7 @@ export function recoveryGenerator(plan: Plan, cast: ResolvedPlan): Generator {
  * recovering clients, but writes none of their values, because values are derived from the thread's
  * number.
  */
-export const firstGenerator = (plan: Plan, cast: ResolvedPlan, seconds: number): Generator =>
+export const firstGenerator = (plan: Plan, resolved: ResolvedPlan, seconds: number): Generator =>
   timeLimit(
     seconds,
     onThreads(
@@ -105,7 +105,7 @@ export const firstGenerator = (plan: Plan, cast: ResolvedPlan, seconds: number):
       untilOk(
         delay(
           firstIntervalSeconds,
-          cast.workload.recovery(workloadContext(plan, cast, 'first'), firstThread),
+          resolved.workload.recovery(workloadContext(plan, resolved, 'first'), firstThread),
         ),
       ),
       'client',
@@ -113,10 +113,14 @@ export const firstGenerator = (plan: Plan, cast: ResolvedPlan, seconds: number):
   );
 
 /** The workload's final reads of these keys. */
-export const finalGenerator = (plan: Plan, cast: ResolvedPlan, keys: readonly Key[]): Generator =>
+export const finalGenerator = (
+  plan: Plan,
+  resolved: ResolvedPlan,
+  keys: readonly Key[],
+): Generator =>
   timeLimit(
     finalReadsSecondsMax,
-    onClients(cast.workload.finalReads(workloadContext(plan, cast, 'final'), keys)),
+    onClients(resolved.workload.finalReads(workloadContext(plan, resolved, 'final'), keys)),
   );
 
 export const workloadContext = (

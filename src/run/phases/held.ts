@@ -1,4 +1,4 @@
-/** What the nodes report to hold at the end of a run, and what the system's own counts say. */
+/** Collects resource counts for the leak check, from node statuses and `calm.held`. */
 import { type HeldByNodes, isLeak } from '../../../checkers/leaks.ts';
 import { runningStatuses } from '../../../nemeses/leader.ts';
 import { rootCauseOf, usageError } from '../../core/errors.ts';
@@ -15,7 +15,7 @@ const countSecondsMax = 10;
  * abandoned request may take a moment to expire. Nodes that do not report it are left out. Throws a
  * usage error if one of the system's `counts` still fails then.
  */
-export async function heldInTheEnd(
+export async function pollHeldResources(
   cluster: Cluster,
   deadlineNs: number,
   signal: AbortSignal,
@@ -24,50 +24,54 @@ export async function heldInTheEnd(
   const { clock, nodes } = cluster;
   for (;;) {
     const statuses = await runningStatuses(nodes);
-    const told = statuses.flatMap(({ node, held }): [string, Record<string, Held>][] =>
+    const reports = statuses.flatMap(({ node, held }): [string, Record<string, Held>][] =>
       held === undefined ? [] : [[node, held]],
     );
     let failure: unknown;
     try {
-      if (Object.keys(counts).length > 0) told.push(['the system', await counted(counts, cluster)]);
+      if (Object.keys(counts).length > 0)
+        reports.push(['the system', await runCounts(counts, cluster)]);
     } catch (thrown) {
       failure = thrown;
     }
-    const leaks = told.some(([, held]) => Object.values(held).some(isLeak));
-    const isLate = clock.now() >= deadlineNs;
+    const leaks = reports.some(([, held]) => Object.values(held).some(isLeak));
+    const isPastDeadline = clock.now() >= deadlineNs;
     // A node that has crashed explains the error, and is reported as such.
-    if (failure !== undefined && isLate && !leaks && statuses.length === nodes.ids.length)
+    if (failure !== undefined && isPastDeadline && !leaks && statuses.length === nodes.ids.length)
       throw failure;
-    if ((!leaks && failure === undefined) || isLate || signal.aborted)
-      return Object.fromEntries(told);
+    if ((!leaks && failure === undefined) || isPastDeadline || signal.aborted)
+      return Object.fromEntries(reports);
     await sleep(clock, pollMs * nsPerMs);
   }
 }
 
-async function counted(
+async function runCounts(
   counts: NonNullable<System['held']>,
   { clock, clientAddresses: nodes = {} }: Cluster,
 ): Promise<Record<string, Held>> {
   const held: Record<string, Held> = {};
-  for (const [name, thing] of Object.entries(counts)) {
-    const [late, timeout] = [new AbortController(), Promise.withResolvers<never>()];
+  for (const [name, resource] of Object.entries(counts)) {
+    const [controller, timeout] = [new AbortController(), Promise.withResolvers<never>()];
     const cancel = clock.after(countSecondsMax * nsPerSecond, () => {
       timeout.reject(new Error(`no result within ${countSecondsMax} s`));
-      late.abort();
+      controller.abort();
     });
-    const place = `calm.held['${name}'].count`;
+    const configPath = `calm.held['${name}'].count`;
     let count: unknown;
     try {
-      count = await Promise.race([thing.count({ nodes, signal: late.signal }), timeout.promise]);
+      count = await Promise.race([
+        resource.count({ nodes, signal: controller.signal }),
+        timeout.promise,
+      ]);
     } catch (thrown) {
-      throw usageError(`${place} failed: ${rootCauseOf(thrown)}`);
+      throw usageError(`${configPath} failed: ${rootCauseOf(thrown)}`);
     } finally {
       cancel();
     }
     const isNumeric = ['number', 'bigint', 'string'].includes(typeof count) && count !== '';
     if (!isNumeric || !Number.isFinite(Number(count)))
-      throw usageError(`${place} must return a number, and returned ${shown(count)}`);
-    held[name] = { count: Number(count), max: thing.max };
+      throw usageError(`${configPath} must return a number, and returned ${shown(count)}`);
+    held[name] = { count: Number(count), max: resource.max };
   }
   return held;
 }

@@ -14,7 +14,7 @@ async function notedOf(lateMs: number): Promise<readonly Lateness[]> {
   };
   using host = watchHost(late, 0);
   await clock.until(new Promise<void>((resolve) => clock.after(12 * nsPerSecond, resolve)));
-  host.noteBy({ note: (_, value) => void noted.push(value as Lateness) });
+  host.attach({ note: (_, value) => void noted.push(value as Lateness) });
   host.flush();
   return noted;
 }

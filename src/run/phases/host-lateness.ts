@@ -18,9 +18,9 @@ export interface Lateness {
 }
 
 export interface HostWatch extends Disposable {
-  /** Notes past and future lateness in the history. */
-  noteBy(interpreter: Pick<Interpreter, 'note'>): void;
-  /** Notes the lateness of the current, unfinished period. */
+  /** Records past and future lateness in the history. */
+  attach(interpreter: Pick<Interpreter, 'note'>): void;
+  /** Records the lateness of the period in progress. */
   flush(): void;
 }
 
@@ -33,9 +33,9 @@ const periodSecondsFirst = 5;
 /** After this many marks, periods are twice as long. */
 const marksBeforeDoubling = 200;
 
-/** Measures until it is disposed of. Only for a clock of true time. */
+/** Measures until it is disposed of. Not for virtual time. */
 export function watchHost(clock: Clock, originNs: number): HostWatch {
-  const unnoted: Lateness[] = [];
+  const buffered: Lateness[] = [];
   let interpreter: Pick<Interpreter, 'note'> | undefined;
   let marks = 0;
   let periodNs = periodSecondsFirst * nsPerSecond;
@@ -45,7 +45,7 @@ export function watchHost(clock: Clock, originNs: number): HostWatch {
   let period = beginPeriod();
 
   const note = (lateness: Lateness) => {
-    if (interpreter === undefined) unnoted.push(lateness);
+    if (interpreter === undefined) buffered.push(lateness);
     else interpreter.note(hostLate, lateness);
   };
   const flush = () => {
@@ -72,9 +72,9 @@ export function watchHost(clock: Clock, originNs: number): HostWatch {
   };
   wait();
   return {
-    noteBy(opened) {
+    attach(opened) {
       interpreter = opened;
-      for (const lateness of unnoted.splice(0)) note(lateness);
+      for (const lateness of buffered.splice(0)) note(lateness);
     },
     flush,
     [Symbol.dispose]: () => cancel(),

@@ -1,13 +1,17 @@
 /**
- * Runs a workload's inspections: before the load, where a failure is an error in the workload;
- * during it; and after healing, where what is missing gets until the recovery bound to arrive.
+ * Runs a workload's inspections: before the load, where a failure is a workload error; during the
+ * load; and after healing, where missing effects may arrive until the recovery bound.
  */
 import type { Ending, NoteMark } from '../../core/model/action-marks.ts';
 import { rootCauseOf } from '../../core/errors.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import { originOf } from '../../core/host/origin.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import type { Inspection, InspectionContext, Look } from '../../core/seams/inspection.ts';
+import type {
+  Inspection,
+  InspectionContext,
+  InspectionResult,
+} from '../../core/seams/inspection.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -24,20 +28,20 @@ export interface InspectorOptions {
   readonly signal: AbortSignal;
 }
 
-/** `unread`: it threw an error that may go away. */
-type Result = Look | { readonly state: 'unread'; readonly problem: string };
+/** `unread`: the inspection threw an error that may be transient. */
+type Result = InspectionResult | { readonly state: 'unread'; readonly problem: string };
 
 const pauseSeconds = 0.25;
-/** The time for one call, unless operations have more. A final query may read a whole table. */
+/** Timeout of one call, unless the operation timeout is longer. A query may scan a whole table. */
 const callSeconds = 10;
-/** Before the load nothing is broken, so an error that lasts this long will not go away. */
+/** No fault is active before the load, so an error that lasts this long is permanent. */
 const unreadSecondsMax = 3;
 
 const cutShort: Ending = { unfinished: 'cut-short' };
 
 export class Inspector {
   readonly #options: InspectorOptions;
-  readonly #lastHeld = new Map<Inspection, Extract<Look, { state: 'holds' }>>();
+  readonly #lastHeld = new Map<Inspection, Extract<InspectionResult, { state: 'holds' }>>();
   /** They are not reported a second time after healing. */
   readonly #brokenUnderLoad = new Set<Inspection>();
 
@@ -45,22 +49,22 @@ export class Inspector {
     this.#options = options;
   }
 
-  /** Before the first operation. Errors show again in `beforeLoad`. */
+  /** Called before the first operation. Errors are ignored, because `beforeLoad` reports them. */
   async begin(): Promise<void> {
     for (const inspection of this.#options.inspections)
       await this.#call(async (context) => inspection.begin?.(context), callSeconds).catch(() => {});
   }
 
-  /** After the warm-up. Notes a `workload-error` for each inspection that does not come to hold. */
+  /** Called after the warm-up. Records a `workload-error` for each inspection that never passes. */
   async beforeLoad(): Promise<void> {
     const { plan, inspections, note, signal } = this.#options;
-    const began = this.#seconds();
+    const startSeconds = this.#seconds();
     for (const inspection of inspections) {
       const limits = { late: plan.recoveryBoundSeconds, unread: unreadSecondsMax };
-      let result = await this.#look(inspection, callSeconds);
+      let result = await this.#inspect(inspection, callSeconds);
       while (result.state === 'late' || result.state === 'unread') {
-        if (this.#seconds() - began >= limits[result.state] || !(await this.#pause())) break;
-        result = await this.#look(inspection, callSeconds);
+        if (this.#seconds() - startSeconds >= limits[result.state] || !(await this.#pause())) break;
+        result = await this.#inspect(inspection, callSeconds);
       }
       if (result.state === 'holds' || signal.aborted) continue;
       const when = result.state === 'mistaken' ? '' : 'before any load or fault, ';
@@ -73,10 +77,10 @@ export class Inspector {
     const { plan, inspections, note } = this.#options;
     const watch = async (inspection: Inspection): Promise<void> => {
       let times = 0;
-      // It held before the load, so there is a look to record even if none succeeds now.
+      // It passed before the load, so there is a result to record even if every call fails now.
       let held = this.#lastHeld.get(inspection);
       while (await this.#pause(pauseSeconds, until)) {
-        const result = await this.#look(inspection, plan.operationTimeoutMs / 1000, until);
+        const result = await this.#inspect(inspection, plan.operationTimeoutMs / 1000, until);
         if (result.state === 'broken') {
           this.#brokenUnderLoad.add(inspection);
           return result.record(note, { underLoad: true });
@@ -90,21 +94,22 @@ export class Inspector {
   }
 
   /**
-   * Looks until something is certainly broken, or until everything holds twice with the quiet
-   * period between: a queue may still deliver a duplicate. A backlog that keeps shrinking gets up
-   * to twice the bound. It is waited for beside a duplicate too, or it would count as lost.
+   * Polls until a violation is certain, or until everything passes twice with the quiet period in
+   * between, to catch late duplicates. A backlog that keeps shrinking gets up to twice the bound.
+   * It may drain even after a duplicate is found, or its actions would count as lost.
    */
   async afterHealing(): Promise<void> {
     const { plan, inspections, signal } = this.#options;
     const bound = plan.recoveryBoundSeconds;
-    const began = this.#seconds();
+    const startSeconds = this.#seconds();
     let progress = { missing: Infinity, at: -Infinity };
     let hasHeld = false;
     let withBacklog: readonly Result[] | undefined;
     for (let round = 1; inspections.length > 0; round++) {
-      const waited = this.#seconds() - began;
+      const waited = this.#seconds() - startSeconds;
       const results: Result[] = [];
-      for (const inspection of inspections) results.push(await this.#look(inspection, callSeconds));
+      for (const inspection of inspections)
+        results.push(await this.#inspect(inspection, callSeconds));
       const holds = results.every(({ state }) => state === 'holds');
       const missing = results.reduce(
         (sum, each) => sum + (('missing' in each && each.missing) || 0),
@@ -151,15 +156,18 @@ export class Inspector {
     this.#options.note('workload-error', { message: `${name} ${problem}` });
   }
 
-  async #look(inspection: Inspection, seconds: number, until?: AbortSignal): Promise<Result> {
+  async #inspect(inspection: Inspection, seconds: number, until?: AbortSignal): Promise<Result> {
     try {
-      const look = await this.#call((context) => inspection.look(context), seconds, until);
-      if (look.state === 'holds') this.#lastHeld.set(inspection, look);
-      return look;
+      const inspected = await this.#call((context) => inspection.inspect(context), seconds, until);
+      if (inspected.state === 'holds') this.#lastHeld.set(inspection, inspected);
+      return inspected;
     } catch (thrown) {
       const origin = originOf(thrown);
       const problem = `threw: ${rootCauseOf(thrown)}${origin === undefined ? '' : ` (${origin})`}`;
-      return { state: 'unread', problem: thrown instanceof Late ? thrown.message : problem };
+      return {
+        state: 'unread',
+        problem: thrown instanceof InspectionTimeout ? thrown.message : problem,
+      };
     }
   }
 
@@ -182,7 +190,7 @@ export class Inspector {
     return new Promise<T>((resolve, reject) => {
       const abandon = (): void => {
         end();
-        reject(new Late(`did not end within ${seconds} s`));
+        reject(new InspectionTimeout(`did not end within ${seconds} s`));
         abandoned.abort();
       };
       const cancel = cluster.clock.after(seconds * nsPerSecond, abandon);
@@ -207,4 +215,4 @@ export class Inspector {
   }
 }
 
-class Late extends Error {}
+class InspectionTimeout extends Error {}

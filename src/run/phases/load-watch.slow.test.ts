@@ -6,7 +6,7 @@ import { encodeEntry } from '../../core/history/codec.ts';
 import { hostClock } from '../../core/time.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { runFiles } from '../../store/run-folder.ts';
-import { type SeenViolation, watchLoad } from './load-watch.ts';
+import { type LiveViolation, watchLoad } from './load-watch.ts';
 import { simPlan } from '../plan/plan.fixture.ts';
 
 const staleThenImpossible = historyFrom([
@@ -18,15 +18,15 @@ test('the load goes on after an excused violation, and ends at the next new one'
   using folder = temporaryFolder();
   const lines = staleThenImpossible.entries.map(encodeEntry);
   writeFileSync(join(folder.path, runFiles.history), lines.join(''));
-  const seen: SeenViolation[] = [];
+  const observations: LiveViolation[] = [];
   await using watch = watchLoad(simPlan(), folder.path, {
     stopOnViolation: true,
     isExcused: ({ summary }) => summary.startsWith('stale read'),
-    onViolation: (violation) => void seen.push(violation),
+    onViolation: (violation) => void observations.push(violation),
   })!;
   const ending = watch.begin({ note: () => {} }, hostClock, 0);
   await new Promise((resolve) => ending.addEventListener('abort', resolve));
-  expect(seen).toMatchObject([
+  expect(observations).toMatchObject([
     { summary: expect.stringMatching(/^stale read/), isExcused: true, endsLoad: false },
     { summary: expect.stringMatching(/^impossible read/), isExcused: false, endsLoad: true },
   ]);

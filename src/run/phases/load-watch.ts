@@ -1,24 +1,24 @@
 /**
- * Reports violations while the load lasts, and ends it at the first one if that is wanted. A run
- * whose load ended early is healed and judged as any other, and its plan stays the same.
+ * Reports violations during the load, and optionally stops the load at the first one. Such a run is
+ * healed and judged like any other, and its plan stays the same.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
 import { type LiveJudge, openLiveJudge } from '../../judge/live/live-judge.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import { specsOf } from '../verdict/judgements.ts';
+import { checkerSpecsOf } from '../verdict/checker-specs.ts';
 
 export interface LoadWatchOptions {
   /** Called within a second or two after a violation has happened. */
-  readonly onViolation?: (violation: SeenViolation) => void;
+  readonly onViolation?: (violation: LiveViolation) => void;
   /** End the load at the first violation. */
   readonly stopOnViolation?: boolean;
-  /** The load goes on after a violation that this accepts. */
+  /** The load continues after a violation for which this returns true. */
   readonly isExcused?: ((violation: Violation) => boolean) | undefined;
 }
 
-export interface SeenViolation extends Violation {
+export interface LiveViolation extends Violation {
   /** Since the run's origin. */
   readonly seconds: number;
   readonly isExcused: boolean;
@@ -26,11 +26,11 @@ export interface SeenViolation extends Violation {
 }
 
 export interface LoadWatch extends AsyncDisposable {
-  /** Called when the nodes are up: its process starts while they elect a leader. */
+  /** Starts the checker process early, while the nodes elect a leader. */
   prepare(): void;
   /** Called when the load begins. The signal aborts to end it. */
   begin(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): AbortSignal;
-  /** Reports a violation that the run has seen itself. Ignored outside of the load. */
+  /** Reports a violation found by the run, not by the checker process. Ignored outside the load. */
   report(violation: Violation): void;
   /** Called when the load has ended. */
   end(): Promise<void>;
@@ -65,7 +65,7 @@ export function watchLoad(
         folder,
         nodes: plan.nodes,
         roles: plan.roles,
-        checks: specsOf(plan),
+        checks: checkerSpecsOf(plan),
         everyKind: stopOnViolation && isExcused !== undefined,
       };
       report = (violation) => {

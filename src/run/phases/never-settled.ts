@@ -1,11 +1,11 @@
 /**
- * Distinguishes a mistake in a user's file from a cluster that does not settle. Only the latter is
- * a result about the system.
+ * Distinguishes a configuration error from a cluster that does not settle. Only the latter is a
+ * finding about the system.
  */
 import { environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { originOfMistake } from '../../runtimes/failed-start.ts';
-import { isServed, type FirstOperation } from './first-operation.ts';
+import { tryFirstOperation, type FirstOperation } from './first-operation.ts';
 import type { Unsettled } from './settle.ts';
 
 export interface NeverSettled extends Unsettled {
@@ -15,26 +15,26 @@ export interface NeverSettled extends Unsettled {
 const hint = 'status, ready and settled of the system: docs/readiness.md';
 
 /**
- * Throws an environment error if the result can only be caused by the user's code that requests the
- * statuses, not by the nodes. `unanswered` has the error of the last request to each node.
+ * Throws an environment error if only the user's status code, and not the nodes, can explain why
+ * the cluster did not settle. `statusErrors` has each node's last error.
  */
-export async function refuseMistakes(
+export async function throwIfMisconfigured(
   run: FirstOperation,
   { leaders, silent, boundSeconds }: NeverSettled,
-  unanswered: ReadonlyMap<NodeId, unknown>,
+  statusErrors: ReadonlyMap<NodeId, unknown>,
 ): Promise<void> {
-  const { system } = run.cast;
+  const { system } = run.resolved;
   const { name } = system;
   const nodes = Object.keys(leaders);
   for (const node of silent) {
-    const reason = unanswered.get(node);
+    const reason = statusErrors.get(node);
     const origin = originOfMistake(reason);
     if (origin !== undefined)
       throw environmentError(
         `${rootCauseOf(reason)}: ready or status of ${name} threw this for node ${node}`,
         `thrown at ${origin}`,
       );
-    // Only a system with a `setUp` gets this far before its nodes have answered.
+    // Only a system with a `setUp` gets this far before its nodes have responded.
     if (system.setUp !== undefined && reason !== undefined)
       throw environmentError(
         `${rootCauseOf(reason)}: node ${node} gave no status within ${boundSeconds} s of its set-up`,
@@ -48,9 +48,9 @@ export async function refuseMistakes(
         `status of ${name} says that ${node} follows "${leader}", and the nodes of this run are ${nodes.join(', ')}`,
         hint,
       );
-  const named = new Set(Object.values(leaders));
-  if (named.size > 1 || !(await isServed(run))) return;
-  const [leader] = named;
+  const reportedLeaders = new Set(Object.values(leaders));
+  if (reportedLeaders.size > 1 || !(await tryFirstOperation(run))) return;
+  const [leader] = reportedLeaders;
   throw environmentError(
     leader === null
       ? `status of ${name} named no leader for ${boundSeconds} s, though clients are served`

@@ -10,20 +10,20 @@ import type { Workload } from '../../core/seams/workload.ts';
 export interface Observations {
   note(entry: Entry): void;
   /** Resets the set of threads that have had an `ok`. */
-  phaseBegins(): void;
+  startPhase(): void;
   readonly keys: () => readonly Key[];
   /** The client threads that have had an `ok` in this phase. */
   threadsWithOk(threads: number): ReadonlySet<number>;
-  /** Adds all later entries of clients to the list, or to none. */
-  keepIn(entries: Entry[] | undefined): void;
-  /** Compares all later operations with those until now. */
-  recoveryBegins(threads: number): RecoveryProgress;
+  /** Appends all later client entries to the list; undefined stops collecting. */
+  collectInto(entries: Entry[] | undefined): void;
+  /** Starts to compare operations with the baseline recorded so far. */
+  startRecovery(threads: number): RecoveryProgress;
 }
 
-export function observations(workload: Workload): Observations {
+export function trackObservations(workload: Workload): Observations {
   const keys = new Set<Key>();
   let processesWithOk = new Set<number>();
-  let kept: Entry[] | undefined;
+  let collected: Entry[] | undefined;
   const baseline = new Baseline();
   let recovery: RecoveryProgress | undefined;
   return {
@@ -34,13 +34,13 @@ export function observations(workload: Workload): Observations {
       if (key !== undefined) keys.add(key);
       else if (type === 'invoke') for (const each of workload.keysOf?.(entry) ?? []) keys.add(each);
       if (type === 'ok') processesWithOk.add(process);
-      kept?.push(entry);
+      collected?.push(entry);
     },
-    phaseBegins: () => void (processesWithOk = new Set()),
+    startPhase: () => void (processesWithOk = new Set()),
     keys: () => [...keys],
     // Thread t runs as process t, then t + n, t + 2n …
     threadsWithOk: (threads) => new Set([...processesWithOk].map((each) => each % threads)),
-    keepIn: (entries) => void (kept = entries),
-    recoveryBegins: (threads) => (recovery = new RecoveryProgress(baseline, threads)),
+    collectInto: (entries) => void (collected = entries),
+    startRecovery: (threads) => (recovery = new RecoveryProgress(baseline, threads)),
   };
 }

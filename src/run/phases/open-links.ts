@@ -3,8 +3,8 @@
  * proved.
  *
  * A fault is proved by probes that fail to get through. That is evidence only on links where probes
- * succeeded before the fault: a server that does not understand the probe, or listens at other
- * ports, never answers, and a fault without any effect would seem to be in force.
+ * succeeded before the fault: a server that does not understand the probe, or listens on other
+ * ports, never responds, and a fault without any effect would seem to be active.
  */
 import { environmentError } from '../../core/errors.ts';
 import { clientsHost, linkName, type Link, type HostId } from '../../core/model/ids.ts';
@@ -12,16 +12,16 @@ import type { Cluster, Links } from '../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
 import { soleRole, type RoleNodes } from '../../core/model/topology.ts';
 
-const answerMsMax = 1000;
+const probeTimeoutMs = 1000;
 const pollMs = 50;
-const namedMax = 3;
+const listedMax = 3;
 
 /**
- * Resolves when every link answers a probe and nodes listen at all ports that links lead to. Throws
- * an environment error when that takes longer than `timeoutMs`, and when nodes have connections
- * that bypass their links.
+ * Resolves when every link responds to a probe and nodes listen on all ports that links lead to.
+ * Throws an environment error when that takes longer than `timeoutMs`, and when nodes have
+ * connections that bypass their links.
  */
-export async function linksOpen(
+export async function verifyLinks(
   cluster: Cluster,
   timeoutMs: number,
   signal: AbortSignal,
@@ -44,22 +44,24 @@ export async function linksOpen(
     );
 }
 
-/** Reports a problem while some links have never answered. Each link is probed until it answers. */
+/**
+ * Reports a problem while some links have never responded. Each link is probed until it responds.
+ */
 function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | undefined> {
   let silent = links.all;
   return async () => {
-    const probes = await Promise.all(silent.map((link) => links.probe(link, answerMsMax)));
+    const probes = await Promise.all(silent.map((link) => links.probe(link, probeTimeoutMs)));
     silent = probes.filter(({ forward }) => forward !== 'open').map(({ link }) => link);
     if (silent.length === 0) return undefined;
-    const more = silent.length > namedMax ? ` and ${silent.length - namedMax} more` : '';
+    const more = silent.length > listedMax ? ` and ${silent.length - listedMax} more` : '';
     return environmentError(
-      `no probe of ${silent.slice(0, namedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
+      `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
       'probe and ports.peers of the system say what makes a node speak, and where: docs/probes.md',
     );
   };
 }
 
-/** Reports a problem while no node listens at some port. */
+/** Reports a problem while no node listens on some port. */
 async function closedPorts({ links, topology }: Cluster): Promise<Error | undefined> {
   for (const role of topology.roles) {
     const problem = await closedPortsOf(role, links);
@@ -72,16 +74,16 @@ async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<
   const from = (senders: readonly HostId[]) =>
     links.all.filter((link) => senders.includes(link.from) && nodes.includes(link.to));
   const node = name === soleRole ? 'node' : `node of ${name}`;
-  const ofPeers = await closedEverywhere(links, from(nodes));
-  if (ofPeers !== undefined)
+  const peerPort = await closedEverywhere(links, from(nodes));
+  if (peerPort !== undefined)
     return environmentError(
-      `no ${node} listens at port ${ofPeers}, which is one of ports.peers: a partition would cut nothing there`,
+      `no ${node} listens at port ${peerPort}, which is one of ports.peers: a partition would cut nothing there`,
       'ports.peers names the ports at which members reach each other: docs/networks.md',
     );
-  const ofClients = await closedEverywhere(links, from([clientsHost]));
-  if (ofClients === undefined) return undefined;
+  const clientPort = await closedEverywhere(links, from([clientsHost]));
+  if (clientPort === undefined) return undefined;
   return environmentError(
-    `no ${node} listens at port ${ofClients}, which is one of ports.others`,
+    `no ${node} listens at port ${clientPort}, which is one of ports.others`,
     'ports.others names more ports that clients use: docs/clients.md',
   );
 }
@@ -90,7 +92,12 @@ async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<
  * A port that all these links lead to and that is closed on every node. A port may be open on the
  * leader only.
  */
-async function closedEverywhere(links: Links, these: readonly Link[]): Promise<number | undefined> {
-  const closed = await Promise.all(these.map((link) => links.closedPorts(link, answerMsMax)));
+async function closedEverywhere(
+  links: Links,
+  candidates: readonly Link[],
+): Promise<number | undefined> {
+  const closed = await Promise.all(
+    candidates.map((link) => links.closedPorts(link, probeTimeoutMs)),
+  );
   return closed[0]?.find((port) => closed.every((ports) => ports.includes(port)));
 }

@@ -20,31 +20,37 @@ import { nsPerSecond } from '../../core/time.ts';
 import { endingFaults } from '../../core/generator/ending-faults.ts';
 import { recordAssertions } from './assertion-marks.ts';
 import { calmLoad, noteIdleTraffic } from './calm-cluster.ts';
-import { runFinalReads } from './last-reads.ts';
-import { isServed, noClientWorks, exitedBeforeLoad, type NodeExit } from './first-operation.ts';
+import { runFinalReads } from './final-reads.ts';
+import {
+  tryFirstOperation,
+  noOperationSucceeded,
+  exitedBeforeLoad,
+  type NodeExit,
+} from './first-operation.ts';
 import { healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
-import { heldInTheEnd } from './held.ts';
+import { pollHeldResources } from './held.ts';
 import type { Interpretation } from '../interpreter/interpreter.ts';
-import { refuseMistakes } from './never-settled.ts';
+import { throwIfMisconfigured } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { openRun, type Running } from './running.ts';
+import { openRun, type ActiveRun } from './active-run.ts';
 import { waitForQuiet } from './settle.ts';
-import type { Stage } from './stage.ts';
+import type { RunContext } from './run-context.ts';
 import { recoveryTrials } from './trials.ts';
 import { usesDatabases } from './unused-databases.ts';
 import { setUpMark } from '../versions.ts';
 import { warmUp } from './warm-up.ts';
 
 /** Resolves when the last phase is over, or when an interrupted run has healed. */
-export async function runPhases(stage: Stage): Promise<void> {
-  const { cluster, neverSettled, ofUser } = stage;
-  const run = openRun(stage);
+export async function runPhases(context: RunContext): Promise<void> {
+  const { cluster, neverSettled, userCode } = context;
+  const run = openRun(context);
   await using interpreter = run.interpreter;
   const exits = beginSetUp(run);
-  using assertions = recordAssertions(cluster.assertions, interpreter, stage.loadWatch);
+  using assertions = recordAssertions(cluster.assertions, interpreter, context.loadWatch);
   if (neverSettled === undefined) await testCluster(run, exits);
   else {
-    if (ofUser !== undefined) await refuseMistakes(run, neverSettled, ofUser.unanswered);
+    if (userCode !== undefined)
+      await throwIfMisconfigured(run, neverSettled, userCode.statusErrors);
     interpreter.note(notSettled, neverSettled);
   }
   const calls = cluster.blockedCalls && !cluster.lost.aborted ? await cluster.blockedCalls() : [];
@@ -52,21 +58,21 @@ export async function runPhases(stage: Stage): Promise<void> {
   done(run, assertions);
 }
 
-async function testCluster(run: Running, exits: readonly NodeExit[]): Promise<void> {
+async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
   const { plan, rules, cluster, interpreter, actions, signal } = run;
   await setUp(run, exits);
   if (actions?.hasProblem() === true) return;
   if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
 
   // Runs during the load, because it takes a moment and the first fault comes later.
-  const portsSought = cluster.undeclaredPorts?.();
+  const undeclaredPorts = cluster.undeclaredPorts?.();
   try {
     await load(run);
-    for (const sought of (await portsSought) ?? []) interpreter.note(undeclaredPort, sought);
+    for (const port of (await undeclaredPorts) ?? []) interpreter.note(undeclaredPort, port);
   } finally {
     await heal(run);
   }
-  // Recovery is the system's task only once the user's commands have done theirs.
+  // The recovery bound starts only after the user's commands have undone their faults.
   await cluster.ledger?.undoAll();
   if (signal.aborted || plan.schedule?.calm === false) return;
 
@@ -77,12 +83,12 @@ async function testCluster(run: Running, exits: readonly NodeExit[]): Promise<vo
 
   await runFinalReads(run);
   await actions?.inspector.afterHealing();
-  await noteHeld(run);
+  await recordHeldResources(run);
   await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
 }
 
 /** Returns the list to which unexpected exits are added. */
-function beginSetUp(run: Running): readonly NodeExit[] {
+function beginSetUp(run: ActiveRun): readonly NodeExit[] {
   const { rules, cluster, interpreter } = run;
   run.onStart(interpreter);
   interpreter.markPhase('set-up', setUpMark(cluster));
@@ -91,44 +97,45 @@ function beginSetUp(run: Running): readonly NodeExit[] {
     exits.push({ node, how, error });
     interpreter.note(nodeExited, { node, how, ...(rules.exitErrors && present({ error })) });
   });
-  run.ofUser?.errors.noteBy(interpreter);
-  run.host?.noteBy(interpreter);
-  run.program?.gate.noteBy(interpreter, cluster.clock, run.originNs);
+  run.userCode?.errors.attach(interpreter);
+  run.host?.attach(interpreter);
+  run.program?.admission.attach(interpreter, cluster.clock, run.originNs);
   return exits;
 }
 
-/** Throws the clients' errors if none of them succeeds: that is a mistake in the set-up. */
-async function setUp(run: Running, exits: readonly NodeExit[]): Promise<void> {
-  const { rules, cast, cluster, actions, signal } = run;
+/** Throws the clients' errors if no operation succeeds, which indicates a misconfiguration. */
+async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
+  const { rules, resolved, cluster, actions, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
-  const isOwnSimulation = run.isVirtual && usesEnv(cast.system);
-  if (isOwnSimulation && !rules.trials) return;
+  const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
+  if (isBuiltInSimulation && !rules.trials) return;
   await actions?.inspector.begin();
-  const works = await (rules.trials
+  const anySucceeded = await (rules.trials
     ? warmUp(run, cluster.clock, actions?.hasProblem)
-    : isServed(run));
-  if (actions !== undefined && (await actions.afterWarmUp(works, run.clients.failures))) return;
-  if (works || isOwnSimulation || signal.aborted) return;
-  const error = exits[0] ? exitedBeforeLoad(exits[0]) : noClientWorks(run);
+    : tryFirstOperation(run));
+  if (actions !== undefined && (await actions.afterWarmUp(anySucceeded, run.clients.failures)))
+    return;
+  if (anySucceeded || isBuiltInSimulation || signal.aborted) return;
+  const error = exits[0] ? exitedBeforeLoad(exits[0]) : noOperationSucceeded(run);
   throw (await cluster.explain?.(error)) ?? error;
 }
 
-async function load(run: Running): Promise<void> {
-  const { plan, rules, cast, cluster, interpreter, loadWatch, originNs, signal } = run;
+async function load(run: ActiveRun): Promise<void> {
+  const { plan, rules, resolved, cluster, interpreter, loadWatch, originNs, signal } = run;
   cluster.onLoad?.(true);
   const ending = loadWatch?.begin(interpreter, cluster.clock, originNs);
   const until = ending === undefined ? signal : AbortSignal.any([signal, ending]);
   const warmedUp = rules.trials && { okInWarmUp: interpreter.progress().ok };
-  const asked = { ...faultsAsked(run), logLines: run.logLines, ...warmedUp };
-  const plain = loadGenerator(plan, cast);
+  const mark = { ...loadSettings(run), logLines: run.logLines, ...warmedUp };
+  const plain = loadGenerator(plan, resolved);
   const generator = rules.endingFaults || !run.isVirtual ? endingFaults(plain) : plain;
-  const loading = phase(run, 'load', generator, until, asked);
+  const loading = runPhase(run, 'load', generator, until, mark);
   await (run.actions?.during(loading) ?? loading);
   await loadWatch?.end();
 }
 
-function faultsAsked({ plan, cluster, calm, cast: { nemeses, system } }: Running): object {
-  const families = (which: ResolvedPlan['nemeses']) => which.map(({ family }) => family);
+function loadSettings({ plan, cluster, calm, resolved: { nemeses, system } }: ActiveRun): object {
+  const families = (selected: ResolvedPlan['nemeses']) => selected.map(({ family }) => family);
   const stallSecondsMax = system.stallSecondsMax?.(plan.options);
   return {
     nemeses: families(nemeses),
@@ -139,29 +146,36 @@ function faultsAsked({ plan, cluster, calm, cast: { nemeses, system } }: Running
   };
 }
 
-function heal(run: Running): Promise<Interpretation> {
+function heal(run: ActiveRun): Promise<Interpretation> {
   run.cluster.onLoad?.(false);
-  return phase(run, 'heal', healGenerator(run.cast.nemeses), run.stopNow);
+  return runPhase(run, 'heal', healGenerator(run.resolved.nemeses), run.stopNow);
 }
 
-async function recover(run: Running): Promise<void> {
-  const { plan, rules, cast, cluster, seen, signal } = run;
+async function recover(run: ActiveRun): Promise<void> {
+  const { plan, rules, resolved, cluster, observations, signal } = run;
   const bound = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
   const generator = rules.trials
-    ? recoveryTrials(run, seen.recoveryBegins(plan.concurrency), cluster.clock)
-    : recoveryGenerator(plan, cast);
-  const ofTrials = present({ trials: true, refusalsMayLast: cast.workload.refusalsMayLast });
-  await phase(run, 'recover', generator, signal, { ...bound, ...(rules.trials && ofTrials) });
+    ? recoveryTrials(run, observations.startRecovery(plan.concurrency), cluster.clock)
+    : recoveryGenerator(plan, resolved);
+  const trialSettings = present({
+    trials: true,
+    refusalsMayLast: resolved.workload.refusalsMayLast,
+  });
+  await runPhase(run, 'recover', generator, signal, {
+    ...bound,
+    ...(rules.trials && trialSettings),
+  });
 }
 
 /**
  * Waits until the cluster has been settled for long enough. False if that cannot happen in time, if
  * no client works that could read, or if the run is interrupted.
  */
-async function settle(run: Running, deadlineNs: number): Promise<boolean> {
-  const { plan, rules, cast, cluster, interpreter, clients, seen, signal, isVirtual } = run;
+async function settle(run: ActiveRun, deadlineNs: number): Promise<boolean> {
+  const { plan, rules, resolved, cluster, interpreter, clients, observations, signal, isVirtual } =
+    run;
   const { recoveryBoundSeconds: boundSeconds, quietSeconds, concurrency: threads } = plan;
-  const recovered = seen.threadsWithOk(threads);
+  const recovered = observations.threadsWithOk(threads);
   // A connection that could not be opened has no node in the history.
   const failedAt = Object.fromEntries(
     [...clients.lastNodes].filter(([thread]) => !recovered.has(thread)),
@@ -178,37 +192,43 @@ async function settle(run: Running, deadlineNs: number): Promise<boolean> {
   const retries = isVirtual || rules.statusRetries;
   const retryFromNs = retries ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
   const quiet = { quietSeconds, deadlineNs, retryFromNs };
-  const unsettled = await waitForQuiet(cluster, cast.system, quiet, signal);
+  const unsettled = await waitForQuiet(cluster, resolved.system, quiet, signal);
   if (unsettled !== undefined) interpreter.note(notSettled, unsettled);
   return unsettled === undefined && recovered.size > 0 && !signal.aborted;
 }
 
-/** Records what the nodes hold at the end, if they report it: see `checkers/leaks.ts`. */
-async function noteHeld({ plan, cast, cluster, interpreter, signal }: Running): Promise<void> {
+/** Records the nodes' final resource counts, if they report any: see `checkers/leaks.ts`. */
+async function recordHeldResources({
+  plan,
+  resolved,
+  cluster,
+  interpreter,
+  signal,
+}: ActiveRun): Promise<void> {
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
-  const held = await heldInTheEnd(cluster, deadlineNs, signal, cast.system.held);
+  const held = await pollHeldResources(cluster, deadlineNs, signal, resolved.system.held);
   if (Object.keys(held).length > 0 && !signal.aborted) interpreter.note(nodesHold, held);
 }
 
-function done(run: Running, assertions: Disposable | undefined): void {
+function done(run: ActiveRun, assertions: Disposable | undefined): void {
   const { cluster, interpreter, host, program, signal } = run;
   host?.flush();
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
-  program?.gate.flush();
+  program?.admission.flush();
   assertions?.[Symbol.dispose]();
   // If the runtime or the client program was lost, the history stays incomplete.
   if (!cluster.lost.aborted && program?.failed.aborted !== true)
     interpreter.markPhase('done', { interrupted: signal.aborted });
 }
 
-function phase(
-  { interpreter, seen }: Running,
+function runPhase(
+  { interpreter, observations }: ActiveRun,
   name: string,
   generator: Generator,
   until: AbortSignal,
   value?: unknown,
 ): Promise<Interpretation> {
   interpreter.markPhase(name, value);
-  seen.phaseBegins();
+  observations.startPhase();
   return interpreter.interpret(generator, until);
 }

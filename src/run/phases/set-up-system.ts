@@ -4,8 +4,8 @@ import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import { nsPerMs } from '../../core/time.ts';
 
 /**
- * Resolves when the system is set up. Throws an environment error that begins with the cause if the
- * set-up fails or exceeds the time that nodes have to become ready.
+ * Resolves when the system is set up. Throws an environment error if `setUp` fails or exceeds the
+ * ready timeout.
  */
 export async function setUpSystem(
   { clientAddresses, clock }: Pick<Cluster, 'clientAddresses' | 'clock'>,
@@ -20,12 +20,12 @@ export async function setUpSystem(
     await Promise.race([system.setUp(clientAddresses, { options, signal }), aborted(signal)]);
   } catch (thrown) {
     interrupted.throwIfAborted();
-    const isLate = thrown === timeout.signal.reason;
+    const timedOut = thrown === timeout.signal.reason;
     throw environmentError(
-      isLate
+      timedOut
         ? `setUp of ${system.name} did not end within ${readyTimeoutMs} ms`
         : `"${rootCauseOf(thrown)}" was thrown by setUp of ${system.name}`,
-      isLate ? '--ready-timeout-ms gives it more time' : 'see docs/readiness.md',
+      timedOut ? '--ready-timeout-ms gives it more time' : 'see docs/readiness.md',
       thrown,
     );
   } finally {

@@ -1,5 +1,5 @@
 /**
- * Waits until a cluster is settled: its nodes answer, and their statuses are consistent by the
+ * Waits until a cluster is settled: its nodes respond, and their statuses are consistent by the
  * system's own rule.
  *
  * This happens at set-up, before clients connect, and again after recovery. There the cluster must
@@ -31,7 +31,7 @@ export async function settle(
   const deadline = clock.now() + boundSeconds * nsPerSecond;
   for (;;) {
     signal.throwIfAborted();
-    const { isSettled, statuses } = await askAll(cluster, system, nodes.ids);
+    const { isSettled, statuses } = await pollStatuses(cluster, system, nodes.ids);
     if (isSettled) return undefined;
     if (clock.now() > deadline) return unsettled(nodes.ids, statuses);
     await sleep(clock, startPollMs * nsPerMs, signal);
@@ -52,9 +52,9 @@ export interface QuietPeriod {
 
 /** The nodes' last statuses, if they did not settle. */
 export interface Unsettled {
-  /** The leader that each node names, or null. */
+  /** The leader that each node reports, or null. */
   readonly leaders: Readonly<Record<NodeId, NodeId | null>>;
-  /** Running nodes that did not answer. */
+  /** Running nodes that did not respond. */
   readonly silent: readonly NodeId[];
 }
 
@@ -74,44 +74,44 @@ export async function waitForQuiet(
   /** What the previous poll found, if the cluster was not settled or a node was silent. */
   let problem: Unsettled | undefined;
   while (!signal.aborted) {
-    // A node that exited by itself stays dead, so it is not waited for.
+    // A node that exited unexpectedly stays dead, so it is not waited for.
     const running = await runningNodes(cluster.nodes);
     const attempts = clock.now() < retryFromNs ? 1 : attemptsMax;
-    const { isSettled, statuses } = await askAll(cluster, system, running, attempts);
+    const { isSettled, statuses } = await pollStatuses(cluster, system, running, attempts);
     const nowNs = clock.now();
     latestNs ??= Math.max(deadlineNs, nowNs);
     const leaders = statuses.map(({ leader }) => leader).join();
     if (!isSettled) quiet = undefined;
     else if (quiet?.leaders !== leaders) quiet = { sinceNs: nowNs, leaders };
-    const leftNs = (quiet?.sinceNs ?? nowNs) + quietSeconds * nsPerSecond - nowNs;
-    if (quiet !== undefined && leftNs <= 0) return undefined;
+    const remainingNs = (quiet?.sinceNs ?? nowNs) + quietSeconds * nsPerSecond - nowNs;
+    if (quiet !== undefined && remainingNs <= 0) return undefined;
     // Settled after the deadline: report the previous poll, where a node may only have been silent.
     if (quiet !== undefined && quiet.sinceNs > latestNs)
       return problem ?? unsettled(running, statuses);
     const allAgree = isSettled && statuses.length === running.length;
     problem = allAgree ? undefined : unsettled(running, statuses);
     if (!isSettled && nowNs >= latestNs) return problem;
-    await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(leftNs, nsPerMs)));
+    await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(remainingNs, nsPerMs)));
   }
   return undefined;
 }
 
-async function askAll(
+async function pollStatuses(
   { nodes, topology }: Cluster,
   system: System,
-  asked: readonly NodeId[],
+  polled: readonly NodeId[],
   attempts = 1,
 ) {
-  const answers = await Promise.all(asked.map((node) => statusOf(nodes, node, attempts)));
-  const statuses = answers.filter((status) => status !== undefined);
-  return { statuses, isSettled: areSettled({ system, topology }, asked, statuses) };
+  const responses = await Promise.all(polled.map((node) => statusOf(nodes, node, attempts)));
+  const statuses = responses.filter((status) => status !== undefined);
+  return { statuses, isSettled: areSettled({ system, topology }, polled, statuses) };
 }
 
 function statusOf(nodes: Nodes, node: NodeId, attempts: number): Promise<NodeStatus | undefined> {
-  const answer = nodes.status(node);
+  const response = nodes.status(node);
   return attempts === 1
-    ? answer
-    : answer.then((status) => status ?? statusOf(nodes, node, attempts - 1));
+    ? response
+    : response.then((status) => status ?? statusOf(nodes, node, attempts - 1));
 }
 
 function unsettled(running: readonly NodeId[], statuses: readonly NodeStatus[]): Unsettled {

@@ -8,27 +8,27 @@ import type { Generator } from '../../core/seams/generator.ts';
 import type { TrialPhase } from '../../core/seams/workload.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
 import { limit } from '../../core/generator/limit.ts';
-import { ownWork } from '../../core/generator/own-work.ts';
+import { perThread } from '../../core/generator/per-thread.ts';
 import { sequence } from '../../core/generator/sequence.ts';
 import { nothing } from '../../core/generator/step.ts';
 import { sleep } from '../../core/generator/time-limit.ts';
 import { workloadContext } from './generators.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
-/** Returns another trial at each call, so that no two of a run write the same value. */
+/** Returns a new trial on each call, so that no two trials of a run write the same value. */
 export type Trials = (phase: TrialPhase) => Generator;
 
 /** Far above the values that the load writes to one key. */
 const firstNumber = 1_000_000;
 const pauseSeconds = 0.1;
 
-export function trialsOf(plan: Plan, cast: ResolvedPlan): Trials {
-  const { workload } = cast;
+export function trialsOf(plan: Plan, resolved: ResolvedPlan): Trials {
+  const { workload } = resolved;
   let count = 0;
   return (phase) => {
     const ordinal = count++;
     const unique = firstNumber + 2 * ordinal;
-    const context = workloadContext(plan, cast, `trial/${unique}`);
+    const context = workloadContext(plan, resolved, `trial/${unique}`);
     return (
       workload.trial?.(context, unique, phase, ordinal) ??
       limit(2, workload.recovery({ ...context, concurrency: 1 }, unique))
@@ -44,15 +44,17 @@ export function trialsOf(plan: Plan, cast: ResolvedPlan): Trials {
 export function recoveryTrials(
   {
     plan,
-    cast,
+    resolved,
     trials,
-  }: { readonly plan: Plan; readonly cast: ResolvedPlan; readonly trials: Trials },
+  }: { readonly plan: Plan; readonly resolved: ResolvedPlan; readonly trials: Trials },
   progress: RecoveryProgress,
   clock: Clock,
 ): Generator {
   const deadlineNs = clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
   const others =
-    cast.workload.trialsMayBlock === true ? othersOf(plan, progress, clock) : undefined;
+    resolved.workload.trialsMayBlock === true
+      ? needOfOtherClients(plan, progress, clock)
+      : undefined;
   const turn = (thread: number, n: number): Generator | undefined => {
     if (n === 0) return trials('recover');
     if (clock.now() >= deadlineNs) return undefined;
@@ -61,7 +63,7 @@ export function recoveryTrials(
     if (n % 2 === 1) return sleep(pauseSeconds);
     return need === 'trial' ? trials('recover') : nothing;
   };
-  return ownWork({
+  return perThread({
     begin: (thread) => (typeof thread === 'number' ? sequence((n) => turn(thread, n)) : nothing),
     first: 'next-in-turn',
   });
@@ -69,15 +71,16 @@ export function recoveryTrials(
 
 /**
  * What the other clients need from one that has recovered. It may hold what they wait for, such as
- * a lock, which its next trial releases. Clients without any answer wait for their node instead.
+ * a lock, which its next trial releases. Clients that get no response are waiting for their node
+ * instead.
  */
-function othersOf({ concurrency }: Plan, progress: RecoveryProgress, clock: Clock) {
+function needOfOtherClients({ concurrency }: Plan, progress: RecoveryProgress, clock: Clock) {
   const threads = Array.from({ length: concurrency }, (_, thread) => thread);
   let waiting = threads;
   let checkedNs = -Infinity;
   let need: 'trial' | 'wait' | 'nothing' = 'wait';
   return () => {
-    // Thousands of clients ask, so the answer is kept for a moment.
+    // Thousands of clients call this, so the result is cached briefly.
     if (clock.now() - checkedNs < (pauseSeconds / 2) * nsPerSecond) return need;
     checkedNs = clock.now();
     waiting = waiting.filter((thread) => !progress.isRecovered(thread));

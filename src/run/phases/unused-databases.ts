@@ -8,7 +8,7 @@ import { hasExternalRoles, isDatabase } from '../../core/model/roles.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
 import { type CheckResult, unknown } from '../../core/findings/verdict.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import type { Stage } from './stage.ts';
+import type { RunContext } from './run-context.ts';
 
 const mark = 'unused-databases';
 
@@ -18,18 +18,20 @@ const pollSeconds = 0.25;
 
 /** If no role has used any database, records that and resolves to false. */
 export async function usesDatabases(
-  { cast: { system }, cluster: { topology, links, clock }, signal }: Stage,
+  { resolved: { system }, cluster: { topology, links, clock }, signal }: RunContext,
   interpreter: Interpreter,
 ): Promise<boolean> {
   const databases = topology.roles.filter(({ name }) => isDatabase(system.roles[name]!));
   const roles = databases.map(({ name }) => name).filter((name) => system.roles[name]!.readyMade);
   // The traffic of a running cluster need not pass the links.
   if (roles.length === 0 || hasExternalRoles(system)) return true;
-  const ofDatabase = new Set<string>(databases.flatMap(({ nodes }) => nodes));
-  const services = new Set<string>(topology.nodes.filter((node) => !ofDatabase.has(node)));
-  // Elsewhere the clients' traffic is that of checks, and says nothing about the service.
+  const databaseNodes = new Set<string>(databases.flatMap(({ nodes }) => nodes));
+  const services = new Set<string>(topology.nodes.filter((node) => !databaseNodes.has(node)));
+  // Unless a database serves clients, their traffic to it comes from checks, and does not count.
   if (databases.some(({ servesClients }) => servesClients)) return true;
-  const inbound = topology.links.filter(({ from, to }) => services.has(from) && ofDatabase.has(to));
+  const inbound = topology.links.filter(
+    ({ from, to }) => services.has(from) && databaseNodes.has(to),
+  );
   for (let waited = 0; waited < waitSeconds; waited += pollSeconds) {
     for (const link of inbound) if (await links.wasUsed(link, 'blackhole')) return true;
     if (signal.aborted) return false;

@@ -4,7 +4,7 @@
  * nothing.
  *
  * The trials are recorded like any operation, so checkers know what they changed. Each runs on the
- * session that its thread goes on to use under load, which can then release what the trial took.
+ * session that its thread later uses under load, which can then release what the trial took.
  */
 import { isRefusal, isTimeout } from '../../../checkers/availability/answers.ts';
 import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
@@ -26,13 +26,13 @@ const pauseSeconds = 0.2;
 export async function warmUp(
   run: FirstOperation & { readonly trials: Trials },
   clock: Clock,
-  isHopeless: () => boolean = () => false,
+  shouldGiveUp: () => boolean = () => false,
 ): Promise<boolean> {
-  const { plan, trials, interpreter, seen, signal } = run;
+  const { plan, trials, interpreter, observations, signal } = run;
   const entries: Entry[] = [];
-  seen.keepIn(entries);
-  const beganNs = clock.now();
-  const patienceSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
+  observations.collectInto(entries);
+  const startedNs = clock.now();
+  const writeTimeoutSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   for (let round = 0; ; round++) {
     const thread = round % Math.min(plan.concurrency, clientNodes(topologyOf(plan)).length);
     const trial = untilCompletion(isTimeout, trials('warm-up'));
@@ -41,25 +41,27 @@ export async function warmUp(
       signal,
     );
     const results = entries.filter(({ type }) => type !== 'invoke');
-    const isServed = results.some(({ type }) => type === 'ok');
-    const limitSeconds = isServed ? patienceSeconds : firstOperationSeconds(plan);
-    const isLate = clock.now() - beganNs >= limitSeconds * nsPerSecond;
-    if (signal.aborted || isLate || isHopeless() || isWarm(results)) {
-      seen.keepIn(undefined);
-      return isServed;
+    const anySucceeded = results.some(({ type }) => type === 'ok');
+    const limitSeconds = anySucceeded ? writeTimeoutSeconds : firstOperationSeconds(plan);
+    const timedOut = clock.now() - startedNs >= limitSeconds * nsPerSecond;
+    if (signal.aborted || timedOut || shouldGiveUp() || isWarm(results)) {
+      observations.collectInto(undefined);
+      return anySucceeded;
     }
     await sleep(clock, pauseSeconds * nsPerSecond);
   }
 }
 
 /**
- * Every kind has had an answer, and a write has succeeded, or a read in a workload without writes.
- * A refusal is enough for the other kinds, because a conditional write may rightly fail every time.
+ * Every kind of operation got a response, and a write succeeded (or a read, in a workload without
+ * writes). A rejection is enough for the other kinds, because a conditional write may legitimately
+ * fail every time.
  */
 function isWarm(results: readonly Entry[]): boolean {
   const kinds = [...Map.groupBy(results, kindOf)];
   const writes = kinds.filter(([kind]) => !isRead(kind));
-  const succeeded = ([, own]: (typeof kinds)[number]) => own.some(({ type }) => type === 'ok');
+  const succeeded = ([, completions]: (typeof kinds)[number]) =>
+    completions.some(({ type }) => type === 'ok');
   return (
     kinds.every((kind) => succeeded(kind) || kind[1].some(isRefusal)) &&
     (writes.length > 0 ? writes : kinds).some(succeeded)

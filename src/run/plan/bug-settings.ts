@@ -12,10 +12,7 @@ export type BugSettings = Pick<CompleteConfig, 'system' | 'workload' | 'nemesis'
  * The system, workload, fault and options that expose these bugs. The first bug decides, and the
  * options of all are merged. Undefined if no bug is known.
  */
-export function settingsThatShow(
-  bugs: readonly string[],
-  runtime: string,
-): BugSettings | undefined {
+export function triggerSettings(bugs: readonly string[], runtime: string): BugSettings | undefined {
   const [first, ...others] = bugs.flatMap((id) => settingsOfBug(id, runtime));
   if (first === undefined) return undefined;
   const options = [first, ...others].map(({ option }) => option);
@@ -29,7 +26,7 @@ function settingsOfBug(id: string, runtime: string): readonly BugSettings[] {
   if (pattern === undefined || !Object.hasOwn(bugs, bugName)) return [];
   const { shows } = bugs[bugName]!;
   // The first entry exposes the bug soonest.
-  const [nemesis = []] = possibleUnder(shows, runtime);
+  const [nemesis = []] = triggerNemeses(shows, runtime);
   return [
     {
       system: pattern.system,
@@ -45,12 +42,12 @@ function settingsOfBug(id: string, runtime: string): readonly BugSettings[] {
  * The nemeses that expose the bug, one or several together, without those that the runtime does not
  * support.
  */
-export function possibleUnder(
+export function triggerNemeses(
   { under }: BugTrigger,
   runtime: string,
 ): readonly (readonly string[])[] {
   const families = familiesOf(runtime, 'program');
   return under
-    .map((together) => together.split('+'))
-    .filter((together) => together.every((family) => families.includes(family)));
+    .map((combination) => combination.split('+'))
+    .filter((combination) => combination.every((family) => families.includes(family)));
 }

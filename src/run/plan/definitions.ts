@@ -1,4 +1,4 @@
-/** What a plan may name: built in, or defined by a configuration file. */
+/** The systems, workloads and nemeses available to a plan: built in, or from the configuration. */
 import { nemeses } from '../../../nemeses/registry.ts';
 import { systems } from '../../../nodes/systems.ts';
 import { workloads } from '../../../workloads/registry.ts';
@@ -21,7 +21,7 @@ export interface Definitions {
   readonly nemeses?: Readonly<Record<string, Nemesis>>;
   /** The path of the configuration file, if there is one. */
   readonly file?: string;
-  /** The names that it adds to the secret ones. */
+  /** Additional names whose values are redacted. */
   readonly redact?: readonly string[] | undefined;
 }
 
@@ -32,10 +32,10 @@ export const builtIn: Definitions = {
 };
 
 /** Names that `--image` accepts besides those of systems. */
-export const imagesBeside = ['base', 'toxiproxy'];
+export const helperImages = ['base', 'toxiproxy'];
 
 /** Names that a user's system must not have. */
-export const systemNamesTaken: readonly string[] = [...Object.keys(systems), ...imagesBeside];
+export const reservedSystemNames: readonly string[] = [...Object.keys(systems), ...helperImages];
 
 /** Throws a usage error for a definition that is invalid or whose name is taken. */
 export const definitionsWith = (
@@ -45,7 +45,7 @@ export const definitionsWith = (
   file === undefined
     ? builtIn
     : {
-        systems: { ...builtIn.systems, ...systemsIn(file, systemNamesTaken, surroundings) },
+        systems: { ...builtIn.systems, ...systemsIn(file, reservedSystemNames, surroundings) },
         workloads: {
           ...builtIn.workloads,
           ...workloadsIn(file, Object.keys(workloads), surroundings),
@@ -71,10 +71,10 @@ export const allNemesesOf = (definitions: Definitions): Readonly<Record<string, 
 /** Whether the plan's system and workload are dsp's own. */
 export const hasBuiltInClients = ({ system, workload }: Plan): boolean =>
   (Object.hasOwn(systems, system) && Object.hasOwn(workloads, workload)) ||
-  isOfMaelstrom({ system, workload });
+  isMaelstromPlan({ system, workload });
 
-/** By both names, because a configuration file may have a system of its own called `maelstrom`. */
-export const isOfMaelstrom = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
+/** Checks both names, because a configuration file may define a custom system `maelstrom`. */
+export const isMaelstromPlan = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
   system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
 
 export const hasCustomNemeses = (plan: Plan): boolean =>

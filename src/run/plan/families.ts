@@ -15,7 +15,7 @@ import { unreachable } from '../external/reach.ts';
 /**
  * The fault families that the runtime supports for nodes of this kind and, if a system is given,
  * that can affect it. Empty for an unknown runtime. Faults of the clocks and disks of real servers
- * are left out, because some hosts and some servers do not allow them. `custom` are a user's
+ * are left out, because some hosts and some servers do not allow them. `custom` are user-defined
  * nemeses, which need real nodes.
  */
 export function familiesOf(
@@ -36,7 +36,7 @@ export function familiesOf(
         suitsWorkload(nemesis, workload) &&
         (nemesis.needsFailpoints !== true || system === undefined || system.failpoints === true) &&
         (system === undefined ||
-          (unreachable(nemesis, system) ?? whyUseless(nemesis, system)) === undefined),
+          (unreachable(nemesis, system) ?? whyInapplicable(nemesis, system)) === undefined),
     )
     .map(({ family }) => family);
 }
@@ -45,7 +45,7 @@ export const suitsWorkload = (nemesis: Nemesis, workload: Workload | undefined):
   nemesis.needsIdempotentActions !== true || (workload?.idempotent ?? []).length > 0;
 
 /** Why the nemesis cannot affect the system; undefined if it can. */
-export function whyUseless(
+export function whyInapplicable(
   { family, needsLeader, needsNextVersion, needsCalls = [] }: Nemesis,
   { name, leaderless, offers, roles, plannedRoles }: System,
 ): string | undefined {

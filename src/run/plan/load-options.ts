@@ -2,11 +2,11 @@
 import { usageError } from '../../core/errors.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { fitOf } from '../clients/session-calls.ts';
+import { bindCalls } from '../clients/session-calls.ts';
 
 export const [valueBytes, readOnlyPhases] = ['load.value-bytes', 'load.read-only-phases'];
 
-/** Those that have an effect if the workload makes these calls, with their descriptions. */
+/** The load options that apply to a workload with these calls, with their descriptions. */
 export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<string, string> => ({
   ...(storesOnly(Object.keys(calls)) && {
     [valueBytes]: 'pads what put and compare-and-set store to a string of this length',
@@ -17,7 +17,7 @@ export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<st
 });
 
 export const loadOptionNames = (workload: Workload, system: System): readonly string[] =>
-  Object.keys(loadOptionsOf(workload, fitOf(workload, system)?.calls));
+  Object.keys(loadOptionsOf(workload, bindCalls(workload, system)?.calls));
 
 /** Any other call, such as a scan, would return the padding. */
 const storesOnly = (calls: readonly string[]): boolean =>

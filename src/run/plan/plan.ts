@@ -1,7 +1,7 @@
 /**
- * Makes the plan of a run from settings. Every name must exist and all settings must be compatible;
- * otherwise a usage error names the problem and a valid alternative. Nothing has been started when
- * a plan is rejected.
+ * Builds and validates the plan of a run. Every name must exist and all settings must be
+ * compatible; otherwise a usage error names the problem and a valid alternative. Nothing has been
+ * started when a plan is rejected.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../../checkers/registry.ts';
@@ -22,24 +22,24 @@ import { soleRole } from '../../core/model/topology.ts';
 import { needsConfig } from '../../config/definitions/own-check.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
-import { allNemesesOf, type Definitions, imagesBeside } from './definitions.ts';
+import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
 import { withinReach } from '../external/reach.ts';
-import { refuseForExternal } from '../external/refusals.ts';
-import { suitsWorkload, whyUseless } from './families.ts';
+import { validateExternal } from '../external/refusals.ts';
+import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
-import { fitOf, missingIn } from '../clients/session-calls.ts';
+import { bindCalls, missingIn } from '../clients/session-calls.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const named = resolvePlan(settings, definitions).system;
+  const definition = resolvePlan(settings, definitions).system;
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
     ...settings,
-    ...present({ roles: named.plannedRoles }),
-    ...(named.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
+    ...present({ roles: definition.plannedRoles }),
+    ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
     rules: currentRules,
   };
   const { system, workload } = checkPlan(plan, definitions);
@@ -56,27 +56,27 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
  * `makePlan` if it cannot run here.
  */
 export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
-  const cast = resolvePlan(plan, definitions);
-  refuseNewerRules(plan);
-  refuseOtherRoles(plan, cast.system);
-  refuseTooFewNodes(plan, cast.system);
-  refuseMissingPorts(plan, cast.system);
-  refuseForeignImages(plan, definitions);
-  refuseForeignBugs(plan, cast.system, definitions);
-  refuseMissingCalls(cast, definitions);
-  refuseForExternal(plan, cast);
-  refuseUselessNemeses(cast);
-  refuseMissingCapabilities(plan, cast);
-  refuseBadOptions(plan, cast, definitions);
-  const why = cast.runtime.refuses(cast.system, plan);
-  if (why !== undefined) throw usageError(`--runtime ${plan.runtime}: ${why}`);
-  return cast;
+  const resolved = resolvePlan(plan, definitions);
+  validateRules(plan);
+  validateRoles(plan, resolved.system);
+  validateNodeCount(plan, resolved.system);
+  validatePorts(plan, resolved.system);
+  validateImages(plan, definitions);
+  validateBugs(plan, resolved.system, definitions);
+  validateCalls(resolved, definitions);
+  validateExternal(plan, resolved);
+  validateNemeses(resolved);
+  validateCapabilities(plan, resolved);
+  validateOptions(plan, resolved, definitions);
+  const reason = resolved.runtime.refuses(resolved.system, plan);
+  if (reason !== undefined) throw usageError(`--runtime ${plan.runtime}: ${reason}`);
+  return resolved;
 }
 
-type Named = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
+type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
-export function resolvePlan(plan: Named, definitions: Definitions): ResolvedPlan {
+export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = lookUp('--system', plan.system, definitions.systems);
   return {
     system,
@@ -88,14 +88,14 @@ export function resolvePlan(plan: Named, definitions: Definitions): ResolvedPlan
   };
 }
 
-/** The plan's options, and the usual values of those that the run reads and that were not given. */
-export function withUsualOptions(
-  plan: Named & Pick<Plan, 'options'>,
-  usual: Plan['options'],
+/** The plan's options, plus those of `defaults` that the run reads. */
+export function withDefaultOptions(
+  plan: PlanNames & Pick<Plan, 'options'>,
+  defaults: Plan['options'],
   definitions: Definitions,
 ): Record<string, string> {
   const known = optionNames(resolvePlan(plan, definitions));
-  const read = Object.entries(usual).filter(([name]) => known.includes(name));
+  const read = Object.entries(defaults).filter(([name]) => known.includes(name));
   return { ...Object.fromEntries(read), ...plan.options };
 }
 
@@ -104,7 +104,7 @@ const optionNames = ({ system, workload, nemeses, runtime }: ResolvedPlan): read
     .flatMap(({ options }) => Object.keys(options))
     .concat(loadOptionNames(workload, system));
 
-/** `alsoValid`: words that are accepted in place of a family, for the error's hint. */
+/** `alsoValid`: words that are accepted instead of a family, for the error's hint. */
 export const nemesisOf = (
   family: string,
   alsoValid: readonly string[],
@@ -125,7 +125,7 @@ function lookUp<T>(
   );
 }
 
-function refuseNewerRules(plan: Plan): void {
+function validateRules(plan: Plan): void {
   if (!rulesOf(plan).isKnown)
     throw usageError(
       `the plan has rules ${plan.rules!}, and this version of dsp runs up to ${currentRules}`,
@@ -134,7 +134,7 @@ function refuseNewerRules(plan: Plan): void {
 }
 
 /** A recorded plan names nodes and roles, which the configuration may no longer have. */
-function refuseOtherRoles(plan: Plan, { name, plannedRoles }: System): void {
+function validateRoles(plan: Plan, { name, plannedRoles }: System): void {
   if (!isDeepStrictEqual(plan.roles, plannedRoles))
     throw usageError(
       `the roles of ${name} have changed since this plan was made`,
@@ -142,7 +142,7 @@ function refuseOtherRoles(plan: Plan, { name, plannedRoles }: System): void {
     );
 }
 
-function refuseTooFewNodes(plan: Plan, system: System): void {
+function validateNodeCount(plan: Plan, system: System): void {
   if (plan.nodes < system.nodesMin) {
     throw usageError(
       `--nodes is ${plan.nodes}; ${system.name} needs at least ${system.nodesMin}`,
@@ -151,7 +151,7 @@ function refuseTooFewNodes(plan: Plan, system: System): void {
   }
 }
 
-function refuseMissingPorts(plan: Plan, { name, roles, plannedRoles }: System): void {
+function validatePorts(plan: Plan, { name, roles, plannedRoles }: System): void {
   if (!plannedRoles && plan.nodes > 1 && roles[soleRole]!.ports!.peers.length === 0) {
     throw usageError(
       `--nodes is ${plan.nodes}; ${name} names no port at which its nodes reach each other`,
@@ -160,9 +160,9 @@ function refuseMissingPorts(plan: Plan, { name, roles, plannedRoles }: System): 
   }
 }
 
-function refuseForeignImages(plan: Plan, definitions: Definitions): void {
+function validateImages(plan: Plan, definitions: Definitions): void {
   const known = [
-    ...imagesBeside,
+    ...helperImages,
     ...Object.values(definitions.systems).flatMap((system) =>
       Object.keys(system.roles).map((role) => nameOfRole(system, role)),
     ),
@@ -175,10 +175,10 @@ function refuseForeignImages(plan: Plan, definitions: Definitions): void {
   );
 }
 
-function refuseForeignBugs(plan: Plan, system: System, definitions: Definitions): void {
-  const own = system.bugs.map((bug) => bug.id);
+function validateBugs(plan: Plan, system: System, definitions: Definitions): void {
+  const systemBugs = system.bugs.map((bug) => bug.id);
   for (const bug of plan.bugs) {
-    if (own.includes(bug)) continue;
+    if (systemBugs.includes(bug)) continue;
     const owner = Object.values(definitions.systems).find((each) =>
       each.bugs.some(({ id }) => id === bug),
     );
@@ -187,21 +187,21 @@ function refuseForeignBugs(plan: Plan, system: System, definitions: Definitions)
         `--bug: ${bug} can be planted in ${owner.name}, not in ${system.name}`,
         `--system ${owner.name}`,
       );
-    if (own.length === 0)
+    if (systemBugs.length === 0)
       throw usageError(`--bug: ${system.name} has no planted bugs`, 'leave --bug out');
-    throw usageError(`--bug: ${bug} is not known`, nearestHint(bug, own));
+    throw usageError(`--bug: ${bug} is not known`, nearestHint(bug, systemBugs));
   }
 }
 
-function refuseMissingCalls({ system, workload }: ResolvedPlan, { workloads }: Definitions): void {
+function validateCalls({ system, workload }: ResolvedPlan, { workloads }: Definitions): void {
   if (workload.system !== undefined && workload.system !== system.name)
     throw usageError(
       `--workload: ${workload.name} is for the system ${workload.system}, not for ${system.name}`,
       `--system ${workload.system}`,
     );
-  if (fitOf(workload, system) !== undefined) return;
+  if (bindCalls(workload, system) !== undefined) return;
   const possible = Object.values(workloads).filter(
-    (each) => (each.system ?? system.name) === system.name && fitOf(each, system) !== undefined,
+    (each) => (each.system ?? system.name) === system.name && bindCalls(each, system) !== undefined,
   );
   throw usageError(
     `--workload: ${workload.name} needs ${missingCalls(workload, system)}, which ${system.name} does not offer`,
@@ -219,50 +219,50 @@ function missingCalls({ calls, substitute }: Workload, { offers }: System): stri
     : `${missing(calls)} (or ${missing(substitute.calls)})`;
 }
 
-function refuseUselessNemeses({ system, workload, nemeses }: ResolvedPlan): void {
+function validateNemeses({ system, workload, nemeses }: ResolvedPlan): void {
   for (const nemesis of nemeses) {
     if (!suitsWorkload(nemesis, workload))
       throw usageError(
         `--nemesis: ${nemesis.family} repeats only idempotent actions, and ${workload.name} has none`,
         "idempotent: ['deposit'] in a workload of actions says which may be sent twice",
       );
-    const why = whyUseless(nemesis, system);
-    if (why !== undefined) throw usageError(`--nemesis: ${why}`, '--nemesis partition');
+    const reason = whyInapplicable(nemesis, system);
+    if (reason !== undefined) throw usageError(`--nemesis: ${reason}`, '--nemesis partition');
   }
 }
 
-function refuseMissingCapabilities(plan: Plan, cast: ResolvedPlan): void {
-  for (const nemesis of cast.nemeses) {
-    const missing = missingCapabilities(cast.runtime, cast.system, nemesis.needs);
+function validateCapabilities(plan: Plan, resolved: ResolvedPlan): void {
+  for (const nemesis of resolved.nemeses) {
+    const missing = missingCapabilities(resolved.runtime, resolved.system, nemesis.needs);
     if (missing.length === 0) continue;
     throw usageError(
-      `--nemesis: ${nemesis.family} needs ${missing.join(', ')}, which the runtime ${plan.runtime} cannot do to ${cast.system.name}`,
-      hintOfRuntimesFor(nemesis, cast.system, plan),
+      `--nemesis: ${nemesis.family} needs ${missing.join(', ')}, which the runtime ${plan.runtime} cannot do to ${resolved.system.name}`,
+      runtimeHint(nemesis, resolved.system, plan),
     );
   }
 }
 
-function hintOfRuntimesFor({ needs }: Nemesis, system: System, plan: Plan): string {
-  const able = Object.entries<RuntimeEntry>(runtimes)
+function runtimeHint({ needs }: Nemesis, system: System, plan: Plan): string {
+  const capable = Object.entries<RuntimeEntry>(runtimes)
     .filter(([, runtime]) => missingCapabilities(runtime, system, needs).length === 0)
     .filter(([, runtime]) => runtime.refuses(system, plan) === undefined)
     .map(([name]) => `--runtime ${name}`);
-  return `${able.join(' or ') || 'no runtime can'}; dsp doctor says what each can do`;
+  return `${capable.join(' or ') || 'no runtime can'}; dsp doctor says what each can do`;
 }
 
 /**
- * An option that no part of the run reads is a mistake, unless it comes from a configuration file,
- * which also serves runs with other nemeses and workloads. The system and each nemesis check the
+ * Rejects an option that no part of the run reads, unless it comes from a configuration file, which
+ * also serves runs with other nemeses and workloads. The system and each nemesis validate the
  * values.
  */
-function refuseBadOptions(plan: Plan, cast: ResolvedPlan, definitions: Definitions): void {
-  const { system, workload, nemeses } = cast;
-  const { settings = [], options: standing = Object.keys(plan.options) } = plan.given ?? {};
-  const ofOthers = [definitions.workloads, allNemesesOf(definitions)]
+function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Definitions): void {
+  const { system, workload, nemeses } = resolved;
+  const { settings = [], options: configured = Object.keys(plan.options) } = plan.given ?? {};
+  const otherRunOptions = [definitions.workloads, allNemesesOf(definitions)]
     .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
     .flatMap(({ options }) => Object.keys(options))
-    .filter((name) => settings.includes('option') && standing.includes(name));
-  const known = [...new Set([...optionNames(cast), ...ofOthers])];
+    .filter((name) => settings.includes('option') && configured.includes(name));
+  const known = [...new Set([...optionNames(resolved), ...otherRunOptions])];
   const unknownName = Object.keys(plan.options).find((name) => !known.includes(name));
   if (unknownName !== undefined) {
     throw usageError(

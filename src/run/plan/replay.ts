@@ -10,19 +10,19 @@ import type { Plan } from '../../core/model/plan.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { recheckCommand } from '../../store/run-commands.ts';
-import { settingsThatShow } from './bug-settings.ts';
+import { triggerSettings } from './bug-settings.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function replayCommand(settings: Settings): string {
   const { nodes } = configSchema.parse({});
   const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
   const { config, settings: given = [] } = settings.given ?? {};
-  const chosen = settings.bugs.length === 0 ? [] : chosenOtherwise(settings);
-  const flags = Object.entries(textsOf).flatMap(([key, textsIn]) => {
-    const texts = textsIn(settings);
+  const chosen = settings.bugs.length === 0 ? [] : changedByBugs(settings);
+  const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
+    const values = valuesIn(settings);
     if (given.includes(key) || chosen.includes(key))
-      return texts.length === 0 ? (emptied[key] ?? []) : flagsOf(key, texts);
-    return texts.join() === textsIn(defaults).join() ? [] : flagsOf(key, texts);
+      return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);
+    return values.join() === valuesIn(defaults).join() ? [] : flagsOf(key, values);
   });
   const file = config === undefined ? [] : flagsOf('config', [config]);
   const size =
@@ -30,29 +30,29 @@ export function replayCommand(settings: Settings): string {
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
 }
 
-/** The settings that the planted bugs would change if no flag gave them. */
-function chosenOtherwise({
+/** The settings that the planted bugs would override unless a flag sets them. */
+function changedByBugs({
   bugs,
   runtime,
   workload,
   nemeses,
   stability,
 }: Settings): readonly string[] {
-  const shown = settingsThatShow(bugs, runtime);
+  const trigger = triggerSettings(bugs, runtime);
   return [
-    ...(shown?.workload === workload ? [] : ['workload']),
-    ...(shown?.nemesis.join() === nemeses.join() ? [] : ['nemesis']),
-    ...((shown?.faultSeconds ?? stability.faultSeconds).join() === stability.faultSeconds.join()
+    ...(trigger?.workload === workload ? [] : ['workload']),
+    ...(trigger?.nemesis.join() === nemeses.join() ? [] : ['nemesis']),
+    ...((trigger?.faultSeconds ?? stability.faultSeconds).join() === stability.faultSeconds.join()
       ? []
       : ['faultSeconds']),
   ];
 }
 
-const flagsOf = (key: string, texts: readonly string[]): readonly string[] =>
-  texts.map((text) => `--${flagName(key)} ${quoted(text)}`);
+const flagsOf = (key: string, values: readonly string[]): readonly string[] =>
+  values.map((text) => `--${flagName(key)} ${quoted(text)}`);
 
 /** The flags that replace a configured list by an empty one. */
-const emptied: Readonly<Record<string, readonly string[]>> = {
+const emptyListFlags: Readonly<Record<string, readonly string[]>> = {
   nemesis: ['--nemesis none'],
   bug: ["--bug ''"],
 };
@@ -86,7 +86,7 @@ export const resumeCommand = (folder: string): string =>
   `npx dsp campaign --resume ${quoted(folder)}`;
 
 /** The values of each setting's flag; none for an empty setting. */
-const textsOf: Partial<Record<ConfigKey, (settings: Settings) => readonly string[]>> = {
+const flagValues: Partial<Record<ConfigKey, (settings: Settings) => readonly string[]>> = {
   system: ({ system }) => [system],
   workload: ({ workload }) => [workload],
   nemesis: ({ nemeses }) => list(nemeses),

@@ -18,18 +18,22 @@ export async function differences(
 ): Promise<readonly string[]> {
   const bypasses = new Map<string, EnvBypass>();
   using _ = watchForEnvBypass((each) => bypasses.set(`${each.call} ${each.place}`, each));
-  const again = await simulate(plan, definitions, { signal });
-  const comparison = compareRuns(linesInFolder(folder), linesOf(again));
+  const replayed = await simulate(plan, definitions, { signal });
+  const comparison = compareRuns(linesInFolder(folder), linesOf(replayed));
   return [
-    ...(comparison.same ? [] : [sentence(comparison.difference)]),
+    ...(comparison.same ? [] : [describeDifference(comparison.difference)]),
     ...[...bypasses.values()].map(({ call, place }) => `${place} calls ${call}, bypassing Env`),
   ];
 }
 
-const sentence = ({ file, line, recorded, replayed }: Difference): string =>
-  `${file}:${line} was ${shown(recorded)} and is ${shown(replayed)} the second time`;
+const describeDifference = ({ file, line, recorded, replayed }: Difference): string =>
+  `${file}:${line} was ${truncated(recorded)} and is ${truncated(replayed)} the second time`;
 
-const shownMax = 160;
+const lineLengthMax = 160;
 
-const shown = (line: string | undefined): string =>
-  line === undefined ? 'nothing' : line.length > shownMax ? `${line.slice(0, shownMax)}…` : line;
+const truncated = (line: string | undefined): string =>
+  line === undefined
+    ? 'nothing'
+    : line.length > lineLengthMax
+      ? `${line.slice(0, lineLengthMax)}…`
+      : line;

@@ -15,19 +15,19 @@ import { traceCalls } from '../../simulator/nodejs/calls/trace-calls.ts';
 import { writeCalls, writeStatements } from '../../store/simulated-record.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { Definitions } from '../plan/definitions.ts';
-import { budgetOf } from '../verdict/judgements.ts';
+import { budgetOf } from '../verdict/checker-specs.ts';
 import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
 import { simulate } from '../simulate.ts';
 
-/** The judge has given these a picture. */
+/** Only findings about actions have a sequence diagram. */
 const isAboutActions = ({ sequence }: Finding): boolean => sequence !== undefined;
 
 const findingsMax = 20;
 const callsMax = 5000;
 
 /**
- * Writes `calls.json` and `statements.json`, and returns the verdict with the stories that they
- * tell. If the run does not repeat, they are those of another run, and nothing changes.
+ * Writes `calls.json` and `statements.json`, and uses them to explain the verdict's findings. If
+ * the replay diverges, nothing is written and the verdict is unchanged.
  */
 export async function withCalls(
   verdict: VerdictFile,
@@ -52,12 +52,12 @@ export async function withCalls(
   writeCalls(folder, calls);
   const statements = traced.statements.slice(0, callsMax);
   writeStatements(folder, statements);
-  const tell = actionTeller({ ...input, calls, statements });
-  const retold = (finding: Finding): Finding =>
-    (isAboutActions(finding) ? tell(finding) : undefined) ?? finding;
+  const explain = actionTeller({ ...input, calls, statements });
+  const explained = (finding: Finding): Finding =>
+    (isAboutActions(finding) ? explain(finding) : undefined) ?? finding;
   return {
     ...verdict,
-    findings: verdict.findings.map(retold),
-    checks: verdict.checks.map((check) => ({ ...check, findings: check.findings.map(retold) })),
+    findings: verdict.findings.map(explained),
+    checks: verdict.checks.map((check) => ({ ...check, findings: check.findings.map(explained) })),
   };
 }

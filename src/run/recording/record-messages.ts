@@ -22,26 +22,28 @@ import { mayHaveSecrets } from './redaction.ts';
 import { simulate } from '../simulate.ts';
 
 /** The time covered before and after each piece of evidence. */
-const airNs = 300 * nsPerMs;
+const marginNs = 300 * nsPerMs;
 const messagesMax = 50_000;
 
 /** About 50 megabytes: a minute of an ordinary run. */
 const deliveriesMax = 100_000;
 
-export interface KeptDeliveries {
+export interface DeliveryBuffer {
   readonly keep: (delivery: Delivery) => void;
   /** Undefined if there were too many. */
   readonly all: () => readonly Delivery[] | undefined;
 }
 
-export function keepDeliveries(isRepeatable: boolean): KeptDeliveries {
-  let kept: Delivery[] | undefined = [];
+export function bufferDeliveries(isRepeatable: boolean): DeliveryBuffer {
+  let buffered: Delivery[] | undefined = [];
   return {
     keep(delivery) {
-      if (kept?.push(delivery) !== deliveriesMax) return;
-      kept = isRepeatable ? undefined : kept.toSpliced(deliveriesMax / 2, deliveriesMax / 4);
+      if (buffered?.push(delivery) !== deliveriesMax) return;
+      buffered = isRepeatable
+        ? undefined
+        : buffered.toSpliced(deliveriesMax / 2, deliveriesMax / 4);
     },
-    all: () => kept,
+    all: () => buffered,
   };
 }
 
@@ -51,18 +53,18 @@ export async function recordMessages(
   plan: Plan,
   definitions: Definitions,
   findings: readonly Finding[],
-  kept: readonly Delivery[] | undefined,
+  buffered: readonly Delivery[] | undefined,
 ): Promise<void> {
   if (
     findings.every(({ kind }) => kind === 'note') ||
-    (!traitsOf(plan.runtime).isVirtual && kept?.length === 0)
+    (!traitsOf(plan.runtime).isVirtual && buffered?.length === 0)
   )
     return;
   const history = readHistory(folder);
   const originMs = history.header.originNs / nsPerMs;
-  const moments = momentsOf(findings, history);
-  if (moments.length === 0) return;
-  const periods = periodsAround(moments);
+  const times = evidenceTimes(findings, history);
+  if (times.length === 0) return;
+  const periods = periodsAround(times);
   const messages: Message[] = [];
   const [{ roles }, topology] = [definitions.systems[plan.system]!, topologyOf(plan)];
   const isDatabase = (host: string): boolean =>
@@ -73,11 +75,11 @@ export async function recordMessages(
       sentMs: sentMs - originMs,
       arrivedMs: arrivedMs === undefined ? undefined : arrivedMs - originMs,
     };
-    if (isOfInterest(delivery, periods) && messages.length < messagesMax)
+    if (isRelevant(delivery, periods) && messages.length < messagesMax)
       messages.push(messageOf(delivery, isDatabase(delivery.from) || isDatabase(delivery.to)));
   };
-  if (kept === undefined) await simulate(plan, definitions, { onDelivery: record });
-  else kept.forEach(record);
+  if (buffered === undefined) await simulate(plan, definitions, { onDelivery: record });
+  else buffered.forEach(record);
   const sorted = messages.toSorted((a, b) => a.sentNs - b.sentNs);
   writeMessages(folder, mayHaveSecrets(plan) ? redactRecord(sorted) : sorted);
 }
@@ -86,24 +88,27 @@ export async function recordMessages(
  * The times of the entries that the findings refer to, and for an invocation also of its
  * completion, measured from the run's origin. Notes are not evidence.
  */
-function momentsOf(findings: readonly Finding[], { header, entries }: RecordedHistory): number[] {
+function evidenceTimes(
+  findings: readonly Finding[],
+  { header, entries }: RecordedHistory,
+): number[] {
   const evidence = findings.filter(({ kind }) => kind !== 'note');
-  const named = new Set(evidence.flatMap((finding) => finding.entries));
-  const moments = evidence
+  const cited = new Set(evidence.flatMap((finding) => finding.entries));
+  const times = evidence
     .flatMap(({ details }) => (details as { events?: readonly Traced[] } | null)?.events ?? [])
     .map(({ timeNs }) => timeNs - header.originNs);
   const awaited = new Set<ProcessId>();
   for (const { index, process, type, timeNs } of entries) {
     const isAwaited = awaited.delete(process);
-    if (!isAwaited && !named.has(index)) continue;
-    moments.push(timeNs);
+    if (!isAwaited && !cited.has(index)) continue;
+    times.push(timeNs);
     if (type === 'invoke') awaited.add(process);
   }
-  return moments;
+  return times;
 }
 
-/** The controller's own requests and their answers are left out. */
-function isOfInterest({ from, to, sentMs }: Delivery, periods: readonly Period[]): boolean {
+/** The controller's own requests and their responses are left out. */
+function isRelevant({ from, to, sentMs }: Delivery, periods: readonly Period[]): boolean {
   if (from === 'controller' || to === 'controller') return false;
   const sentNs = sentMs * nsPerMs;
   return periods.some(({ fromNs, toNs }) => fromNs <= sentNs && sentNs <= toNs);
@@ -115,12 +120,12 @@ interface Period {
 }
 
 /** The time around the moments, as few periods: there may be thousands of moments. */
-function periodsAround(moments: readonly number[]): Period[] {
+function periodsAround(times: readonly number[]): Period[] {
   const periods: Period[] = [];
-  for (const moment of moments.toSorted((a, b) => a - b)) {
+  for (const time of times.toSorted((a, b) => a - b)) {
     const last = periods.at(-1);
-    if (last !== undefined && moment - airNs <= last.toNs) last.toNs = moment + airNs;
-    else periods.push({ fromNs: moment - airNs, toNs: moment + airNs });
+    if (last !== undefined && time - marginNs <= last.toNs) last.toNs = time + marginNs;
+    else periods.push({ fromNs: time - marginNs, toNs: time + marginNs });
   }
   return periods;
 }

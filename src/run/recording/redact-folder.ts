@@ -26,11 +26,11 @@ export interface FolderRedaction {
   readonly folder: string;
   readonly plan: Plan;
   readonly definitions: Definitions;
-  /** Gets a sentence for each kind of secret that stays in the folder. */
+  /** Called with a warning for each kind of secret that stays in the folder. */
   readonly warn: (line: string) => void;
 }
 
-/** Calls `judge` once or twice. If it rejects, the logs are redacted all the same. */
+/** Calls `judge` once or twice. If it rejects, the logs are redacted anyway. */
 export async function judgeAndRedact(
   { folder, plan, definitions, warn }: FolderRedaction,
   judge: (isFirst: boolean) => Promise<VerdictFile>,
@@ -47,9 +47,9 @@ export async function judgeAndRedact(
     let isSame = files.length === 0 || !(isJudged || quotesLogs(original));
     try {
       if (isSame) return;
-      const again = await judge(false);
-      isSame = isSameOutcome(original, again);
-      if (isSame) verdict = again;
+      const rejudged = await judge(false);
+      isSame = isSameOutcome(original, rejudged);
+      if (isSame) verdict = rejudged;
       else warn(`secrets stay in ${what}, because the verdict depends on them`);
     } finally {
       for (const file of files) file[isSame ? 'commit' : 'undo']();

@@ -16,11 +16,11 @@ import {
   type Definitions,
   hasBuiltInClients,
   isBuiltIn,
-  isOfMaelstrom,
+  isMaelstromPlan,
 } from '../plan/definitions.ts';
 
-/** False if all that runs is dsp's own code. */
-export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isOfMaelstrom(plan);
+/** False if the run executes only built-in code. */
+export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isMaelstromPlan(plan);
 
 export function beginRedaction(plan: Plan, definitions: Definitions): Disposable {
   const scope = redactionScope();

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry, encodeHeader } from '../../core/history/codec.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { equalButForSecrets } from '../../core/redaction/placeholder.ts';
+import { equalIgnoringSecrets } from '../../core/redaction/placeholder.ts';
 import { topologyOf, serviceNodes } from '../../core/model/topology.ts';
 import { everyLineOf } from '../../store/lines.ts';
 import { readPlan } from '../../store/read-run.ts';
@@ -31,7 +31,7 @@ export interface Difference {
   readonly replayed: string | undefined;
 }
 
-/** The versions of dsp and Node that made the runs are not compared, nor are secrets. */
+/** The versions of dsp and Node of the two runs are not compared, nor are secrets. */
 export function compareRuns(recorded: RunLines, replayed: RunLines): Comparison {
   const others = new Map(replayed);
   const compared = recorded.map(([file, lines]) => ({
@@ -55,7 +55,7 @@ function compareLines(recorded: Iterable<string>, replayed: Iterable<string>) {
   for (const one of recorded) {
     const other = others.next();
     const text = other.done === true ? undefined : other.value;
-    if (text === undefined || !equalButForSecrets(one, text))
+    if (text === undefined || !equalIgnoringSecrets(one, text))
       return { line, difference: { recorded: one, replayed: text } };
     line++;
   }
@@ -99,6 +99,6 @@ function* readLines(folder: string, file: string): Generator<string, void> {
   if (existsSync(path)) yield* everyLineOf(path).map(withoutVersions);
 }
 
-/** The mark of the set-up has the versions that made the run. */
+/** The set-up mark records tool versions, which may differ between equal runs. */
 const withoutVersions = (line: string): string =>
   line.includes('"f":"set-up"') ? line.replace(/"value":\{[^{}]*\}/, '"value":{}') : line;

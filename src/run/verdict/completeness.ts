@@ -1,8 +1,8 @@
 /**
- * Decides by the marks of its phases whether a run is complete, and limits the verdict if not.
+ * Decides from the phase marks whether a run is complete, and limits the verdict if not.
  *
- * What interrupted the run may also have ended its nodes, and a system without time to recover has
- * broken no promise. So an incomplete run is judged for safety alone. It is never valid, because
+ * The interruption may also have killed the nodes, and a system that had no time to recover has not
+ * violated liveness. So an incomplete run is checked for safety only. It is never valid, because
  * the missing part of its history may contain a violation.
  */
 import { fieldOf } from '../../../checkers/availability/marks.ts';
@@ -23,7 +23,7 @@ export function withCompleteness(
   if (problem === undefined)
     return [...checks, { ...base, verdict: valid, summary: 'the history is whole' }];
   const summary = `${problem}: only safety is judged`;
-  return [{ ...base, verdict: unknown('torn'), summary }, ...checks.map(safetyAlone)];
+  return [{ ...base, verdict: unknown('torn'), summary }, ...checks.map(safetyOnly)];
 }
 
 /** Also true for a history without an end mark, as after a kill of the controller. */
@@ -41,7 +41,7 @@ function earlyEnd(phases: readonly Entry[], error: string | undefined): string |
   return isInterrupted(phases) ? 'the run was interrupted' : undefined;
 }
 
-const safetyAlone = (check: CheckResult): CheckResult => ({
+const safetyOnly = (check: CheckResult): CheckResult => ({
   ...check,
   verdict:
     check.verdict.verdict === 'invalid' && check.verdict.kind === 'liveness'

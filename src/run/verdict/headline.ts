@@ -25,11 +25,13 @@ export interface Judged {
 /** `199 of 1,033 acknowledged elements are lost, for example …` */
 export function headlineOf(judged: Judged): string {
   const { verdict, deciding, findings } = judged;
-  const gravest = findings.find(({ kind }) => kind !== 'note');
-  if (gravest?.kind === 'safety')
-    return deciding.find((check) => check.findings.includes(gravest))?.summary ?? gravest.summary;
-  if (gravest !== undefined) return gravest.summary;
-  if (verdict.verdict === 'valid') return whatWasTried(judged);
+  const mostSevere = findings.find(({ kind }) => kind !== 'note');
+  if (mostSevere?.kind === 'safety')
+    return (
+      deciding.find((check) => check.findings.includes(mostSevere))?.summary ?? mostSevere.summary
+    );
+  if (mostSevere !== undefined) return mostSevere.summary;
+  if (verdict.verdict === 'valid') return describeCoverage(judged);
   const reasons = deciding
     .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
     .map(({ summary }) => summary);
@@ -38,7 +40,7 @@ export function headlineOf(judged: Judged): string {
 
 const reasonsMax = 2;
 
-function whatWasTried({ plan, findings, counts, keys }: Judged): string {
+function describeCoverage({ plan, findings, counts, keys }: Judged): string {
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,

@@ -12,7 +12,7 @@ import { readHistory } from '../../store/read-history.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { budgetOf, specsOf } from './judgements.ts';
+import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { recheckCommand, replayFolderCommand } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
 import { canRepeatByFlags } from '../plan/replay.ts';
@@ -44,7 +44,7 @@ export async function judgeRun(
   await using judge = prepared ?? openJudge(budgetOf(plan));
   const { checks, outline } = await judge.judge({
     source: { kind: 'run', folder },
-    checks: specsOf(plan),
+    checks: checkerSpecsOf(plan),
     budget: budgetOf(plan),
     ...present({ config }),
   });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { type CheckResult, invalid, type InvalidKind } from '../../core/findings/verdict.ts';
-import { slowClientProgram } from '../clients/client-gate.ts';
+import { slowClientProgram } from '../clients/client-admission.ts';
 import { withOverload } from './overload.ts';
 
 const mark = (f: string, seconds: number, value: unknown = null): Entry => ({

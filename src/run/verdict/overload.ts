@@ -1,6 +1,6 @@
 /**
- * Decides whether a violation of liveness may be the host's fault: a system without processor time
- * cannot answer in time. If dsp's timers were late while the system made no progress, the cause is
+ * Decides whether a liveness violation may be the host's fault: a system without CPU time cannot
+ * respond in time. If dsp's timers were late while the system made no progress, the cause is
  * uncertain and the verdict is unknown. Safety does not depend on time, so its violations stand.
  */
 import type { Entry } from '../../core/history/entry.ts';
@@ -17,14 +17,16 @@ interface Span {
 const lateMsMin = 1000;
 const lateShareMin = 0.1;
 
-/** Describes what held the run up: for `late` seconds in `span`, and once for `longest`. */
+/**
+ * Describes a delay of `late` seconds in total within `span`; `longest` is the worst single one.
+ */
 export type Delay = (seconds: { late: string; span: string; longest: string }) => string;
 
 const overloadedHost: Delay = ({ late, span, longest }) =>
   `the host was overloaded, so this may not be the fault of the system: timers were late by ${late} s ` +
   `in ${span} s, one by ${longest} s; use fewer clients (--concurrency), a lower --rate or more cores`;
 
-/** `marks` are those of phases, and `late` those whose value is a `Lateness`. */
+/** `marks` are the phase marks; `late` are the marks whose value is a `Lateness`. */
 export function withOverload(
   checks: readonly CheckResult[],
   marks: readonly Entry[],

@@ -1,4 +1,4 @@
-/** Makes a run's verdict from its checkers' results and from its history. */
+/** Builds a run's verdict from its checkers' results and its history. */
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { totalsIn } from '../../core/model/assertions.ts';
 import { missedFaults } from '../../core/faults/fault-effect.ts';
@@ -16,13 +16,13 @@ import { type Outline, outlineOf } from '../../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
 import { isInterrupted, withCompleteness } from './completeness.ts';
 import { headlineOf } from './headline.ts';
-import { clientsWaited, slowClientProgram } from '../clients/client-gate.ts';
+import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
 import { withOverload } from './overload.ts';
 import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
-import { decidingChecks } from './weigh.ts';
+import { decidingChecks } from './deciding-checks.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -31,7 +31,7 @@ export type RunVerdict = Omit<VerdictFile, 'recheck'>;
 export function verdictFrom(
   plan: Plan,
   history: RecordedHistory | Outline,
-  judgements: readonly CheckResult[],
+  results: readonly CheckResult[],
   checkSeconds: number,
   error?: string,
 ): RunVerdict {
@@ -43,7 +43,7 @@ export function verdictFrom(
   const late = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const waits = marks.filter(({ f }) => f === clientsWaited);
-  const onThisHost = withOverload(withInsideStory(judgements), phases, late);
+  const onThisHost = withOverload(withInsideStory(results), phases, late);
   const checks = withCompleteness(
     [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
     phases,
@@ -53,7 +53,7 @@ export function verdictFrom(
   const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = causesFirst(
-    [...checks.flatMap((check) => check.findings), ...notes].toSorted(graver),
+    [...checks.flatMap((check) => check.findings), ...notes].toSorted(bySeverity),
   );
   return {
     format: 'dsp-verdict',
@@ -78,9 +78,9 @@ function okInWarmUp(phases: readonly Entry[]): number {
   return (load && wholeNumberIn(load, 'okInWarmUp')) ?? 0;
 }
 
-const gravity: readonly Finding['kind'][] = ['safety', 'liveness', 'note'];
-const graver = (a: Finding, b: Finding): number =>
-  gravity.indexOf(a.kind) - gravity.indexOf(b.kind);
+const severity: readonly Finding['kind'][] = ['safety', 'liveness', 'note'];
+const bySeverity = (a: Finding, b: Finding): number =>
+  severity.indexOf(a.kind) - severity.indexOf(b.kind);
 
 /** The marks in a history that begin a phase. */
 export const phaseNames = new Set([
@@ -111,15 +111,15 @@ function countsOf({ clients, marks }: Outline): RunCounts {
   };
 }
 
-/** The mark of the set-up has the versions that made the run. */
+/** Reads the tool versions from the set-up mark. */
 function versionsOf(phases: readonly Entry[]): VerdictFile['versions'] {
-  const said = phases.find(({ f }) => f === 'set-up')?.value as
+  const recorded = phases.find(({ f }) => f === 'set-up')?.value as
     | Partial<VerdictFile['versions']>
     | undefined;
   return {
-    dsp: said?.dsp ?? 'unknown',
-    node: said?.node ?? 'unknown',
-    toxiproxy: said?.toxiproxy ?? 'none',
+    dsp: recorded?.dsp ?? 'unknown',
+    node: recorded?.node ?? 'unknown',
+    toxiproxy: recorded?.toxiproxy ?? 'none',
   };
 }
 

@@ -20,8 +20,9 @@ export function withFailure<Judged extends RunVerdict>(
   const errorCode = code === 'environment' || code === 'usage' ? code : 'harness';
   const hint =
     failure instanceof DspError && failure.hint !== undefined ? { errorHint: failure.hint } : {};
-  const said = { interrupted, error, errorCode, ...hint } as const;
-  if (judged.verdict === 'invalid' && judged.kind === 'safety') return { ...judged, ...said };
+  const errorFields = { interrupted, error, errorCode, ...hint } as const;
+  if (judged.verdict === 'invalid' && judged.kind === 'safety')
+    return { ...judged, ...errorFields };
   const { kind: _, reason: __, ...rest } = judged;
-  return { ...rest, ...said, verdict: 'error', summary: error } as Judged;
+  return { ...rest, ...errorFields, verdict: 'error', summary: error } as Judged;
 }

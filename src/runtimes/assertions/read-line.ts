@@ -7,7 +7,7 @@ import {
   messageLengthMax,
 } from '../../core/model/assertions.ts';
 import { fields } from '../../core/data/fields.ts';
-import { isFileOfDsp, pathInDsp } from '../../core/host/origin.ts';
+import { isDspFile, pathInDsp } from '../../core/host/origin.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 
 export type Line =
@@ -68,7 +68,7 @@ function placeOf({ file, begin_line: line }: Readonly<Record<string, unknown>>) 
   const path = pathOf(file);
   const name = shortened(shortPath(path), messageLengthMax);
   const place = typeof line === 'number' && line > 0 ? `${name}:${line}` : name;
-  return { place, isOfDsp: isFileOfDsp(path) };
+  return { place, isOfDsp: isDspFile(path) };
 }
 
 function pathOf(file: string): string {

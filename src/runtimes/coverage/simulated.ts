@@ -1,6 +1,6 @@
 /** The coverage of simulated nodes, which run in this process. */
 import { fileURLToPath } from 'node:url';
-import { isFileOfDsp } from '../../core/host/origin.ts';
+import { isDspFile } from '../../core/host/origin.ts';
 import type { Script } from './origins.ts';
 import { textOf } from './text-of.ts';
 import { type ScriptCounter, scriptCounter, type SourceCounts } from './script-counter.ts';
@@ -20,7 +20,7 @@ export async function simulatedCounts(wanted: Wanted, config?: string): Promise<
     const { url, functions } = taken;
     if (!url.startsWith('file:')) continue;
     const path = fileURLToPath(url);
-    const isOfDsp = isFileOfDsp(path);
+    const isOfDsp = isDspFile(path);
     if (isOfDsp && !ofFirstRun.has(url)) ofFirstRun.set(url, taken);
     if (wanted.isDemo ? !isOfDsp : compiledAs(path) === undefined) continue;
     const key = `${wanted.system} ${url}`;

@@ -1,6 +1,6 @@
 /** Which files belong to a system under test. */
 import type { System } from '../../core/seams/system.ts';
-import { isFileOfDsp } from '../../core/host/origin.ts';
+import { isDspFile } from '../../core/host/origin.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 
 export interface Wanted {
@@ -18,6 +18,6 @@ export function wantedOf(system: System): Wanted {
   const has = isDemo
     ? (path: string) =>
         folders.some((folder) => path.includes(`/nodes/${folder}/`)) && !aboutNodes.test(path)
-    : (path: string) => !/\/node_modules\/|\/recorder\.cjs$|\0/.test(path) && !isFileOfDsp(path);
+    : (path: string) => !/\/node_modules\/|\/recorder\.cjs$|\0/.test(path) && !isDspFile(path);
   return { system: system.name, isDemo, has };
 }

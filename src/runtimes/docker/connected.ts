@@ -1,4 +1,4 @@
-/** How a run's containers are connected: by a gate in a network of Docker, or directly. */
+/** How a run's containers are connected: through a Toxiproxy container, or directly. */
 import type { NodeId } from '../../core/model/ids.ts';
 import { probeScripts } from '../../core/model/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
@@ -9,7 +9,7 @@ import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes } from './connections.ts';
 import { type DockerRun, nameOf } from './docker-run.ts';
-import { startGate } from './gate.ts';
+import { startProxyContainer } from './proxy-container.ts';
 import { closeBridge, keeperName } from './keepers.ts';
 import { label } from './labels.ts';
 import { createNetwork } from './network.ts';
@@ -29,7 +29,7 @@ export interface Connected extends AsyncDisposable {
 }
 
 /** A Toxiproxy container has an address for each link, and names lead there. */
-export async function connectByGate(
+export async function connectByProxyContainer(
   run: DockerRun,
   isClosed: boolean,
   signal: AbortSignal,
@@ -40,16 +40,16 @@ export async function connectByGate(
   const networked = { ...run, network };
   await using starting = new AsyncDisposableStack();
   const containerOf = (node: NodeId) => (isClosed ? keeperName(run, node) : nameOf(runId, node));
-  const gate = starting.use(await startGate(networked, containerOf, signal));
-  const places = placesBehind(gate, networked);
+  const proxy = starting.use(await startProxyContainer(networked, containerOf, signal));
+  const places = placesBehind(proxy, networked);
   const closed = isClosed ? starting.use(await closeBridge(networked, places)) : undefined;
-  const api = gate.agent.relay;
+  const api = proxy.agent.relay;
   const links = starting.use(
     await openLinks({
-      server: gate,
+      server: proxy,
       links: spec.topology.links,
-      proxyAddresses: (link) => gate.proxyAddresses(link),
-      prober: gate.prober,
+      proxyAddresses: (link) => proxy.proxyAddresses(link),
+      prober: proxy.prober,
       countsRefusals: true,
       relay: needsRelay(spec) ? { api, scripts: probeScripts(spec), seed: spec.seed } : undefined,
     }),
@@ -58,8 +58,8 @@ export async function connectByGate(
   return {
     links,
     places: closed?.places ?? places,
-    toxiproxy: `toxiproxy ${gate.version} (${images.toxiproxy})`,
-    agent: gate.agent,
+    toxiproxy: `toxiproxy ${proxy.version} (${images.toxiproxy})`,
+    agent: proxy.agent,
     members: ({ all }) => ({
       ...closed?.members,
       async directlyConnected() {

@@ -38,7 +38,7 @@ import {
   hostEntries,
   imageAt,
 } from './docker-run.ts';
-import type { Gate } from './gate.ts';
+import type { ProxyContainer } from './proxy-container.ts';
 import { runHealthCheck } from './health-check.ts';
 import type { ContainerFaults } from './host-faults.ts';
 import { pathInImage, userOfNodes } from './node-image.ts';
@@ -63,9 +63,12 @@ export interface ContainerPlaces {
   client(node: NodeId): NodeAddress;
 }
 
-/** In the run's network, where the gate has an address for each link. */
-export function placesBehind(gate: Gate, { spec, network }: NetworkedRun): ContainerPlaces {
-  const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : gate.linkHost(link));
+/** In the run's network, where the Toxiproxy container has an address for each link. */
+export function placesBehind(
+  proxy: ProxyContainer,
+  { spec, network }: NetworkedRun,
+): ContainerPlaces {
+  const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : proxy.linkHost(link));
   return {
     in: (node) => ({
       network: network.name,
@@ -79,7 +82,7 @@ export function placesBehind(gate: Gate, { spec, network }: NetworkedRun): Conta
     ipAddress,
     address: (node, running) =>
       publishedAt(roleAt(spec, node).ports, (port) => running.hostPort(port)),
-    client: (node) => gate.clientAddress(node),
+    client: (node) => proxy.clientAddress(node),
   };
 }
 

@@ -28,7 +28,7 @@ import { noContainerNetworks } from '../network/namespaces/available.ts';
 import { type ChosenNetwork, inBestNetwork } from '../network/namespaces/choice.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
 import type { Agent } from './agent.ts';
-import { connectByGate } from './connected.ts';
+import { connectByProxyContainer } from './connected.ts';
 import { connectDocker, daemonSaid, type Docker } from './daemon.ts';
 import { watchDaemon } from './daemon-watch.ts';
 import { createDisks, emptyDiskOf } from './disks.ts';
@@ -109,7 +109,7 @@ async function openBackend(
   const { links, places, agent, ...connected } = resources.use(
     choice === 'own'
       ? await connectDirectly(run, supervisor!, signal)
-      : await connectByGate(run, choice === 'shared', signal),
+      : await connectByProxyContainer(run, choice === 'shared', signal),
   );
   const host = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();

@@ -3,7 +3,7 @@ import { builtinModules } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'rolldown';
-import { inRunningCopy, isFileOfDsp } from '../../core/host/origin.ts';
+import { inRunningCopy, isDspFile } from '../../core/host/origin.ts';
 import type { Entry } from './program-entry.ts';
 
 export const entryId = '\0dsp:program';
@@ -117,7 +117,7 @@ export const sharedWithDsp = (found: Set<string>): Plugin => ({
     filter: { id: /^(\.|\/|dsp-harness)/ },
     async handler(id, importer, options) {
       const resolved = await this.resolve(id, importer, { ...options, skipSelf: true });
-      if (resolved === null || !(id === 'dsp-harness' || isFileOfDsp(resolved.id))) return resolved;
+      if (resolved === null || !(id === 'dsp-harness' || isDspFile(resolved.id))) return resolved;
       const path = inRunningCopy(resolved.id);
       found.add(path);
       return sharedPrefix + path;

@@ -8,7 +8,7 @@ import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { usageError } from '../../core/errors.ts';
-import { endAtOnce } from '../../core/host/fatal.ts';
+import { exitImmediately } from '../../core/host/fatal.ts';
 import { userPlace } from './stack-traces.ts';
 import { currentProcess } from '../process/node-process.ts';
 
@@ -70,7 +70,7 @@ export function enforceLimits(limits: Limits): Disposable {
     if (busySeconds >= deafSecondsMax) listenAgain ??= stopListening();
     if (!isOver || (place === '' && ++interrupts < interruptsMax)) return;
     const who = node ?? 'the code of the clients';
-    endAtOnce(
+    exitImmediately(
       bytes > limit * megabyte
         ? usageError(
             `--runtime sim: the run has taken ${limit} MB of memory; ${who} was running${place}`,

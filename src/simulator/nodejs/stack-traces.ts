@@ -3,7 +3,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getCallSites } from 'node:util';
-import { isFileOfDsp } from '../../core/host/origin.ts';
+import { isDspFile } from '../../core/host/origin.ts';
 
 /** By the names of their scripts. A map is parsed when a trace needs it. */
 const maps = new Map<string, SourceMap | (() => SourceMapPayload)>();
@@ -62,7 +62,7 @@ const framesMax = 100;
 export function userPlace(): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
-    .filter(([path]) => path.startsWith('/') && !isFileOfDsp(path) && !maps.has(path))
+    .filter(([path]) => path.startsWith('/') && !isDspFile(path) && !maps.has(path))
     .filter(([path]) => !path.includes('\0'));
   const ownAt = frames.findIndex(([path]) => !path.includes('/node_modules/'));
   // The outermost package is the one that the user knows.

@@ -1,11 +1,11 @@
 /** The entries of a history that is being read. */
 import {
   type GrowingColumns,
-  giveTimes,
+  addTimeColumn,
   growingColumns,
   numberOfValue,
   pushEntry,
-  type Said,
+  type EntryFields,
 } from '../../core/history/entry-columns.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { type Admission, admissionOf } from './admission.ts';
@@ -21,7 +21,7 @@ export interface InProgress {
   /** The last `index` in the file; entries of other tools need not have one. */
   lastIndex: number;
   /** Adds an admitted entry. */
-  readonly place: (said: Said & Pick<Entry, 'value'>, line: number, timeNs?: number) => void;
+  readonly place: (said: EntryFields & Pick<Entry, 'value'>, line: number, timeNs?: number) => void;
   /** Ends an operation without a usable completion as `info`, so that its process can go on. */
   readonly abandon: (invocation: number, line: number) => void;
 }
@@ -41,7 +41,7 @@ export function inProgress(
   { room, listRoom, memoryBytesMax }: Room,
 ): InProgress {
   const columns = growingColumns(room, listRoom, memoryBytesMax);
-  giveTimes(columns);
+  addTimeColumn(columns);
   const lines = lineNumbers();
   const place: InProgress['place'] = (said, line, timeNs = noTime) => {
     const at = pushEntry(columns, said, numberOfValue(columns, said.value), timeNs);

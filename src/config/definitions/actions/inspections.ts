@@ -2,7 +2,11 @@
 import { compareEffects } from '../../../../checkers/actions/effects.ts';
 import { shownList } from '../../../../checkers/claims/shown.ts';
 import type { Key } from '../../../core/history/entry.ts';
-import type { Inspection, InspectionContext, Look } from '../../../core/seams/inspection.ts';
+import type {
+  Inspection,
+  InspectionContext,
+  InspectionResult,
+} from '../../../core/seams/inspection.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import { shown } from '../../../core/text/shown.ts';
 import type { ActionsDefinition, CheckContext, ServiceInvariant } from './define-actions.ts';
@@ -43,7 +47,7 @@ function onceInspection(action: string, read: Check, call: Call): Inspection {
       const returned = await call(read, context);
       if (wrongShapeOf(returned) === undefined) atStart = returned as number[];
     },
-    async look(context) {
+    async inspect(context) {
       let returned: unknown;
       try {
         returned = await call(read, context);
@@ -52,14 +56,18 @@ function onceInspection(action: string, read: Check, call: Call): Inspection {
       }
       const problem = wrongShapeOf(returned);
       if (problem !== undefined) return { state: 'mistaken', problem };
-      return lookAtEffects(action, without(returned as number[], atStart), context);
+      return inspectEffects(action, without(returned as number[], atStart), context);
     },
   };
 }
 
-function lookAtEffects(action: string, ids: number[], { operations }: InspectionContext): Look {
+function inspectEffects(
+  action: string,
+  ids: number[],
+  { operations }: InspectionContext,
+): InspectionResult {
   const { repeated, refused, missing, foreign } = compareEffects(action, ids, operations);
-  const record: Extract<Look, { state: 'holds' }>['record'] = (note, circumstances) =>
+  const record: Extract<InspectionResult, { state: 'holds' }>['record'] = (note, circumstances) =>
     note('once', { action, ids, ...circumstances });
   const list = (actions: readonly { id: number }[]) => shownList(actions.map(({ id }) => id));
   const broken = { state: 'broken', missing: missing.length, record } as const;
@@ -102,7 +110,7 @@ function invariantInspection(
   return {
     name: `the invariant "${name}"`,
     underLoad: during,
-    async look(context) {
+    async inspect(context) {
       try {
         // `() => balance >= 0` would otherwise hold whatever the balance is.
         if (typeof (await call(check, context)) === 'boolean')
@@ -122,7 +130,7 @@ function invariantInspection(
 }
 
 /** Rethrows an error that may go away, such as a lost connection. */
-function mistakeOf(thrown: unknown): Look {
+function mistakeOf(thrown: unknown): InspectionResult {
   const bug = bugOf(thrown);
   if (bug === undefined) throw thrown;
   return { state: 'mistaken', problem: `threw ${bug}` };

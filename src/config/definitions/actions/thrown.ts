@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { FailedAssertion } from '../../../core/model/action-marks.ts';
 import { fields } from '../../../core/data/fields.ts';
-import { isOfDsp, originOf } from '../../../core/host/origin.ts';
+import { isThrownByDsp, originOf } from '../../../core/host/origin.ts';
 import { present } from '../../../core/data/present.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import { shown } from '../../../core/text/shown.ts';
@@ -36,7 +36,7 @@ export function bugOf(thrown: unknown): string | undefined {
   if (!(thrown instanceof Error) || thrown.cause !== undefined) return undefined;
   if (!/^(Type|Reference|Range|Syntax)Error$/.test(thrown.name)) return undefined;
   const origin = originOf(thrown);
-  const isOfPackage = origin !== undefined && !/:\d+$/.test(origin) && !isOfDsp(thrown);
+  const isOfPackage = origin !== undefined && !/:\d+$/.test(origin) && !isThrownByDsp(thrown);
   if (isOfPackage) return undefined;
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }

@@ -6,7 +6,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { relative } from 'node:path';
-import { isFileOfDsp } from '../../../core/host/origin.ts';
+import { isDspFile } from '../../../core/host/origin.ts';
 import type { Statement } from '../../../core/findings/statements.ts';
 import type { Writable } from '../../../core/data/writable.ts';
 import type { Conversation, TracedCall } from './conversation.ts';
@@ -63,7 +63,7 @@ export function placeOnStack({ tracer, action }: Cause): string | undefined {
   Error.stackTraceLimit = stackTraceLimit;
   // Async frames may be those of a middleware that waits for the whole handler.
   for (const [, path, line] of String(stack).matchAll(syncFrame))
-    if (!path!.includes('/node_modules/') && !isFileOfDsp(path!) && !path!.includes('\0'))
+    if (!path!.includes('/node_modules/') && !isDspFile(path!) && !path!.includes('\0'))
       return `${relative(process.cwd(), path!)}:${line}`;
   return undefined;
 }

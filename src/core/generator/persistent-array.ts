@@ -4,23 +4,23 @@
  */
 const chunkSize = 128;
 
-export class Places<T> {
+export class PersistentArray<T> {
   readonly #chunks: readonly (readonly (T | undefined)[] | undefined)[];
 
   constructor(chunks: readonly (readonly (T | undefined)[] | undefined)[] = []) {
     this.#chunks = chunks;
   }
 
-  at(place: number): T | undefined {
-    return this.#chunks[Math.floor(place / chunkSize)]?.[place % chunkSize];
+  at(index: number): T | undefined {
+    return this.#chunks[Math.floor(index / chunkSize)]?.[index % chunkSize];
   }
 
-  with(place: number, item: T): Places<T> {
-    const at = Math.floor(place / chunkSize);
+  with(index: number, item: T): PersistentArray<T> {
+    const chunkIndex = Math.floor(index / chunkSize);
     const chunks = this.#chunks.slice();
-    const chunk = chunks[at]?.slice() ?? [];
-    chunk[place % chunkSize] = item;
-    chunks[at] = chunk;
-    return new Places(chunks);
+    const chunk = chunks[chunkIndex]?.slice() ?? [];
+    chunk[index % chunkSize] = item;
+    chunks[chunkIndex] = chunk;
+    return new PersistentArray(chunks);
   }
 }

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Places } from './places.ts';
+import { PersistentArray } from './persistent-array.ts';
 
 test('every list stays as it is, whatever lists are made from it', () => {
   const changes = fc.array(fc.tuple(fc.nat(1000), fc.nat(9)), { maxLength: 50 });
   fc.assert(
     fc.property(changes, (all) => {
-      const lists = [{ places: new Places<number>(), items: new Map<number, number>() }];
+      const lists = [{ places: new PersistentArray<number>(), items: new Map<number, number>() }];
       for (const [place, item] of all) {
         const { places, items } = lists.at(-1)!;
         lists.push({ places: places.with(place, item), items: new Map(items).set(place, item) });

@@ -6,7 +6,7 @@ import { seededRandom } from '../../core/random.ts';
 import { fail, ok } from '../../core/seams/client.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import { simulate } from '../../core/generator/simulate.ts';
-import { readEverywhere } from './final-reads.ts';
+import { readUntilConverged } from './convergence-reads.ts';
 import { VirtualClock } from '../interpreter/virtual-clock.fixture.ts';
 
 const nodes = nodeIds(3);
@@ -22,7 +22,7 @@ async function read({
   const clock = new VirtualClock();
   const asked: Entry[][] = [];
   const random = seededRandom('final');
-  const reading = readEverywhere({
+  const reading = readUntilConverged({
     clock,
     nodes: nodes.length,
     threads,
@@ -39,7 +39,7 @@ async function read({
         generator,
         clientThreads: threads,
         nemeses,
-        answer: ({ key, thread }) => ({
+        respond: ({ key, thread }) => ({
           latencyNs: nsPerMs,
           completion:
             isSilent && nodeOf(thread) === 'n1'

@@ -7,11 +7,11 @@
  * else.
  */
 import type { Generator, GeneratorContext, ThreadId } from '../seams/generator.ts';
-import { placeOf, restrict } from './on-threads.ts';
-import { Places } from './places.ts';
+import { threadIndex, restrict } from './on-threads.ts';
+import { PersistentArray } from './persistent-array.ts';
 import { done, nothing, operationStep, pending } from './step.ts';
 
-export interface WorkOptions {
+export interface PerThreadOptions {
   /** The thread's generator. Must be a pure function of the thread. */
   readonly begin: (thread: ThreadId) => Generator;
   /** Which thread comes first if several have an operation. */
@@ -19,7 +19,7 @@ export interface WorkOptions {
 }
 
 /** The state of one thread. */
-interface Own {
+interface ThreadState {
   readonly generator: Generator;
   /**
    * When to call the generator again; infinite if only an entry of its thread can change its
@@ -31,7 +31,7 @@ interface Own {
 
 interface Work {
   /** By the thread's index; absent for a thread that has not begun. */
-  readonly own: Places<Own>;
+  readonly states: PersistentArray<ThreadState>;
   /** The number of threads whose generator is done. */
   readonly ended: number;
   /** The number of other threads with an open operation. */
@@ -41,12 +41,12 @@ interface Work {
 }
 
 /** Done when the generators of all threads are. */
-export const ownWork = (options: WorkOptions): Generator =>
-  working(options, { own: new Places(), ended: 0, open: 0, turn: 0 });
+export const perThread = (options: PerThreadOptions): Generator =>
+  fromState(options, { states: new PersistentArray(), ended: 0, open: 0, turn: 0 });
 
-function working(options: WorkOptions, work: Work): Generator {
-  const generatorOf = (own: Own | undefined, thread: ThreadId): Generator =>
-    own === undefined ? options.begin(thread) : own.generator;
+function fromState(options: PerThreadOptions, work: Work): Generator {
+  const generatorOf = (state: ThreadState | undefined, thread: ThreadId): Generator =>
+    state === undefined ? options.begin(thread) : state.generator;
   const self: Generator = {
     step(context) {
       const { threads, timeNs } = context;
@@ -54,18 +54,20 @@ function working(options: WorkOptions, work: Work): Generator {
       for (;;) {
         const { thread, untilNs } = nextDue(options.first, after, context);
         if (thread === undefined)
-          return after.ended === threads.length ? done : pending(working(options, after), untilNs);
-        const place = placeOf(threads, thread);
-        const step = generatorOf(after.own.at(place), thread).step(
+          return after.ended === threads.length
+            ? done
+            : pending(fromState(options, after), untilNs);
+        const index = threadIndex(threads, thread);
+        const step = generatorOf(after.states.at(index), thread).step(
           restrict(context, [thread], () => [thread]),
         );
         if (step.kind === 'operation') {
-          const own = { generator: step.next, dueNs: 0, isOpen: true };
-          const next = { ...changed(after, place, own), turn: place + 1 };
-          return operationStep({ ...step.operation, thread }, working(options, next));
+          const state = { generator: step.next, dueNs: 0, isOpen: true };
+          const next = { ...withThreadState(after, index, state), turn: index + 1 };
+          return operationStep({ ...step.operation, thread }, fromState(options, next));
         }
         const { next, untilNs: dueNs = 0 } = step.kind === 'pending' ? step : { next: nothing };
-        after = changed(after, place, {
+        after = withThreadState(after, index, {
           generator: next,
           dueNs: dueNs > timeNs ? dueNs : Infinity,
           isOpen: false,
@@ -74,16 +76,19 @@ function working(options: WorkOptions, work: Work): Generator {
     },
     update(context, entry) {
       const thread = context.threadOf(entry.process);
-      const place = thread === undefined ? -1 : placeOf(context.threads, thread);
-      if (thread === undefined || place < 0) return self;
-      const own = work.own.at(place);
-      const generator = generatorOf(own, thread);
+      const index = thread === undefined ? -1 : threadIndex(context.threads, thread);
+      if (thread === undefined || index < 0) return self;
+      const state = work.states.at(index);
+      const generator = generatorOf(state, thread);
       const isFree = () => (context.free.includes(thread) ? [thread] : []);
       const next = generator.update(restrict(context, [thread], isFree), entry);
-      const isOpen = own?.isOpen === true && entry.type === 'invoke';
-      const isSame = next === generator && isOpen === (own?.isOpen ?? false);
-      if (isSame && (own === undefined || own.dueNs === 0 || next === nothing)) return self;
-      return working(options, changed(work, place, { generator: next, dueNs: 0, isOpen }));
+      const isOpen = state?.isOpen === true && entry.type === 'invoke';
+      const isSame = next === generator && isOpen === (state?.isOpen ?? false);
+      if (isSame && (state === undefined || state.dueNs === 0 || next === nothing)) return self;
+      return fromState(
+        options,
+        withThreadState(work, index, { generator: next, dueNs: 0, isOpen }),
+      );
     },
   };
   return self;
@@ -91,12 +96,12 @@ function working(options: WorkOptions, work: Work): Generator {
 
 /** The thread whose generator is due; if there is none, when the next one will be. */
 function nextDue(
-  first: WorkOptions['first'],
-  { own, ended, open, turn }: Work,
+  first: PerThreadOptions['first'],
+  { states, ended, open, turn }: Work,
   { threads, free, timeNs }: GeneratorContext,
 ): { readonly thread?: ThreadId; readonly untilNs?: number } {
   if (ended + open === threads.length) return {};
-  const isDue = (place: number) => (own.at(place)?.dueNs ?? 0) <= timeNs;
+  const isDue = (index: number) => (states.at(index)?.dueNs ?? 0) <= timeNs;
   const inTurn = threads[turn % threads.length]!;
   if (first === 'next-in-turn' && isDue(turn % threads.length) && free.includes(inTurn))
     return { thread: inTurn };
@@ -104,26 +109,27 @@ function nextDue(
   let next: ThreadId | undefined;
   let waitMin = Infinity;
   for (const thread of free) {
-    const place = placeOf(threads, thread);
-    const dueNs = own.at(place)?.dueNs ?? 0;
+    const index = threadIndex(threads, thread);
+    const dueNs = states.at(index)?.dueNs ?? 0;
     if (dueNs > timeNs) {
       if (dueNs < soonestNs) soonestNs = dueNs;
       continue;
     }
     if (first === 'longest-free') return { thread };
-    const wait = place < turn ? place + threads.length : place;
+    const wait = index < turn ? index + threads.length : index;
     if (wait < waitMin) [waitMin, next] = [wait, thread];
   }
   if (next !== undefined) return { thread: next };
   return soonestNs === Infinity ? {} : { untilNs: soonestNs };
 }
 
-function changed(work: Work, place: number, now: Own): Work {
-  const before = work.own.at(place);
-  const hasEnded = (own: Own | undefined) => Number(own?.generator === nothing);
-  const waits = (own: Own | undefined) => Number(own?.isOpen === true && !hasEnded(own));
+function withThreadState(work: Work, index: number, now: ThreadState): Work {
+  const before = work.states.at(index);
+  const hasEnded = (state: ThreadState | undefined) => Number(state?.generator === nothing);
+  const waits = (state: ThreadState | undefined) =>
+    Number(state?.isOpen === true && !hasEnded(state));
   return {
-    own: work.own.with(place, hasEnded(now) ? { ...now, dueNs: Infinity } : now),
+    states: work.states.with(index, hasEnded(now) ? { ...now, dueNs: Infinity } : now),
     ended: work.ended + hasEnded(now) - hasEnded(before),
     open: work.open + waits(now) - waits(before),
     turn: work.turn,

@@ -4,19 +4,19 @@ import type { Generator } from '../seams/generator.ts';
 import { any } from './any.ts';
 import { limit } from './limit.ts';
 import { onThreads } from './on-threads.ts';
-import { ownWork } from './own-work.ts';
+import { perThread } from './per-thread.ts';
 import { delay } from './pace.ts';
-import { counted, invocations, moodyAnswer, run } from './simulation.fixture.ts';
+import { counted, invocations, randomResponse, run } from './simulation.fixture.ts';
 import { untilOk } from './until.ts';
 
 const simulated = (generator: Generator, clientThreads: number, seed: number) =>
-  run(generator, { clientThreads, answer: moodyAnswer, random: seededRandom(seed) });
+  run(generator, { clientThreads, respond: randomResponse, random: seededRandom(seed) });
 
 describe('work that each thread has for itself', () => {
   const attempts = (thread: unknown) => untilOk(delay(0.01, counted(`of ${String(thread)}`)));
 
   test.each([1, 2, 3])('comes in the order of generators side by side (seed %i)', (seed) => {
-    const own = ownWork({ begin: attempts, first: 'next-in-turn' });
+    const own = perThread({ begin: attempts, first: 'next-in-turn' });
     const sideBySide = any(
       ...Array.from({ length: 5 }, (_, thread) =>
         onThreads((each) => each === thread, attempts(thread)),
@@ -38,7 +38,7 @@ describe('work that each thread has for itself', () => {
       update: (context, entry) => counting(generator.update(context, entry)),
     });
     const begin = () => counting(limit(2, counted('a')));
-    const ran = simulated(ownWork({ begin, first: 'longest-free' }), 500, 1);
+    const ran = simulated(perThread({ begin, first: 'longest-free' }), 500, 1);
     expect(invocations(ran)).toHaveLength(1000);
     expect(asked).toBeLessThanOrEqual(1500);
   });

@@ -1,7 +1,7 @@
 /**
- * Keeps a thread without a session from its next operation until a process of the client program is
- * free for it. Long waits are marked in the history: a system that gets no requests cannot show
- * that it is available.
+ * Admission control: a thread without a session gets no operation until a process of the client
+ * program is free. Long waits are marked in the history, because a system that gets no requests
+ * cannot show that it is available.
  */
 import { type Clock, nsPerMs } from '../../core/time.ts';
 import type { Lateness } from '../phases/host-lateness.ts';
@@ -15,21 +15,24 @@ export const slowClientProgram: Delay = ({ late, span }) =>
   `clients waited ${late} s in ${span} s for processes of the client program, so this may not be the fault of the system; ` +
   'give its driver the timeoutMs of connect, so that fewer processes hang';
 
-export interface ClientGate {
-  /** If true, a process is set aside for the thread. */
+export interface ClientAdmission {
+  /** Reserves a process for the thread; false if none is free. */
   mayOpen(thread: number): boolean;
-  /** Reports that the thread takes its process. */
-  opens(thread: number): void;
-  noteBy(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): void;
-  /** Notes the current, unfinished wait. */
+  /** Consumes the thread's reservation. */
+  claim(thread: number): void;
+  attach(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): void;
+  /** Records the wait in progress, if any. */
   flush(): void;
 }
 
 /** Shorter waits are the round trip of a `close`. */
 const waitMsMin = 100;
 
-export function clientGate(pool: { readonly idleCount: number }, threads: number): ClientGate {
-  const served = new Set(Array.from({ length: threads }, (_, thread) => thread));
+export function clientAdmission(
+  pool: { readonly idleCount: number },
+  threads: number,
+): ClientAdmission {
+  const reserved = new Set(Array.from({ length: threads }, (_, thread) => thread));
   const waiting = new Set<number>();
   let interpreter: Pick<Interpreter, 'note'> | undefined;
   let nowNs = () => 0;
@@ -43,8 +46,8 @@ export function clientGate(pool: { readonly idleCount: number }, threads: number
   };
   return {
     mayOpen(thread) {
-      if (served.has(thread) || pool.idleCount > served.size) {
-        served.add(thread);
+      if (reserved.has(thread) || pool.idleCount > reserved.size) {
+        reserved.add(thread);
         if (waiting.delete(thread) && waiting.size === 0) note();
         return true;
       }
@@ -52,8 +55,8 @@ export function clientGate(pool: { readonly idleCount: number }, threads: number
       waiting.add(thread);
       return false;
     },
-    opens: (thread) => void served.delete(thread),
-    noteBy(opened, clock, originNs) {
+    claim: (thread) => void reserved.delete(thread),
+    attach(opened, clock, originNs) {
       interpreter = opened;
       nowNs = () => clock.now() - originNs;
     },

@@ -1,4 +1,4 @@
-/** What the phases of a run work with. */
+/** The inputs shared by all phases of a run. */
 import type { CalmBounds } from '../../core/model/calm.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -12,9 +12,9 @@ import type { NeverSettled } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import type { UserCode } from '../clients/user-system.ts';
 
-export interface Stage {
+export interface RunContext {
   readonly plan: Plan;
-  readonly cast: ResolvedPlan;
+  readonly resolved: ResolvedPlan;
   readonly cluster: Cluster;
   readonly calm: CalmBounds;
   /** The nodes' last statuses in the set-up, if they had not settled within the bound. */
@@ -24,12 +24,12 @@ export interface Stage {
   readonly record: (entry: Entry) => void;
   /** Ends the load; only healing follows. */
   readonly signal: AbortSignal;
-  /** Ends everything at once. */
+  /** Ends everything immediately. */
   readonly stopNow: AbortSignal;
   /** Whether nodes and time are simulated. */
   readonly isVirtual: boolean;
-  /** Runs a user's own code; absent where all code is dsp's. */
-  readonly ofUser?: UserCode;
+  /** Errors from the user's code; absent if the system and the workload are built in. */
+  readonly userCode?: UserCode;
   /** Measures whether the host is overloaded; absent in a simulation. */
   readonly host?: HostWatch;
   /** The length of the nodes' logs when they were ready; absent for simulated nodes. */

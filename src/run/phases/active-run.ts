@@ -6,28 +6,28 @@ import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import { type Clients, clientsOf } from '../clients/clients.ts';
 import { type Interpreter, openInterpreter } from '../interpreter/interpreter.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
-import { observations, type Observations } from './observations.ts';
-import type { Stage } from './stage.ts';
+import { trackObservations, type Observations } from './observations.ts';
+import type { RunContext } from './run-context.ts';
 import { type Trials, trialsOf } from './trials.ts';
 
-export interface Running extends Stage {
+export interface ActiveRun extends RunContext {
   readonly rules: Rules;
   readonly interpreter: Interpreter;
   readonly clients: Clients;
-  readonly seen: Observations;
+  readonly observations: Observations;
   readonly trials: Trials;
-  /** Only for a workload of actions. */
+  /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
 }
 
 /** The caller disposes of the interpreter. */
-export function openRun(stage: Stage): Running {
-  const { plan, cast, cluster, program, originNs, record } = stage;
+export function openRun(context: RunContext): ActiveRun {
+  const { plan, resolved, cluster, program, originNs, record } = context;
   const rules = rulesOf(plan);
-  const seen = observations(cast.workload);
-  const actions = actionsRun(stage, (): Interpreter => interpreter);
-  const clients = clientsOf(cluster, cast, plan, stage.ofUser?.errors.sink, actions?.note);
-  const nemeses = rules.faultEffects ? cast.nemeses.map(measured) : cast.nemeses;
+  const observations = trackObservations(resolved.workload);
+  const actions = actionsRun(context, (): Interpreter => interpreter);
+  const clients = clientsOf(cluster, resolved, plan, context.userCode?.errors.sink, actions?.note);
+  const nemeses = rules.faultEffects ? resolved.nemeses.map(measured) : resolved.nemeses;
   const families = new Map(nemeses.map((nemesis) => [nemesis.family, nemesis]));
   const interpreter = openInterpreter({
     clientThreads: plan.concurrency,
@@ -36,10 +36,10 @@ export function openRun(stage: Stage): Running {
     originNs,
     operationTimeoutMs: plan.operationTimeoutMs,
     openClient(process: number, thread: number) {
-      program?.gate.opens(thread);
+      program?.admission.claim(thread);
       return clients.open(process, thread);
     },
-    mayOpen: (thread: number) => program?.gate.mayOpen(thread) ?? true,
+    mayOpen: (thread: number) => program?.admission.mayOpen(thread) ?? true,
     classify,
     async applyNemesis(family, operation) {
       const nemesis = families.get(family)!;
@@ -48,11 +48,19 @@ export function openRun(stage: Stage): Running {
         : nemesis.heal(cluster, clients.faults);
     },
     record(entry) {
-      seen.note(entry);
+      observations.note(entry);
       actions?.log.note(entry);
       if (isNemesis(entry.process) && entry.type !== 'invoke') clients.faultChanged();
       record(entry);
     },
   });
-  return { ...stage, rules, interpreter, clients, seen, trials: trialsOf(plan, cast), actions };
+  return {
+    ...context,
+    rules,
+    interpreter,
+    clients,
+    observations,
+    trials: trialsOf(plan, resolved),
+    actions,
+  };
 }

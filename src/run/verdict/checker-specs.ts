@@ -11,7 +11,7 @@ import { builtIn } from '../plan/definitions.ts';
  * check of the workload replaces the general check by the same checker. The plan names them all, so
  * this works without the definitions of the system and the workload.
  */
-export function specsOf(plan: Plan): readonly CheckerSpec[] {
+export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const { workload, options } = plan;
   const checks = plan.checks ?? ownEntry(builtIn.workloads, workload)?.checks(options);
   if (checks === undefined)
@@ -28,14 +28,14 @@ export function generalChecks(plan: Plan): readonly string[] {
   const patterns = ownEntry(builtIn.systems, system)?.patterns ?? [];
   const { assertions, calmBounds } = rulesOf(plan);
   const newer = [...(assertions ? ['assertions'] : []), ...(calmBounds ? ['calm'] : [])];
-  return [...ofEveryRun, ...newer, ...(invariants ?? invariantNamesOf(patterns))];
+  return [...commonCheckers, ...newer, ...(invariants ?? invariantNamesOf(patterns))];
 }
 
 /** A damaged plan may contain any name, even `toString`. */
 const ownEntry = <T>(entries: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(entries, name) ? entries[name] : undefined;
 
-const ofEveryRun = ['availability', 'unexpected-exits', 'leaks', 'log-patterns'];
+const commonCheckers = ['availability', 'unexpected-exits', 'leaks', 'log-patterns'];
 
 /** The limits of each checker. */
 export const budgetOf = (plan: Plan): Budget => ({

@@ -5,7 +5,7 @@
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
-import { generalChecks } from './judgements.ts';
+import { generalChecks } from './checker-specs.ts';
 
 export function decidingChecks(
   plan: Plan,
@@ -14,14 +14,14 @@ export function decidingChecks(
 ): readonly CheckResult[] {
   if (plan.schedule !== undefined && tookEffect(counts))
     return checks.filter((check) => !isVacuous(check));
-  const notTheWorkloads = new Set([...generalChecks(plan), ...judgeNoPromise]);
+  const generalCheckers = new Set([...generalChecks(plan), ...bookkeepingCheckers]);
   const isWorkloadJudged = checks.some(
-    (check) => !notTheWorkloads.has(check.checker) && !isVacuous(check),
+    (check) => !generalCheckers.has(check.checker) && !isVacuous(check),
   );
   return isWorkloadJudged ? checks.filter(({ notApplicable }) => notApplicable !== true) : checks;
 }
 
-const judgeNoPromise = ['completeness', 'stats', 'unhandled-errors'];
+const bookkeepingCheckers = ['completeness', 'stats', 'unhandled-errors'];
 
 /**
  * A schedule may have been reduced on purpose, so a load that would be too small for a run drawn

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { judgedRun } from '../../../test/support/judged-run.ts';
 import { type CheckResult, unknown, valid } from '../../core/findings/verdict.ts';
-import { decidingChecks } from './weigh.ts';
+import { decidingChecks } from './deciding-checks.ts';
 
 const { plan, verdict } = judgedRun();
 const check = (checker: string, more: Partial<CheckResult> = {}): CheckResult => ({

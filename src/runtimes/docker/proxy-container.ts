@@ -1,5 +1,5 @@
 /**
- * The gate: the Toxiproxy container of a run, with what it needs to give each link its own proxy.
+ * The Toxiproxy container of a run, with what it needs to give each link its own proxy.
  *
  * It has an additional address for each link between nodes, set by a short-lived helper in its
  * network with the single capability NET_ADMIN. Clients' links are ports of its own address,
@@ -36,7 +36,7 @@ import { linkAddresses } from './network.ts';
 import { pathInImage } from './node-image.ts';
 import { proberBy } from './prober.ts';
 
-export interface Gate extends Disposable {
+export interface ProxyContainer extends Disposable {
   /** Toxiproxy's API, at an address that the controller can reach. */
   readonly apiUrl: string;
   readonly logFile: string;
@@ -58,11 +58,11 @@ const clientPortFirst = 30_001;
  * Resolves when Toxiproxy and the agent answer and all addresses exist. `containerOf` names the
  * container that has a node's address.
  */
-export async function startGate(
+export async function startProxyContainer(
   run: NetworkedRun,
   containerOf: (node: NodeId) => string,
   signal: AbortSignal,
-): Promise<Gate> {
+): Promise<ProxyContainer> {
   const { docker, spec, network, images } = run;
   const addresses = linkAddresses(
     network.subnet,
@@ -72,7 +72,7 @@ export async function startGate(
     clientPortsOf(roleAt(spec, node).ports).map((port) => `${node}:${port}`),
   );
   /** The port at which Toxiproxy listens for clients of the node's port. */
-  const gatePort = (node: NodeId, port: number) =>
+  const proxyPort = (node: NodeId, port: number) =>
     clientPortFirst + published.indexOf(`${node}:${port}`);
   const log = runFile(spec, 'toxiproxy.log');
   const toxiproxy = await startContainer(docker, {
@@ -103,12 +103,12 @@ export async function startGate(
       portsOfLink(spec, link).map((port) => ({
         listen:
           link.from === clientsHost
-            ? { host, port: gatePort(link.to, port) }
+            ? { host, port: proxyPort(link.to, port) }
             : { host: addresses.get(linkName(link))!, port },
         upstream: { host: containerOf(link.to), port },
       })),
     clientAddress: (node) =>
-      publishedAt(roleAt(spec, node).ports, (port) => toxiproxy.hostPort(gatePort(node, port))),
+      publishedAt(roleAt(spec, node).ports, (port) => toxiproxy.hostPort(proxyPort(node, port))),
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }

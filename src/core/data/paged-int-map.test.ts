@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { numbersByPlace } from './numbers-by-place.ts';
+import { pagedIntMap } from './paged-int-map.ts';
 
 test('the first number at each place is kept, wherever the places are', () => {
-  const numbers = numbersByPlace();
+  const numbers = pagedIntMap();
   const places = [0, 1, 4095, 4096, 4097, 2 ** 40, -1];
   expect(places.map((place, i) => numbers.put(place, i + 1))).toEqual(places.map(() => 0));
   expect(places.map((place) => numbers.put(place, 9))).toEqual([1, 2, 3, 4, 5, 6, 7]);

@@ -1,0 +1,93 @@
+/**
+ * The final reads of a run that is judged by `converged`. Every node is read, then read again for
+ * the objects on which the nodes disagree, until they agree or the bound has passed. One round
+ * proves nothing, because a write of unknown outcome may take effect between two reads.
+ */
+import { compare } from '../../../checkers/converged/compare.ts';
+import { lastAnswers, type ReadObject } from '../../../checkers/converged/last-answers.ts';
+import type { Entry, Key } from '../../core/history/entry.ts';
+import { pair } from '../../core/history/operation.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import { type Clock, nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
+import { eachThread } from '../../core/generator/each-thread.ts';
+import { onClients, onThreads } from '../../core/generator/on-threads.ts';
+
+export interface NodeReadOptions {
+  readonly nodes: number;
+  readonly threads: number;
+  /** The workload's final reads of these keys. */
+  readonly finalReads: (keys: readonly Key[]) => Generator;
+  /**
+   * Runs the generator with each thread t at node t + `offset`, and resolves with the clients'
+   * entries.
+   */
+  readonly run: (generator: Generator, offset: number) => Promise<readonly Entry[]>;
+  readonly signal: AbortSignal;
+}
+
+export interface ConvergenceReadOptions extends NodeReadOptions {
+  readonly clock: Clock;
+  readonly boundSeconds: number;
+  /** Whether lists with the same elements are equal in any order; undefined if not specified. */
+  readonly anyOrder: boolean | undefined;
+  readonly keys: readonly Key[];
+  /** Whether to retry once if a node did not respond at all in the first round. */
+  readonly retriesSilent?: boolean;
+  readonly onFirstRound?: () => void;
+}
+
+const pauseMsFirst = 250;
+const pauseMsMax = 4000;
+
+/** Resolves when the nodes agree, the bound has passed, or the signal has aborted. */
+export async function readUntilConverged(options: ConvergenceReadOptions): Promise<void> {
+  const { clock, boundSeconds, keys, anyOrder, signal } = options;
+  const deadlineNs = clock.now() + boundSeconds * nsPerSecond;
+  const entries: Entry[] = [];
+  let keysToRead = keys;
+  for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
+    const isLast = clock.now() >= deadlineNs;
+    entries.push(...(await readAtEveryNode(options, keysToRead)));
+    if (pauseMs === pauseMsFirst) options.onFirstRound?.();
+    const differing = divergentObjects(entries, anyOrder);
+    const responding = new Set(entries.filter(({ type }) => type === 'ok').map(({ node }) => node));
+    const isSilent =
+      options.retriesSilent === true && pauseMs === pauseMsFirst && responding.size < options.nodes;
+    if ((differing.length === 0 && !isSilent) || isLast || signal.aborted) return;
+    const differingKeys = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));
+    keysToRead =
+      differingKeys.length === differing.length && !isSilent ? [...new Set(differingKeys)] : keys;
+    await sleep(clock, Math.min(pauseMs * nsPerMs, Math.max(0, deadlineNs - clock.now())));
+  }
+}
+
+/**
+ * Reads the keys once at each node; resolves with the clients' entries. With fewer clients than
+ * nodes, it takes several rounds.
+ */
+export async function readAtEveryNode(
+  { nodes, threads, finalReads, run, signal }: NodeReadOptions,
+  keys: readonly Key[],
+): Promise<readonly Entry[]> {
+  const entries: Entry[] = [];
+  for (let offset = 0; offset < nodes && !signal.aborted; offset += threads) {
+    const reads = onThreads((_, index) => index < nodes - offset, eachThread(finalReads(keys)));
+    entries.push(...(await run(onClients(reads), offset)));
+  }
+  return entries;
+}
+
+/**
+ * The objects for which nodes returned different results, or that only some of the responsive nodes
+ * returned.
+ */
+function divergentObjects(entries: readonly Entry[], anyOrder?: boolean): readonly ReadObject[] {
+  const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
+  const objects = lastAnswers(pair(entries).operations, (entry) => nodeOf.get(entry));
+  const responding = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
+  return objects.filter(({ answers }) => {
+    const comparison = compare(answers, anyOrder);
+    const isDifferent = comparison === 'contradicting' || comparison === 'changing';
+    return isDifferent || answers.length < responding.size;
+  });
+}
