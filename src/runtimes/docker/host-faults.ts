@@ -21,7 +21,14 @@ export interface ContainerFaults extends HostFaultInjector {
 export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
   const faulty = new Set<NodeId>();
   return {
-    clocks,
+    // A remote object has every member, also the optional `lost` and `check` of a backend's clocks.
+    clocks: {
+      offset: (node, offsetMs) => clocks.offset(node, offsetMs),
+      drift: (node, rate) => clocks.drift(node, rate),
+      strobe: (node, offsetMs, periodMs) => clocks.strobe(node, offsetMs, periodMs),
+      heal: (node) => clocks.heal(node),
+      read: (node) => clocks.read(node),
+    },
     disks: ({ whileDead, mayExit }) => ({
       fail: (node, errors) => disks.fail(node, errors),
       fill: (node) => disks.fill(node),
