@@ -99,6 +99,7 @@ ${imagesOnly.length > 0 ? missing : ''}    ${fieldName(clients)}: {
       environment: { PORT: '${port}' },
       ${ports === undefined ? fillIn('where clients connect') : source(ports)}
       ports: { client: ${port} },
+      privateFiles: true, // It writes to a copy of this folder.
     },
   },
 `;

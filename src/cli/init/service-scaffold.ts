@@ -97,6 +97,7 @@ function apiLines(surveyed: Survey): string[] {
     `environment: ${printed(environment, '      ', 80)},`,
     ports ? source(ports) : fillIn('where it listens, unless it reads PORT'),
     `ports: { client: ${port} },`,
+    'privateFiles: true, // It writes to a copy of this folder.',
     ...(dataFolder ? [source(dataFolder), `dataFolder: ${quoted(dataFolder.value)},`] : []),
   ];
 }

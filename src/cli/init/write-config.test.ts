@@ -33,6 +33,7 @@ describe('what is written', () => {
       Dockerfile: 'EXPOSE 80 81\nVOLUME /var/kv',
     });
     expect(text).toContain("// From package.json (start)\n      command: ['node', 'kv.js'],");
+    expect(text).toContain('privateFiles: true,');
     expect(text).toContain('// From Dockerfile (EXPOSE)\n      ports: { client: 80 },');
     expect(text).toContain("dataFolder: '/var/kv',");
     expect(text).toContain("systems: { 'kv': server }");
