@@ -17,7 +17,12 @@ const hasSize = process.env['DSP_TEST_SIZE'] !== undefined;
 
 const setupFiles = ['test/support/seeded.ts'];
 
+const tags = [
+  { name: 'full', description: 'Left out of the quick CI run, though its file is in it.' },
+];
+
 const endToEnd = {
+  tags,
   setupFiles,
   globalSetup: 'test/support/built.ts',
   // Shrinking would add seconds to every simulated run that fails, and the quiet period to every
@@ -42,6 +47,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
+          tags,
           setupFiles,
           include: ['{src,nodes,workloads,checkers,nemeses}/**/*.test.ts', 'test/*.test.ts'],
           exclude: ['**/*.slow.test.ts', ...(hasSize ? [] : ['**/*.long.test.ts'])],

@@ -55,10 +55,14 @@ describe('in the simulator', () => {
   test.each([
     ['twice-and-late', ['took-effect-twice']],
     ['twice-and-drops', ['took-effect-twice', 'acknowledged-but-lost']],
-  ])('beside a duplicate, a backlog is not lost, and a loss is: %s', async (mode, types) => {
-    const { findings } = await simulated(`--option mode=${mode}`);
-    expect([...new Set(findings.map(({ type }) => type))]).toEqual(types);
-  });
+  ])(
+    'beside a duplicate, a backlog is not lost, and a loss is: %s',
+    { tags: 'full' },
+    async (mode, types) => {
+      const { findings } = await simulated(`--option mode=${mode}`);
+      expect([...new Set(findings.map(({ type }) => type))]).toEqual(types);
+    },
+  );
 
   test.each([
     ['checks-nothing', 'the workload checks nothing'],
@@ -74,21 +78,29 @@ describe('in the simulator', () => {
     ['invariant-boolean', 'returned a boolean; it must use assert'],
     ['invariant-throws-late', 'relation "walets" does not exist (test/fixtures/actions/dsp.con'],
     ['deposits --option mode=locked', 'no action succeeds: GET /wallets/3 → 401 {"error":"no'],
-  ])('an error in the workload is named, and is no verdict: %s', async (workload, words) => {
-    const { verdict, summary, findings } = await simulated(`--workload ${workload}`);
-    expect(summary).toContain(words);
-    expect(verdict).toBe('unknown');
-    expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
-  });
+  ])(
+    'an error in the workload is named, and is no verdict: %s',
+    { tags: 'full' },
+    async (workload, words) => {
+      const { verdict, summary, findings } = await simulated(`--workload ${workload}`);
+      expect(summary).toContain(words);
+      expect(verdict).toBe('unknown');
+      expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
+    },
+  );
 
-  test('a failure is judged again without the configuration, and shrinks to one action', async () => {
-    const { folder, summary } = await simulated('--option mode=twice');
-    const checked = await dsp(`check ${folder} --json`);
-    expect(JSON.parse(checked.stdout)).toMatchObject([{ verdict: 'invalid', summary }]);
-    expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('["POST /wallets/');
-    const shrunk = await dsp(`shrink ${folder} ${config}`);
-    expect(shrunk.stdout + shrunk.stderr).toMatch(/\b1 operation\b/);
-  });
+  test(
+    'a failure is judged again without the configuration, and shrinks to one action',
+    { tags: 'full' },
+    async () => {
+      const { folder, summary } = await simulated('--option mode=twice');
+      const checked = await dsp(`check ${folder} --json`);
+      expect(JSON.parse(checked.stdout)).toMatchObject([{ verdict: 'invalid', summary }]);
+      expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('["POST /wallets/');
+      const shrunk = await dsp(`shrink ${folder} ${config}`);
+      expect(shrunk.stdout + shrunk.stderr).toMatch(/\b1 operation\b/);
+    },
+  );
 
   test('duplicate-request is refused for a workload without idempotent actions', async () => {
     const flags = '--runtime sim --workload seats --nemesis duplicate-request';

@@ -65,7 +65,7 @@ describe('a failpoint', () => {
     expect(stdout).toMatch(/^unknown \(vacuous\): .*no failpoint named other fired/);
   });
 
-  test('repeats, and is the one fault that shrinking leaves', async () => {
+  test('repeats, and is the one fault that shrinking leaves', { tags: 'full' }, async () => {
     const flags = '--nemesis failpoint,slow-link --check-determinism --no-shrink';
     expect((await project.run(`${simulated} ${flags}`)).exitCode).toBe(1);
     await project.run('shrink results/latest --out shrunk');
@@ -78,7 +78,7 @@ describe('a failpoint', () => {
   });
 });
 
-describe('a campaign', () => {
+describe('a campaign', { tags: 'full' }, () => {
   const campaign = 'campaign --runtime sim --nemesis failpoint --option fixed=1 --seeds 2 --seed 1';
   const failOn = '--fail-on invalid,unknown,unreached';
 

@@ -88,60 +88,75 @@ describe('in the simulator', () => {
     expect(weak.summary).toContain('not serializable');
   });
 
-  test('the figures count the messages between servers, and the time until all have a broadcast', async () => {
-    const { checks } = await verdictOf(
-      'broadcast',
-      '--runtime sim --node-count 3 --time-limit 10 --rate 100 --latency 200',
-      'buggy',
-    );
-    const { figures } = checks.find(({ checker }) => checker === 'messages')!;
-    const adds = checks.find(({ checker }) => checker === 'set-full')!.figures!['elementsStable']!;
-    expect(figures).toMatchObject({ messagesBetweenServers: 2 * adds, messagesDropped: 0 });
-    expect(figures!['stableMsMedian']).toBeGreaterThan(150);
-    expect(figures!['stableMsMax']).toBeLessThanOrEqual(201);
-  });
+  test(
+    'the figures count the messages between servers, and the time until all have a broadcast',
+    { tags: 'full' },
+    async () => {
+      const { checks } = await verdictOf(
+        'broadcast',
+        '--runtime sim --node-count 3 --time-limit 10 --rate 100 --latency 200',
+        'buggy',
+      );
+      const { figures } = checks.find(({ checker }) => checker === 'messages')!;
+      const adds = checks.find(({ checker }) => checker === 'set-full')!.figures![
+        'elementsStable'
+      ]!;
+      expect(figures).toMatchObject({ messagesBetweenServers: 2 * adds, messagesDropped: 0 });
+      expect(figures!['stableMsMedian']).toBeGreaterThan(150);
+      expect(figures!['stableMsMax']).toBeLessThanOrEqual(201);
+    },
+  );
 
-  test('a broadcast that never reaches all nodes has no stable latency', async () => {
-    const flags = '--runtime sim --time-limit 20 --nemesis partition --option sim.conditions=calm';
-    const { checks, findings } = await verdictOf('broadcast', flags, 'buggy');
-    expect(findings[0]!.story).toContainEqual(
-      expect.stringMatching(/in [1-4] of the 5 final reads/),
-    );
-    const { figures } = checks.find(({ checker }) => checker === 'messages')!;
-    expect(figures!['stableMsMax']).toBeLessThan(1000);
-  });
+  test(
+    'a broadcast that never reaches all nodes has no stable latency',
+    { tags: 'full' },
+    async () => {
+      const flags =
+        '--runtime sim --time-limit 20 --nemesis partition --option sim.conditions=calm';
+      const { checks, findings } = await verdictOf('broadcast', flags, 'buggy');
+      expect(findings[0]!.story).toContainEqual(
+        expect.stringMatching(/in [1-4] of the 5 final reads/),
+      );
+      const { figures } = checks.find(({ checker }) => checker === 'messages')!;
+      expect(figures!['stableMsMax']).toBeLessThan(1000);
+    },
+  );
 
-  test("the manual's node fails, replays only if it is named, shrinks, and passes once fixed", async () => {
-    const page = readFileSync(join(import.meta.dirname, '../../docs/maelstrom.md'), 'utf8');
-    const [, program = ''] = /```js\n([^]*?)```/.exec(page) ?? [];
-    const bin = join(folder, 'broadcast.js');
-    const flags = `-w broadcast --bin ${bin} --time-limit 20 --rate 10 --nemesis partition --runtime sim`;
-    writeFileSync(bin, program);
-    expect((await maelstrom(`${flags} --check-determinism --no-shrink`)).stdout).toMatch(
-      /^invalid[^]*byte for byte/,
-    );
-    expect(readFileSync(join(folder, 'latest/report.html'), 'utf8')).toMatch(
-      /dsp shrink \S+ --bin \S+broadcast\.js/,
-    );
-    const refused = await dsp(`replay latest --out ${folder}`);
-    expect(refused).toMatchObject({
-      exitCode: 64,
-      stderr: expect.stringContaining(`--bin ${bin}`),
-    });
-    expect((await dsp(`replay latest --out ${folder} --bin ${bin}`)).exitCode).toBe(1);
-    const shrunk = await dsp(`shrink latest --out ${folder} --bin ${bin}`);
-    expect(shrunk.stdout).toMatch(/\b\d operations?\b/);
-    const [, repeat = ''] = /repeat +npx dsp (.*)/.exec(shrunk.stdout) ?? [];
-    expect((await dsp(`${repeat} --out ${folder}`)).exitCode).toBe(1);
-    const other = await dsp(`${repeat.replace(bin, beginner)} --out ${folder}`);
-    expect(other.stderr).toContain(`the run was recorded with --bin ${bin}, not ${beginner}`);
-    writeFileSync(bin, program.replace('// setInterval', 'setInterval'));
-    const { stdout, exitCode } = await maelstrom(`${flags} --seeds 4`, '', 'campaign');
-    expect(exitCode, stdout).toBe(0);
-  });
+  test(
+    "the manual's node fails, replays only if it is named, shrinks, and passes once fixed",
+    { tags: 'full' },
+    async () => {
+      const page = readFileSync(join(import.meta.dirname, '../../docs/maelstrom.md'), 'utf8');
+      const [, program = ''] = /```js\n([^]*?)```/.exec(page) ?? [];
+      const bin = join(folder, 'broadcast.js');
+      const flags = `-w broadcast --bin ${bin} --time-limit 20 --rate 10 --nemesis partition --runtime sim`;
+      writeFileSync(bin, program);
+      expect((await maelstrom(`${flags} --check-determinism --no-shrink`)).stdout).toMatch(
+        /^invalid[^]*byte for byte/,
+      );
+      expect(readFileSync(join(folder, 'latest/report.html'), 'utf8')).toMatch(
+        /dsp shrink \S+ --bin \S+broadcast\.js/,
+      );
+      const refused = await dsp(`replay latest --out ${folder}`);
+      expect(refused).toMatchObject({
+        exitCode: 64,
+        stderr: expect.stringContaining(`--bin ${bin}`),
+      });
+      expect((await dsp(`replay latest --out ${folder} --bin ${bin}`)).exitCode).toBe(1);
+      const shrunk = await dsp(`shrink latest --out ${folder} --bin ${bin}`);
+      expect(shrunk.stdout).toMatch(/\b\d operations?\b/);
+      const [, repeat = ''] = /repeat +npx dsp (.*)/.exec(shrunk.stdout) ?? [];
+      expect((await dsp(`${repeat} --out ${folder}`)).exitCode).toBe(1);
+      const other = await dsp(`${repeat.replace(bin, beginner)} --out ${folder}`);
+      expect(other.stderr).toContain(`the run was recorded with --bin ${bin}, not ${beginner}`);
+      writeFileSync(bin, program.replace('// setInterval', 'setInterval'));
+      const { stdout, exitCode } = await maelstrom(`${flags} --seeds 4`, '', 'campaign');
+      expect(exitCode, stdout).toBe(0);
+    },
+  );
 });
 
-describe('as processes', () => {
+describe('as processes', { tags: 'full' }, () => {
   test('a lost broadcast has a diagram of the messages, and no process is left', async () => {
     const flags =
       '--node-count 3 --time-limit 4 --rate 50 --nemesis partition,pause,kill --nemesis-interval 1';

@@ -36,7 +36,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
  * nemesis and runtime. A file that joins them must fit into the 20 minutes.
  */
 const quick = [
-  e2e(`actions assertions calm command-line disk-habits docker every-nemesis first-screen
+  e2e(`actions assertions calm disk-habits docker every-nemesis first-screen
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors`),
   'checkers/linearizability/recorded.long.test.ts',
