@@ -36,6 +36,8 @@ export interface Scope {
   readonly root: string;
   /** The includes and extended services that led here, to detect a cycle. */
   readonly trail: readonly string[];
+  /** The file to read for an env file. `dsp init` reads a sample for one that is missing. */
+  readonly envFileFor?: ((path: string, isRequired: boolean) => string) | undefined;
   readonly countIncludes?: (count: number) => void;
 }
 
@@ -47,7 +49,9 @@ export const loadModel = (paths: readonly string[], scope: Scope): Model =>
 
 /** Adds the variables of the folder's `.env`, or of `files`. Those that are set already win. */
 export function withEnvFiles(scope: Scope, files?: readonly string[]): Scope {
-  const paths = files ?? [join(scope.folder, '.env')].filter((path) => existsSync(path));
+  const usual = join(scope.folder, '.env');
+  const paths =
+    files ?? [scope.envFileFor?.(usual, false) ?? usual].filter((path) => existsSync(path));
   const loaded = new Map<string, string>();
   const { variables: outer, root } = scope;
   const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? loaded.get(name) };

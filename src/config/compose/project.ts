@@ -49,12 +49,13 @@ export function readProject(
   source: ComposeSource,
   root: string,
   environment: NodeJS.ProcessEnv = process.env,
+  envFileFor?: Scope['envFileFor'],
 ): Project {
   const options = typeof source === 'object' && 'files' in source ? source : { files: source };
   const paths = pathsOf(options.files, root);
   const file = relative(root, paths[0]!);
   const unset = new Set<string>();
-  const { model, scope } = load(paths, root, environment, unset);
+  const { model, scope } = load(paths, root, environment, unset, envFileFor);
   const names = Object.keys(model.services);
   for (const name of options.exclude ?? [])
     if (!names.includes(name))
@@ -68,7 +69,7 @@ export function readProject(
   return { file, folder: scope.folder, services, ignored: ignoredIn(model), unset: [...unset] };
 }
 
-function pathsOf(files: ComposeOptions['files'], root: string): string[] {
+export function pathsOf(files: ComposeOptions['files'], root: string): string[] {
   if (typeof files !== 'string') {
     if (files.length === 0) throw usageError('the list of Compose files is empty');
     return files.map((file) => resolve(root, file));
@@ -87,6 +88,7 @@ function load(
   root: string,
   environment: NodeJS.ProcessEnv,
   unset: Set<string>,
+  envFileFor: Scope['envFileFor'],
 ): { readonly model: Model; readonly scope: Scope } {
   const folder = dirname(paths[0]!);
   const shell = new Map(Object.entries(environment));
@@ -96,7 +98,7 @@ function load(
     onUnset,
     countCharacters: counterFor('characters'),
   };
-  const outer = withEnvFiles({ folder, root, trail: [], variables });
+  const outer = withEnvFiles({ folder, root, trail: [], variables, envFileFor });
   const named = (project: string): Scope => ({
     ...outer,
     countIncludes: counterFor('includes'),

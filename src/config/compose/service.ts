@@ -104,7 +104,8 @@ export const settingsOf = (services: readonly Service[]): string =>
     ])
     .join(' ');
 
-function environmentOf(service: ServiceFields, { variables, root }: Scope): Service['environment'] {
+function environmentOf(service: ServiceFields, scope: Scope): Service['environment'] {
+  const { variables, root } = scope;
   const inline = assigned(service.environment ?? {}, variables);
   const loaded = new Map<string, string>();
   const visible: Variables = {
@@ -114,7 +115,8 @@ function environmentOf(service: ServiceFields, { variables, root }: Scope): Serv
   for (const { path, required, raw } of service.env_file ?? []) {
     if (!required && !existsSync(path)) continue;
     const location = `env_file ${relative(root, path)}`;
-    for (const [name, value] of at(location, () => parseEnvFile(readText(path), visible, raw)))
+    const file = scope.envFileFor?.(path, true) ?? path;
+    for (const [name, value] of at(location, () => parseEnvFile(readText(file), visible, raw)))
       loaded.set(name, value);
   }
   for (const name of Object.keys(service.environment ?? {})) loaded.delete(name);
