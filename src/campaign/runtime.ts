@@ -1,6 +1,6 @@
 /** Limits of a campaign that depend on its runtime. */
 import { availableParallelism } from 'node:os';
-import { drainSecondsMax, type Plan } from '../core/model/plan.ts';
+import { drainSecondsMax, type Plan, slowStartSecondsOf } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 
 /**
@@ -21,7 +21,7 @@ export const runSecondsMaxOf = (plan: Plan): number =>
         plan.recoveryBoundSeconds +
         plan.quietSeconds +
         plan.readyTimeoutMs / 1000) +
-      (traitsOf(plan.runtime).isVirtual ? 0 : drainSecondsMax) +
+      (traitsOf(plan.runtime).isVirtual ? 0 : drainSecondsMax + slowStartSecondsOf(plan)) +
       plan.checkBudgetSeconds +
       startSecondsMax,
   );

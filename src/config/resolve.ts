@@ -4,7 +4,7 @@
  * the overriding flag is left out.
  */
 import { usageError } from '../core/errors.ts';
-import type { Given } from '../core/model/plan.ts';
+import { defaultReadyTimeoutMs, type Given } from '../core/model/plan.ts';
 import { explain } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
 import { loadConfig, type LoadedConfig } from './load.ts';
@@ -57,6 +57,9 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
     if (issue !== undefined) throw explain(issue, place);
   }
   const keys = new Set(standing.flatMap(({ values }) => Object.keys(values)));
+  // A timeout that was set is a hard limit, even if it equals the default.
+  if (layers.some(({ values }) => values['readyTimeoutMs'] === defaultReadyTimeoutMs))
+    keys.add('readyTimeoutMs');
   // A run's plan is the same whether or not it is shrunk afterwards.
   const settings = [...keys].filter((key) => key !== 'shrink');
   const options = standing.flatMap(({ values }) => Object.keys(values['option'] ?? {}));

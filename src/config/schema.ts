@@ -4,6 +4,7 @@
  * whether a system or nemesis of that name exists, and whether they are compatible.
  */
 import { z } from 'zod';
+import { defaultReadyTimeoutMs } from '../core/model/plan.ts';
 import { networkChoices } from '../core/model/plan.ts';
 
 const name = z.string().min(1);
@@ -77,7 +78,9 @@ export const configSchema = z.strictObject({
     .describe(
       'how long a client waits for a response; then the operation may or may not have happened',
     ),
-  readyTimeoutMs: milliseconds.default(15_000).describe('how long a node may take to start'),
+  readyTimeoutMs: milliseconds
+    .default(defaultReadyTimeoutMs)
+    .describe('how long a node may take to start'),
   statusTimeoutMs: milliseconds
     .default(2000)
     .describe('how long a node may take to report its leader'),

@@ -5,8 +5,9 @@
 import type { CalmBounds } from '../core/model/calm.ts';
 import { environmentError } from '../core/errors.ts';
 import type { Entry, HistoryHeader } from '../core/history/entry.ts';
-import type { Plan } from '../core/model/plan.ts';
-import { hasExternalRoles } from '../core/model/roles.ts';
+import { hasDefaultReadyTimeout, type Plan } from '../core/model/plan.ts';
+import { hasExternalRoles, usesEnv } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
 import type { Capability, Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
 import { topologyOf } from '../core/model/topology.ts';
@@ -68,12 +69,11 @@ export async function liveRun(
   { originNs, runFolder, keepDisks, coverage, record, log, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
   const { onStart, program, signal, stopNow } = rest;
-  const { seed, bugs, options, images, readyTimeoutMs, statusTimeoutMs } = plan;
+  const { seed, bugs, options, images, readyTimeoutMs } = plan;
   const { system, userCode } = hasBuiltInClients(plan)
     ? { system: resolved.system }
     : userSystem({ ...resolved.system, ...(program && { connect: program.connect }) }, log);
   const topology = topologyOf(plan);
-  const timeouts = { readyTimeoutMs, statusTimeoutMs };
   const calm = calmBoundsOf(plan, system, runtime.isVirtual);
   const needs = needsOf(resolved, calm);
   const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
@@ -85,7 +85,7 @@ export async function liveRun(
     coverage,
     needs,
     warn: rest.warn,
-    ...timeouts,
+    ...timeoutsOf(plan, resolved),
   };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
@@ -123,6 +123,13 @@ export async function liveRun(
   cluster.lost.throwIfAborted();
   program?.failed.throwIfAborted();
 }
+
+const timeoutsOf = (plan: Plan, { system }: ResolvedPlan) => ({
+  readyTimeoutMs: plan.readyTimeoutMs,
+  statusTimeoutMs: plan.statusTimeoutMs,
+  awaitsSlowStarts:
+    rulesOf(plan).restartsCrashed && !usesEnv(system) && hasDefaultReadyTimeout(plan),
+});
 
 const needsOf = ({ nemeses }: ResolvedPlan, calm: CalmBounds): Capability[] => [
   ...nemeses.flatMap((nemesis) => nemesis.needs),

@@ -17,8 +17,9 @@ import { serviceNodes } from '../core/model/topology.ts';
 import { createMutex } from '../network/links/mutex.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
-import { errorLineIn, outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
+import { outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
 import {
+  allowingSlowStart,
   type Question,
   type Startup,
   untilFinished,
@@ -134,13 +135,16 @@ export function launchedNodes(
       isStartingUp(started) &&
       !expectedEnds.has(started) &&
       (await health.status(node)) === undefined;
-    const waiting = hasDependencies
+    // A nemesis cannot wait as long as a slow start takes.
+    const isSlow = spec.awaitsSlowStarts && times!.firstStartMs(node) > spec.readyTimeoutMs / 2;
+    const mayBeLate = hasDependencies || isSlow === true;
+    const waiting = mayBeLate
       ? untilReadyOrLater(isWaiting, clock)
       : ready(startupOf(node, started), health.status);
     await waiting.finally(() => {
       restarting.delete(started);
       // After a pause or a timeout, nothing else would notice that the node has become ready.
-      if (!hasDependencies && times?.isStarting(started))
+      if (!mayBeLate && times?.isStarting(started))
         void untilReadyOrLater(
           async () => !closed && times.isStarting(started) && isWaiting(),
           clock,
@@ -157,7 +161,7 @@ export function launchedNodes(
       started,
       clock: checks.clock,
       timeoutMs: spec.readyTimeoutMs + (started.startPeriodMs ?? 0),
-      errorLine: () => errorLineIn(outputsOf(started, folder, outputAtStart.get(node)!)),
+      output: () => outputsOf(started, folder, outputAtStart.get(node)!),
       lastError: () => health.lastError(node),
       hasFaultyDisk: () => hasFaultyDisk(node),
     };
@@ -209,7 +213,8 @@ export function launchedNodes(
     startAll(signal) {
       return startInOrder(spec, async (node, isJob) => {
         signal.throwIfAborted();
-        const startup = startupOf(node, await inTurn(node, () => start(node)));
+        const started = await inTurn(node, () => start(node));
+        const startup = allowingSlowStart(startupOf(node, started), spec, running);
         if (isJob) return untilFinished(startup, signal);
         const starting = ready(startup, health.firstRequest, signal);
         times?.measureFirst(node, starting);

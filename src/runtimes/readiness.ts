@@ -1,6 +1,9 @@
 /** Waits until a launched node is ready, or until a job has finished. */
 import type { NodeId } from '../core/model/ids.ts';
-import { usesEnv } from '../core/model/roles.ts';
+import { roleAt, usesEnv } from '../core/model/roles.ts';
+import { roleOf, serviceNodes } from '../core/model/topology.ts';
+import type { ClusterSpec } from '../core/seams/runtime.ts';
+import { errorLineIn } from './error-line.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import {
   didNotAnswer,
@@ -10,8 +13,8 @@ import {
   jobTimedOut,
 } from './failed-start.ts';
 import type { RunningNode } from './running-node.ts';
+import { type Activity, StartDeadline } from './start-activity.ts';
 
-const readyPollMs = 20;
 const dependentPollMs = 100;
 const dependentWaitMs = 2000;
 
@@ -19,11 +22,43 @@ export interface Startup extends FailedStart {
   readonly started: RunningNode;
   readonly clock: Clock;
   readonly timeoutMs: number;
-  /** The line of its output since this launch that explains an exit. */
-  errorLine(): string | undefined;
+  /** Present if the timeout is extended while the node is active. */
+  readonly activity?: Activity;
+  /** The end of each of its output streams since this launch. */
+  readonly output: () => string[];
   /** The error of the last request to it. */
   lastError(): unknown;
   hasFaultyDisk(): boolean;
+}
+
+/** Extends a first start by the role's start period, and for as long as the node is active. */
+export function allowingSlowStart(
+  startup: Startup,
+  spec: ClusterSpec,
+  running: ReadonlyMap<NodeId, RunningNode>,
+): Startup {
+  const { node, started } = startup;
+  if (!spec.awaitsSlowStarts || roleAt(spec, node).external) return startup;
+  const { dependsOn = [], startPeriodSeconds = 0 } = roleAt(spec, node);
+  const needed = serviceNodes(spec.topology).filter((id) =>
+    dependsOn.includes(roleOf(spec.topology, id)!.name),
+  );
+  const cpuOf = async (id: NodeId) =>
+    (await running
+      .get(id)
+      ?.cpuSeconds?.()
+      .catch(() => 0)) ?? 0;
+  const activity: Activity = {
+    output: startup.output,
+    cpuSeconds: async () =>
+      (await Promise.all([node, ...needed].map(cpuOf))).reduce((a, b) => a + b),
+    onProgress(seconds) {
+      // Nobody waits for virtual seconds.
+      if (started.cpuSeconds)
+        spec.warn?.(`still waiting for ${node} after ${seconds} s; its logs are in nodes/${node}`);
+    },
+  };
+  return { ...startup, timeoutMs: startup.timeoutMs + startPeriodSeconds * 1000, activity };
 }
 
 /** The request that decides whether a node is ready; undefined means that there was no answer. */
@@ -39,7 +74,7 @@ export async function untilReady(
   signal?: AbortSignal,
 ): Promise<boolean> {
   const { node, system, started, clock, timeoutMs } = startup;
-  const deadline = clock.now() + timeoutMs * nsPerMs;
+  const deadline = new StartDeadline(clock, timeoutMs, startup.activity);
   let ended: string | undefined;
   const end = started.ended.then((how) => void (ended = how));
   // A user's status code may wait forever for a server that has ended.
@@ -47,10 +82,10 @@ export async function untilReady(
   while ((await ask(node)) === undefined) {
     signal?.throwIfAborted();
     if (ended !== undefined && startup.hasFaultyDisk()) return false;
-    if (ended !== undefined) throw diedAtStart(startup, ended, startup.errorLine());
+    if (ended !== undefined) throw diedAtStart(startup, ended, errorLineIn(startup.output()));
     if ((await started.state()) === 'paused') return false;
-    if (clock.now() > deadline) throw didNotAnswer(startup, timeoutMs, startup.lastError());
-    await sleep(clock, readyPollMs * nsPerMs);
+    if (deadline.hasPassed()) throw didNotAnswer(startup, deadline.limitMs, startup.lastError());
+    await deadline.pause();
   }
   return true;
 }
@@ -58,14 +93,14 @@ export async function untilReady(
 /** Resolves when the job has exited with 0. */
 export async function untilFinished(job: Startup, signal: AbortSignal): Promise<void> {
   const { started, clock, timeoutMs } = job;
-  const deadline = clock.now() + timeoutMs * nsPerMs;
+  const deadline = new StartDeadline(clock, timeoutMs, job.activity);
   let ended: string | undefined;
   void started.ended.then((how) => (ended = how));
   for (;;) {
     if (ended === 'exit code 0') return;
-    if (ended !== undefined) throw jobFailed(job, ended, job.errorLine());
-    if (clock.now() > deadline) throw jobTimedOut(job, timeoutMs);
-    await sleep(clock, readyPollMs * nsPerMs, signal);
+    if (ended !== undefined) throw jobFailed(job, ended, errorLineIn(job.output()));
+    if (deadline.hasPassed()) throw jobTimedOut(job, deadline.limitMs);
+    await deadline.pause(signal);
   }
 }
 

@@ -26,6 +26,8 @@ export interface RunningNode {
   checkHealth?(): Promise<void>;
   /** Added to the time that it has to become ready. */
   readonly startPeriodMs?: number;
+  /** The CPU time that its processes have used. Absent in virtual time. */
+  cpuSeconds?(): Promise<number>;
   /** What it has logged; by default read from the files of its output. */
   output?(): string;
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { ClusterSpec, Restart } from '../core/seams/runtime.ts';
-import type { Clock } from '../core/time.ts';
+import { type Clock, nsPerMs } from '../core/time.ts';
 import type { RunningNode } from './running-node.ts';
 
 export const startupTimesOf = (spec: ClusterSpec, clock: Clock): StartupTimes | undefined =>
@@ -25,6 +25,10 @@ class StartupTimes {
       () => this.#firstStartNs.set(node, this.#clock.now() - launchedNs),
       () => {},
     );
+  }
+
+  firstStartMs(node: NodeId): number {
+    return (this.#firstStartNs.get(node) ?? 0) / nsPerMs;
   }
 
   restarted(node: NodeId, started: RunningNode): void {

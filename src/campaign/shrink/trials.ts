@@ -8,7 +8,7 @@
  * search would move from one rare failure to a rarer one, and its result would hardly ever fail
  * again. That weaker rule is only used if the original run itself fails rarely.
  */
-import { drainSecondsMax, type Plan } from '../../core/model/plan.ts';
+import { drainSecondsMax, slowStartSecondsOf, type Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Worker } from '../workers/worker.ts';
 import { failsAs, type Failure } from './same-failure.ts';
@@ -93,6 +93,7 @@ function secondsMax(plan: Plan): number {
     plan.timeLimitSeconds +
     plan.recoveryBoundSeconds +
     drainSecondsMax +
+    slowStartSecondsOf(plan) +
     plan.quietSeconds +
     finalReadsSeconds +
     plan.checkBudgetSeconds +

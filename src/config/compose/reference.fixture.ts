@@ -11,14 +11,19 @@ export const composeCommand = [['docker', 'compose'], ['docker-compose']].find(
 
 type Comparable = Omit<
   Service,
-  'name' | 'envFiles' | 'ignored' | 'isJob' | 'stopSignal' | 'stopGraceSeconds'
+  'name' | 'envFiles' | 'ignored' | 'isJob' | 'stopSignal' | 'stopGraceSeconds' | 'lifecycle'
 >;
 
 export const readByDsp = (options: ComposeOptions, folder: string, env: NodeJS.ProcessEnv) =>
   Object.fromEntries(
     readProject(options, folder, env).services.map((service) => {
       const { name, envFiles: _files, ignored: _ignored, isJob: _isJob, ...rest } = service;
-      const { stopSignal: _signal, stopGraceSeconds: _grace, ...comparable } = rest;
+      const {
+        stopSignal: _signal,
+        stopGraceSeconds: _grace,
+        lifecycle: _lifecycle,
+        ...comparable
+      } = rest;
       return [name, sorted(comparable)];
     }),
   );

@@ -7,6 +7,7 @@ import { readText } from './document.ts';
 import { parseEnvFile } from './env-file.ts';
 import { isKnownKey, type Assignments, type ServiceFields } from './fields.ts';
 import type { Variables } from './interpolate.ts';
+import { type Lifecycle, lifecycleOf } from './lifecycle.ts';
 import type { Model, Scope } from './model.ts';
 import type { Mount } from './mounts.ts';
 import { shutdownOf } from './shutdown.ts';
@@ -36,6 +37,7 @@ export interface Service {
   readonly workingFolder: string | undefined;
   readonly stopSignal: string | undefined;
   readonly stopGraceSeconds: number | undefined;
+  readonly lifecycle: Lifecycle;
   /** The keys that dsp does not read, such as `restart` or `deploy.resources`. */
   readonly ignored: readonly string[];
 }
@@ -56,6 +58,7 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
   const ports = [...(service.ports ?? []), ...(service.expose ?? [])];
   const grants = grantsOf(service, model);
   const { ignored: unusable, ...shutdown } = shutdownOf(service);
+  const { ignored: unfollowed, ...lifecycle } = lifecycleOf(service);
   return {
     name,
     image,
@@ -81,9 +84,11 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
     user: service.user,
     workingFolder: service.working_dir,
     ...shutdown,
+    lifecycle,
     ignored: unique([
       ...ignoredKeys(service),
       ...unusable,
+      ...unfollowed,
       ...ports.filter(({ protocol }) => protocol !== 'tcp').map((p) => `${p.protocol} ports`),
       ...grants.ignored,
     ]),
@@ -169,7 +174,7 @@ function ignoredKeys(service: ServiceFields): string[] {
     ...unread('', service, Object.keys(service).filter(isKnownKey)),
     ...unread('build.', service.build, ['context', 'dockerfile', 'args', 'target']),
     ...unread('deploy.', service.deploy, ['replicas']),
-    ...unread('healthcheck.', service.healthcheck, ['test', 'disable']),
+    ...unread('healthcheck.', service.healthcheck, ['test', 'disable', 'start_period']),
     ...Object.entries(service.depends_on ?? {}).flatMap(([name, dependency]) =>
       unread(`depends_on.${name}.`, dependency, ['condition', 'required']),
     ),

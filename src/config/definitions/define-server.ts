@@ -64,6 +64,8 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly stopSignal?: string;
   /** How long it then has until it is killed [5]. More than 30 counts as 30. */
   readonly stopGraceSeconds?: number;
+  /** Extra time for its first start, even if it is idle. `readyTimeoutMs` overrides it [0]. */
+  readonly startPeriodSeconds?: number;
   /**
    * The node is ready unless this returns false or throws. By default a node is ready when it
    * answers `clientProbe`.

@@ -25,6 +25,7 @@ const ofStartedRoles = [
   'dataFolder',
   'stopSignal',
   'stopGraceSeconds',
+  'startPeriodSeconds',
   'count',
   'dependsOn',
   'job',

@@ -82,6 +82,11 @@ const ports = z.strictObject(
   { error: 'an object such as { client: 8080 }' },
 );
 
+const seconds = is(
+  'a number of seconds',
+  (value) => typeof value === 'number' && value >= 0,
+).optional();
+
 const server = {
   ...version,
   next: z
@@ -92,10 +97,8 @@ const server = {
     (value) => isText(value) && value.startsWith('/'),
   ).optional(),
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
-  stopGraceSeconds: is(
-    'a number of seconds',
-    (value) => typeof value === 'number' && value >= 0,
-  ).optional(),
+  stopGraceSeconds: seconds,
+  startPeriodSeconds: seconds,
   ready: func('a function').optional(),
   status: func('a function that says who leads').optional(),
   settled: func('a function that returns true or false').optional(),

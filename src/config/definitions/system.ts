@@ -123,6 +123,7 @@ function roleFrom(
     aliases,
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
+    startPeriodSeconds: definition.startPeriodSeconds,
     readyMade: definition.readyMade,
     // A ready-made role's command is a function, so an array means that the user has replaced it.
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,

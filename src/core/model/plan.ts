@@ -108,5 +108,17 @@ export interface Plan {
   readonly given?: Given;
 }
 
+export const defaultReadyTimeoutMs = 15_000;
+
+/** How long a node that stays active may take to start, unless the user has set a timeout. */
+export const slowStartSecondsMax = 600;
+
+export const hasDefaultReadyTimeout = ({ readyTimeoutMs, given }: Plan): boolean =>
+  readyTimeoutMs === defaultReadyTimeoutMs && given?.settings.includes('readyTimeoutMs') !== true;
+
+/** What a watchdog must allow a run for the slow starts of its roles. */
+export const slowStartSecondsOf = (plan: Plan): number =>
+  plan.roles && hasDefaultReadyTimeout(plan) ? slowStartSecondsMax : 0;
+
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;

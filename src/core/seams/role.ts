@@ -41,6 +41,8 @@ export interface Role extends Program {
   readonly ports?: ServerPorts;
   /** Roles that must be ready, or finished, before its first start. */
   readonly dependsOn?: readonly string[];
+  /** Added to the default timeout of its first start. */
+  readonly startPeriodSeconds?: number;
   /** The signal for a graceful shutdown [SIGTERM, or the STOPSIGNAL of its image]. */
   readonly stopSignal?: string;
   /** How long a graceful shutdown may take. */

@@ -44,6 +44,8 @@ export interface ClusterSpec {
   /** The run's folder; the runtime writes `nodes/<id>/` and `toxiproxy.log` in it. */
   readonly runFolder: string;
   readonly readyTimeoutMs: number;
+  /** Start periods and activity extend `readyTimeoutMs`. */
+  readonly awaitsSlowStarts?: boolean;
   /** Timeout of a status request to a node. */
   readonly statusTimeoutMs: number;
   /** The faults that the run's nemeses need; some runtimes must prepare for them. */

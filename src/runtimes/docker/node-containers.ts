@@ -161,6 +161,10 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
     state: () => stateOf(container),
     kill: () => killContainer(running),
     signal: (name) => signalContainer(container, name),
+    async cpuSeconds() {
+      const stats = await container.stats({ stream: false, 'one-shot': true });
+      return stats.cpu_stats.cpu_usage.total_usage / 1e9;
+    },
     async pause() {
       await container.pause();
     },

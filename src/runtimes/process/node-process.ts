@@ -14,6 +14,7 @@ import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import type { RunningNode } from '../running-node.ts';
 import {
+  cpuSecondsOf,
   groupState,
   type GroupState,
   signalLeader,
@@ -106,6 +107,7 @@ export function startNode(
       signalLeader(pid, name as NodeJS.Signals);
       return name;
     },
+    cpuSeconds: async () => cpuSecondsOf(pid),
     orphans: () => orphans.length,
     async pause() {
       isPaused = true;

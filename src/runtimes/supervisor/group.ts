@@ -84,6 +84,12 @@ export function membersOf(leader: number): readonly number[] {
   return [...members];
 }
 
+/** The CPU time of a node's processes and of their finished children. Linux only. */
+export const cpuSecondsOf = (leader: number): number =>
+  membersOf(leader).reduce((sum, pid) => sum + (fromProc(pid)?.cpuTicks ?? 0), 0) / ticksPerSecond;
+
+const ticksPerSecond = 100;
+
 /**
  * The start time of a process in the host's own format. It distinguishes the process from a later
  * one with the same pid. Undefined for a process that has ended, including a zombie.
@@ -113,15 +119,24 @@ interface ProcessStatus {
 
 /**
  * proc(5): the command's name in parentheses is followed by the state (field 3), the parent (4),
- * the group (5) and the start in ticks (22).
+ * the group (5), CPU times (14 to 17) and the start in ticks (22).
  */
 function fromProc(
   pid: number,
-): (ProcessStatus & { readonly parent: string; readonly group: string }) | undefined {
+):
+  | (ProcessStatus & { readonly parent: string; readonly group: string; readonly cpuTicks: number })
+  | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return { state: fields[0]!, parent: fields[1]!, group: fields[2]!, start: fields[19]! };
+    const cpuTicks = fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0);
+    return {
+      state: fields[0]!,
+      parent: fields[1]!,
+      group: fields[2]!,
+      start: fields[19]!,
+      cpuTicks,
+    };
   } catch {
     return undefined;
   }

@@ -53,6 +53,7 @@ export function serviceRole(
       ...present({
         stopSignal: service.stopSignal ?? stage?.stopSignal,
         stopGraceSeconds: service.stopGraceSeconds,
+        ...service.lifecycle,
       }),
       ...(!service.build && knownImage(service.image) && { readyMade: true }),
       environment: (node) =>

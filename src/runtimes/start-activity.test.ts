@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { type Clock, nsPerSecond } from '../core/time.ts';
+import { StartDeadline } from './start-activity.ts';
+
+interface Behaviour {
+  readonly logs?: (seconds: number) => string;
+  readonly cpu?: (seconds: number) => number;
+  readonly cpuPerCheck?: number;
+}
+
+async function neverReady({ logs, cpu, cpuPerCheck = 0 }: Behaviour, timeoutMs = 15_000) {
+  let [nowNs, checks] = [0, 0];
+  const after = (ns: number, fire: () => void) => ((nowNs += ns), queueMicrotask(fire), () => {});
+  const progress: number[] = [];
+  const deadline = new StartDeadline({ now: () => nowNs, after } as Clock, timeoutMs, {
+    output: () => [`starting\n${logs?.(Math.floor(nowNs / nsPerSecond))}\n`],
+    cpuSeconds: async () => (cpu?.(nowNs / nsPerSecond) ?? 0) + checks * cpuPerCheck,
+    onProgress: (seconds) => void progress.push(seconds),
+  });
+  for (; !deadline.hasPassed(); checks++) await deadline.pause();
+  return { seconds: deadline.limitMs / 1000, progress };
+}
+
+test.each<[string, number, Behaviour]>([
+  ['is idle', 15, { cpu: (s) => s / 100 }],
+  ['only responds to checks', 15, { cpuPerCheck: 0.3 }],
+  ['repeats a message', 15, { logs: (s) => `2026/01/02 10:00:${s} attempt ${s}: no database` }],
+  ['computes for 40 s', 55, { cpu: (s) => Math.min(s, 40) }],
+  ['logs progress for 30 s', 45, { logs: (s) => `migration ${Math.min(s, 30)}/30` }],
+  ['spins forever', 600, { cpu: (s) => s }],
+])('a start that %s fails after %i s', async (_, seconds, behaviour) => {
+  expect(await neverReady(behaviour)).toMatchObject({ seconds });
+});
+
+test('early activity does not shorten a start period, and the wait is reported', async () => {
+  const result = await neverReady({ cpu: (s) => Math.min(s, 8) }, 50_000);
+  expect(result).toEqual({ seconds: 50, progress: [15, 30, 45] });
+});

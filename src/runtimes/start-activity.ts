@@ -1,0 +1,82 @@
+/**
+ * Tells a slow start from a stuck one. A node is active while it logs new messages, or while it or
+ * a dependency uses the CPU: a migration is silent and idle while its database builds an index.
+ */
+import { defaultReadyTimeoutMs, slowStartSecondsMax } from '../core/model/plan.ts';
+import { type Clock, nsPerMs, sleep } from '../core/time.ts';
+
+export interface Activity {
+  /** The end of each output stream of the node. */
+  output(): readonly string[];
+  /** The CPU time of the node and its dependencies. */
+  cpuSeconds(): Promise<number>;
+  onProgress(seconds: number): void;
+}
+
+const pollMs = 20;
+/** Most starts are over by then, and need no measuring. */
+const quickStartMs = 5000;
+const sampleMs = 500;
+const busyShareMin = 0.05;
+const progressMs = 15_000;
+
+/** The time limit of one start. Each sign of `activity` renews the default timeout. */
+export class StartDeadline {
+  readonly #clock: Clock;
+  readonly #beganNs: number;
+  readonly #limitMsMax: number;
+  readonly #activity: Activity | undefined;
+  readonly #messages = new Set<string>();
+  #reportedMs = 0;
+  limitMs: number;
+
+  constructor(clock: Clock, timeoutMs: number, activity?: Activity) {
+    this.#clock = clock;
+    this.#beganNs = clock.now();
+    this.#limitMsMax = Math.max(timeoutMs, slowStartSecondsMax * 1000);
+    this.#activity = activity;
+    this.limitMs = timeoutMs;
+  }
+
+  hasPassed(): boolean {
+    return this.#clock.now() > this.#beganNs + this.limitMs * nsPerMs;
+  }
+
+  /** Waits until the next readiness check is due. */
+  pause(signal?: AbortSignal): Promise<void> {
+    return this.#activity === undefined || this.#elapsedMs() < quickStartMs
+      ? sleep(this.#clock, pollMs * nsPerMs, signal)
+      : this.#sample(this.#activity, signal);
+  }
+
+  /** CPU time counts only between checks, because responding to them is not progress. */
+  async #sample(activity: Activity, signal?: AbortSignal): Promise<void> {
+    if (this.#elapsedMs() >= this.#reportedMs + progressMs) {
+      this.#reportedMs += progressMs;
+      activity.onProgress(this.#reportedMs / 1000);
+    }
+    const before = await activity.cpuSeconds();
+    await sleep(this.#clock, sampleMs * nsPerMs, signal);
+    const isBusy = (await activity.cpuSeconds()) - before >= (busyShareMin * sampleMs) / 1000;
+    if (!this.#hasNewMessage(activity.output()) && !isBusy) return;
+    const extendedMs = Math.round(this.#elapsedMs() / 1000) * 1000 + defaultReadyTimeoutMs;
+    this.limitMs = Math.min(this.#limitMsMax, Math.max(this.limitMs, extendedMs));
+  }
+
+  #hasNewMessage(outputs: readonly string[]): boolean {
+    const known = this.#messages.size;
+    // The first line may be cut off.
+    for (const output of outputs)
+      for (const line of output.split('\n').slice(1)) this.#messages.add(messageOf(line));
+    this.#messages.add('');
+    return known > 0 && this.#messages.size > known;
+  }
+
+  #elapsedMs(): number {
+    return (this.#clock.now() - this.#beganNs) / nsPerMs;
+  }
+}
+
+/** A retry loop repeats a message with other times and ids. `3/20` and `15%` are progress. */
+const messageOf = (line: string): string =>
+  line.replaceAll(/(\b\d+(?:%|\/\d+(?![\d/])))|\b[\da-f]{4,}\b|\d+/g, '$1');
