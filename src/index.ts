@@ -48,10 +48,14 @@ export type {
   ActionContext,
   ActionsDefinition,
   CheckContext,
+  KeyContext,
+  LoginContext,
+  ServiceContext,
   ServiceInvariant,
 } from './config/definitions/actions/define-actions.ts';
-export { HttpError } from './config/definitions/actions/http.ts';
-export type { Http, HttpOptions } from './config/definitions/actions/http.ts';
+export { HttpError } from './config/definitions/actions/exchange.ts';
+export type { Http, HttpOptions, HttpResponse } from './config/definitions/actions/define-http.ts';
+export type { Sql } from './config/definitions/actions/sql.ts';
 export type { PerformedAction } from './core/history/performed-actions.ts';
 export type {
   Asked,

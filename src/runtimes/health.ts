@@ -12,6 +12,8 @@ type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Pr
 /** How the controller requests a node's status, and the clock for its timeouts. */
 export interface HealthChecks {
   readonly clock: Clock;
+  /** Replaces the address of a running node. */
+  readonly addressOf?: ((node: NodeId) => NodeAddress) | undefined;
   /** Rejects when the node has not answered in time. */
   readonly status: Ask<NodeStatus>;
   /** Replaces `status` until the nodes are set up, for systems with a `setUp`. */
@@ -29,6 +31,7 @@ export function atTheirAddresses(
       requestOf(roleAt(spec, node))(addressOf?.(node) ?? address, timeoutMs, node, spec.options);
   return {
     clock: hostClock,
+    addressOf,
     status: ask(({ status }) => status),
     ...(spec.system.setUp && { canBeSetUp: ask(({ canBeSetUp, status }) => canBeSetUp ?? status) }),
   };

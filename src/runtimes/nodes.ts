@@ -193,7 +193,7 @@ export function launchedNodes(
     empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
     status: health.status,
     lastKnownLeader: health.lastKnownLeader,
-    address: (node) => running.get(node)!.address,
+    address: (node) => checks.addressOf?.(node) ?? running.get(node)!.address,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),

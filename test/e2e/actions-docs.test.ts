@@ -4,13 +4,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { filesIn } from '../support/document.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
-const config = filesIn('docs/actions.md')('dsp.config.ts').replace('./sql.ts', './sql.js');
+const config = filesIn('docs/actions.md')('dsp.config.ts');
 
 let project: OwnProject;
 beforeAll(async () => {
   project = await ownProject([]);
   project.write('package.json', '{ "type": "module" }');
-  project.write('sql.d.ts', 'export function sql(url: string, query: string): Promise<any[]>;');
   project.write('numbers-grow.ts', filesIn('docs/own-checkers.md')('numbers-grow.ts'));
 });
 afterAll(() => project[Symbol.dispose]());
@@ -22,8 +21,8 @@ test('the workload has no type error under the strictest settings', async () => 
 
 test('an unknown action, strings for ids and the wrong type of key are type errors', async () => {
   const wrong = {
-    'name.ts': config.replace('deposit: async', 'deposits: async'),
-    'ids.ts': config.replace('Number(row.amount)', 'String(row.amount)'),
+    'name.ts': config.replace('once: { deposit', 'once: { deposits'),
+    'ids.ts': config.replace("'SELECT amount FROM entries'", "() => ['1']"),
     'key.ts': config.replace('/wallets/${key}`', '/wallets/${key.length}`'),
   };
   for (const [name, text] of Object.entries(wrong)) {

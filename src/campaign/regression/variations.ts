@@ -35,7 +35,7 @@ export function variations(plan: ScheduledPlan, resolved: ResolvedPlan, round: n
   // Another seed draws another network, and the failure may need the recorded one.
   const options = { ...(isVirtual && round % 2 === 0 && conditionOptions(plan)), ...plan.options };
   const base = { ...plan, options };
-  const hasActions = resolved.workload.inspections !== undefined;
+  const hasActions = resolved.workload.openRun !== undefined;
   const long = hasActions ? longRunsOfActions(base, keysOf(plan, resolved), random) : [drawn(base)];
   const isCheap = hasBuiltInClients(plan) && operations.length <= shortLengthMax;
   const copies = Array.from({ length: isVirtual && isCheap ? cheapCopies : 1 }, () =>

@@ -82,7 +82,7 @@ export async function shrinkWith(
   const isSlow = hasSteppedRoles(system);
   // Every client makes a trial after the load. Those of idle clients would race with each other,
   // and the search would end with twenty trials in place of two actions.
-  const dropsIdleClients = isVirtual && workload.inspections !== undefined;
+  const dropsIdleClients = isVirtual && workload.openRun !== undefined;
   const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
   const part = isVirtual ? await failingPart(failed, asRun, isSlow, trial) : undefined;
   const often = part === undefined ? await howOften(start, trial) : 'mostly';

@@ -9,6 +9,7 @@ import type { Generator } from '../../core/seams/generator.ts';
 import type { WorkloadContext } from '../../core/seams/workload.ts';
 import type { Random } from '../../core/random.ts';
 import type { ActionsDefinition } from './actions/define-actions.ts';
+import { rememberCallSite } from './actions/source-lines.ts';
 import type { Awaitable } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 
@@ -71,12 +72,18 @@ export interface WorkloadDefinition<
 }
 
 /** Adds types to a workload. It is checked when the file is loaded. */
-export function defineWorkload<Session extends object, Name extends string, K extends Key = number>(
-  definition: ActionsDefinition<Session, Name, K>,
-): ActionsDefinition;
+export function defineWorkload<
+  Session extends object,
+  Name extends string,
+  K extends Key = number,
+  Data = unknown,
+  User = unknown,
+  Prepared = unknown,
+>(definition: ActionsDefinition<Session, Name, K, Data, User, Prepared>): ActionsDefinition;
 export function defineWorkload<Session extends object, const Operation extends WorkloadOperation>(
   definition: WorkloadDefinition<Session, Operation>,
 ): WorkloadDefinition;
 export function defineWorkload(definition: object): object {
+  rememberCallSite(definition);
   return definition;
 }

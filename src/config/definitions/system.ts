@@ -8,7 +8,8 @@ import type { RoleNode, Program, Role } from '../../core/seams/role.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../../core/seams/system.ts';
 import { soleRole } from '../../core/model/topology.ts';
-import { probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
+import { httpProbe, probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
+import { withUrls } from './actions/nodes.ts';
 import { calmFrom } from './calm.ts';
 import { isCommand, isTexts } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';
@@ -54,7 +55,7 @@ export function systemFrom(
       throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
     },
     ...(definition.setUp && {
-      setUp: async (nodes, context) => void (await definition.setUp!(nodes, context)),
+      setUp: async (nodes, context) => void (await definition.setUp!(withUrls(nodes), context)),
     }),
   };
 }
@@ -112,8 +113,8 @@ function roleFrom(
 ): Role {
   const { ports, dataFolder, next, container, build, workingFolder, dependsOn, aliases } =
     definition;
-  const probe = scriptOf(definition.probe ?? 'http');
-  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
+  const probe = scriptOf(definition.probe ?? 'http', surroundings);
+  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe, surroundings);
   const { mounts, privateFiles = mounts !== undefined } = definition;
   const asGiven = present({
     mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
@@ -170,7 +171,9 @@ function validated<T>(
   };
 }
 
-const scriptOf = (probe: ProbeName | Probe): ProbeScript => {
+const scriptOf = (probe: ProbeName | Probe, simulated: Surroundings | undefined): ProbeScript => {
+  // Recorded simulations replay only with the same bytes.
+  if (simulated && (probe === 'http' || probe === 'etcd')) return httpProbe('dsp');
   if (typeof probe === 'string') return probesByName[probe];
   const { ask, greets = false } = probe;
   return { greets, ask: typeof ask === 'string' ? new TextEncoder().encode(ask) : ask };

@@ -51,6 +51,12 @@ export interface Client {
   /** The node that it talks to, recorded in the history. */
   readonly node?: NodeId;
   /**
+   * Work that the operation needs first, such as a login; undefined if there is none. It must limit
+   * its own duration, because the operation's timeout starts afterwards. If it rejects, the
+   * operation is `fail`.
+   */
+  prepare?(operation: OperationSpec): Promise<void> | undefined;
+  /**
    * Errors that it throws are classified by the error registry. Results that arrive after `signal`
    * aborts are ignored.
    */

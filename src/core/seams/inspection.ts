@@ -12,7 +12,6 @@ export interface InspectionContext {
   readonly nodes: NodeAddresses;
   /** A node that serves clients. */
   readonly node: NodeId;
-  readonly options: Readonly<Record<string, string>>;
   readonly operations: readonly PerformedAction[];
   readonly signal: AbortSignal;
   readonly rules: Rules;

@@ -11,6 +11,8 @@ export interface Surroundings {
   now(): number;
   /** A signal that aborts after this time. */
   timeout(ms: number): AbortSignal;
+  /** In a simulation: imports a dependency of dsp so that it uses these sockets and timers. */
+  importPackage?(name: string): Promise<object>;
 }
 
 export const realSurroundings: Surroundings = {

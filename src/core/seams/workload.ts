@@ -2,7 +2,10 @@
 import type { NoteMark } from '../model/action-marks.ts';
 import type { Key } from '../history/entry.ts';
 import type { NodeId } from '../model/ids.ts';
+import type { Plan } from '../model/plan.ts';
+import type { Rules } from '../model/rules.ts';
 import type { Random } from '../random.ts';
+import type { Clock } from '../time.ts';
 import type { CallTable } from './calls.ts';
 import type { CheckerSpec, OwnChecker } from './checker.ts';
 import type { Generator, OperationSpec } from './generator.ts';
@@ -37,6 +40,10 @@ export interface ClientContext {
   readonly options: Readonly<Record<string, string>>;
   /** See `WorkloadContext`. */
   readonly rules?: number | undefined;
+  /** The client thread, from 0. A duplicate has that of its original. */
+  readonly thread: number;
+  /** What the workload's `openRun` returned. */
+  readonly run?: WorkloadRun | undefined;
   /** The node of the session. */
   readonly node: NodeId;
   readonly nodes: NodeAddresses;
@@ -46,6 +53,28 @@ export interface ClientContext {
   /** `describe` is called when an operation ends, or is abandoned. */
   describeRequests(describe: () => readonly string[]): void;
   onClose(close: () => void): void;
+  /** See `Client.prepare`. */
+  onPrepare(prepare: (operation: OperationSpec) => Promise<void> | undefined): void;
+}
+
+export interface WorkloadRunContext {
+  readonly plan: Pick<Plan, 'options' | 'concurrency' | 'operationTimeoutMs' | 'readyTimeoutMs'>;
+  readonly rules: Rules;
+  readonly clock: Clock;
+  readonly nodes: NodeAddresses;
+  readonly clientNodes: readonly NodeId[];
+  /** The current URL, without a link, of a node or role in `nodes` that has a `url`. */
+  readonly directUrl: (name: string) => string;
+  readonly note: NoteMark;
+}
+
+/** The state of an actions workload in one run. It records its errors as marks. */
+export interface WorkloadRun extends Disposable {
+  readonly inspections: readonly Inspection[];
+  /** Called before the first inspection and the first operation. */
+  readonly setUp?: (signal: AbortSignal) => Promise<void>;
+  client(session: Session, context: ClientContext): Perform;
+  afterRecovery(): void;
 }
 
 export type TrialPhase = 'warm-up' | 'recover';
@@ -97,8 +126,8 @@ export interface Workload<Calls extends object = object> {
   finalReads(context: WorkloadContext, keys: readonly Key[]): Generator;
   /** `own` is the session as the system opened it, for workloads written for one system. */
   client(session: Session<Calls>, own: Session, context?: ClientContext): Performs;
-  /** Only an actions workload has it: `once` and `invariants`, recreated for each run. */
-  inspections?(): readonly Inspection[];
+  /** Only an actions workload has it. */
+  openRun?(context: WorkloadRunContext): WorkloadRun;
   /** The functions whose operations may be sent twice. */
   readonly idempotent?: readonly string[];
   /** The checks that judge it, as data: registered names of checkers, and options. */

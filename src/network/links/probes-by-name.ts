@@ -9,7 +9,11 @@ const text = (ask: string): ProbeScript => ({ greets: false, ask: Buffer.from(as
 const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'hex');
 
 /** Any HTTP server answers this, possibly with an error. */
-const http = text('GET / HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n');
+export const httpProbe = (host: string): ProbeScript =>
+  text(`GET / HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);
+
+/** Frameworks log an error for a host that they do not know, and proxies may not respond at all. */
+const http = httpProbe('localhost');
 
 /**
  * A login as a user that no server has. Most servers refuse it immediately; others first request

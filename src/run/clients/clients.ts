@@ -9,6 +9,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import type { Client } from '../../core/seams/client.ts';
 import type { ClientFaults } from '../../core/seams/nemesis.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
+import type { WorkloadRun } from '../../core/seams/workload.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { ErrorSink } from '../../core/host/user-code.ts';
 import { duplicatesOf } from './duplicates.ts';
@@ -48,6 +49,7 @@ export function clientsOf(
   { seed, options, rules = 1 }: Pick<Plan, 'seed' | 'options' | 'rules'>,
   sink?: ErrorSink,
   note: NoteMark = () => {},
+  workloadRun?: WorkloadRun,
 ): Clients {
   const ids = clientNodes(cluster.topology);
   const refusalsOf = new Map<number, number>();
@@ -61,17 +63,8 @@ export function clientsOf(
     ids[(thread + (fixedOffset ?? refusalsOf.get(thread) ?? 0)) % ids.length]!;
   const failures = new Map<NodeId, unknown>();
   const lastNodes = new Map<number, NodeId>();
-  const openAt = sessionClients({
-    cluster,
-    system,
-    workload,
-    seed,
-    options,
-    rules,
-    sink,
-    note,
-    failures,
-  });
+  const settings = { cluster, system, workload, seed, options, rules };
+  const openAt = sessionClients({ ...settings, workloadRun, sink, note, failures });
   const { idempotent = [] } = workload;
   const duplicates = duplicatesOf(seed, idempotent, ids);
   /**
@@ -96,14 +89,14 @@ export function clientsOf(
       lastNodes.set(thread, node);
       if (isRoundRobin) fixedOffset! += 1;
       let openedGeneration = generation;
-      const client = await openAt(node, String(process), {
+      const client = await openAt(node, thread, String(process), {
         isRefused: (thrown) => isRefused(thread, thrown),
         isWanted: () => openedGeneration === generation && nodeOf(thread) === node,
       });
       openedGeneration = generation;
       if (sessionsExpire) client.isOver = ages.begin(thread);
       if (idempotent.length === 0) return client;
-      return duplicates.wrap(client, (other) => openAt(other, `${process}/again`));
+      return duplicates.wrap(client, (other) => openAt(other, thread, `${process}/again`));
     },
   };
 }

@@ -43,6 +43,10 @@ export function duplicatesOf(
         },
         isOpen: () => client.isOpen?.() !== false,
         close: () => client.close(),
+        prepare(operation) {
+          second = undefined;
+          return client.prepare?.(operation);
+        },
         requests() {
           const first = client.requests?.() ?? [];
           if (second === undefined) return first;

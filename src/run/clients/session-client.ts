@@ -6,6 +6,8 @@ import type { Plan } from '../../core/model/plan.ts';
 import { type Client, isOperationError, ok } from '../../core/seams/client.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Session } from '../../core/seams/system.ts';
+import type { OperationSpec } from '../../core/seams/generator.ts';
+import type { WorkloadRun } from '../../core/seams/workload.ts';
 import { asUserCode, type ErrorSink } from '../../core/host/user-code.ts';
 import { withKeyPrefix } from '../external/key-prefix.ts';
 import { withLargeValues } from './large-values.ts';
@@ -17,6 +19,7 @@ interface SessionClientOptions
   extends Pick<ResolvedPlan, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options' | 'rules'> {
   readonly cluster: Cluster;
   readonly sink: ErrorSink | undefined;
+  readonly workloadRun: WorkloadRun | undefined;
   readonly note: NoteMark;
   /** Receives the error of the last failed call at each node. */
   readonly failures: Map<NodeId, unknown>;
@@ -30,7 +33,7 @@ interface Owner {
 }
 
 /** `name` is unique among the clients of the run. */
-type OpenClient = (node: NodeId, name: string, owner?: Owner) => Promise<Client>;
+type OpenClient = (node: NodeId, thread: number, name: string, owner?: Owner) => Promise<Client>;
 
 export function sessionClients(clientOptions: SessionClientOptions): OpenClient {
   const { cluster, system, workload, seed, options, sink, note, failures } = clientOptions;
@@ -38,7 +41,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
   const bytes = Number(options[valueBytes] ?? 0);
   const { clientAddresses: nodes = {}, keyPrefix } = cluster;
   const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
-  return async (node, name, owner) => {
+  return async (node, thread, name, owner) => {
     let session: Session;
     try {
       session = await run(() => cluster.connect({ client: `${seed}/${name}`, node, options }));
@@ -56,12 +59,18 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
       seed,
       options,
       rules: clientOptions.rules,
+      run: clientOptions.workloadRun,
+      thread,
       node,
       nodes,
       note,
       keyPrefix,
       describeRequests: (requests) => void Object.assign(client, { requests }),
       onClose: (close) => void (onClose = close),
+      onPrepare: (prepare) =>
+        void Object.assign(client, {
+          prepare: (operation: OperationSpec) => run(() => prepare(operation)),
+        }),
     });
     let isBroken = false;
     return Object.assign(client, {

@@ -13,7 +13,7 @@ import { type Client, type Completion, fail } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { InterpreterLimits } from './limits.ts';
-import type { AbandonReason, RecordedCompletion, Performer } from './performer.ts';
+import type { AbandonReason, RecordedCompletion, Performer, SuspendTimeout } from './performer.ts';
 
 export interface ClientSource {
   /**
@@ -42,7 +42,7 @@ export class ClientThread implements Performer {
   #client: Client | undefined;
   /** The last result showed that the client cannot be used again. */
   #isBroken = false;
-  /** The signal of the operation for which a client is being opened, or last failed to open. */
+  /** The signal of the operation whose client is being opened or prepared, or failed at that. */
   #opening: AbortSignal | undefined;
   /** The client's last call threw. */
   #hasThrown = false;
@@ -70,12 +70,13 @@ export class ClientThread implements Performer {
     operation: OperationSpec,
     process: ProcessId,
     signal: AbortSignal,
+    suspendTimeout?: SuspendTimeout,
   ): Promise<RecordedCompletion> {
     const client = this.#client;
     if (client !== undefined && client.isOpen?.() !== false)
-      return this.#invoke(client, operation, signal);
+      return this.#prepareAndInvoke(client, operation, signal, suspendTimeout);
     this.#drop();
-    return this.#openAndInvoke(operation, process as number, signal);
+    return this.#openAndInvoke(operation, process as number, signal, suspendTimeout);
   }
 
   abandon({ value }: OperationSpec, reason: AbandonReason): RecordedCompletion {
@@ -106,6 +107,7 @@ export class ClientThread implements Performer {
     operation: OperationSpec,
     process: number,
     signal: AbortSignal,
+    suspendTimeout: SuspendTimeout | undefined,
   ): Promise<RecordedCompletion> {
     this.#opening = signal;
     let client: Client;
@@ -123,7 +125,32 @@ export class ClientThread implements Performer {
     }
     this.#opening = undefined;
     this.#client = client;
-    return this.#invoke(client, operation, signal);
+    return this.#prepareAndInvoke(client, operation, signal, suspendTimeout);
+  }
+
+  #prepareAndInvoke(
+    client: Client,
+    operation: OperationSpec,
+    signal: AbortSignal,
+    suspendTimeout: SuspendTimeout | undefined,
+  ): Promise<RecordedCompletion> {
+    const preparing = client.prepare?.(operation);
+    if (preparing === undefined) return this.#invoke(client, operation, signal);
+    this.#opening = signal;
+    const restartTimeout = suspendTimeout?.();
+    return preparing.then(
+      () => {
+        if (signal.aborted) return outcomeOf(operation, fail('abandoned'), client);
+        this.#opening = undefined;
+        restartTimeout?.();
+        return this.#invoke(client, operation, signal);
+      },
+      (thrown: unknown) => {
+        // Dropping the client makes the thread back off.
+        if (!signal.aborted) this.#isBroken = true;
+        return outcomeOf(operation, notSent(this.#source.classify(thrown), thrown), client);
+      },
+    );
   }
 
   async #invoke(

@@ -29,7 +29,7 @@ export interface OpenCallsOptions {
 
 interface OpenCall {
   readonly call: Call;
-  readonly deadlineNs: number;
+  deadlineNs: number;
   readonly controller: AbortController;
 }
 
@@ -55,7 +55,14 @@ export class OpenCalls {
     const open: OpenCall = { call, deadlineNs, controller };
     this.#open.add(open);
     this.#deadline.at(deadlineNs);
-    performer.perform(operation, process, controller.signal).then(
+    const suspendTimeout = () => {
+      open.deadlineNs = Infinity;
+      return () => {
+        open.deadlineNs = this.#options.clock.now() + performer.timeoutNs;
+        this.#deadline.at(open.deadlineNs);
+      };
+    };
+    performer.perform(operation, process, controller.signal, suspendTimeout).then(
       (outcome) => this.#onSettled(open, outcome),
       (error: unknown) => this.#onSettled(open, undefined, error),
     );
@@ -83,7 +90,7 @@ export class OpenCalls {
     const expired: OpenCall[] = [];
     for (const open of this.#open) {
       if (open.deadlineNs <= nowNs) expired.push(open);
-      else this.#deadline.at(open.deadlineNs);
+      else if (open.deadlineNs < Infinity) this.#deadline.at(open.deadlineNs);
     }
     for (const open of expired) this.#abandon(open, 'timeout');
   }

@@ -21,6 +21,9 @@ export interface RecordedCompletion {
 
 export type AbandonReason = 'timeout' | 'interrupted';
 
+/** Stops the operation's timeout. The returned function starts it again from zero. */
+export type SuspendTimeout = () => () => void;
+
 export interface Performer {
   readonly timeoutNs: number;
   /** The node that it will use, if known in advance. */
@@ -32,6 +35,7 @@ export interface Performer {
     operation: OperationSpec,
     process: ProcessId,
     signal: AbortSignal,
+    suspendTimeout?: SuspendTimeout,
   ): Promise<RecordedCompletion>;
   /** The outcome to record for an operation that is abandoned at this time. */
   abandon(operation: OperationSpec, reason: AbandonReason): RecordedCompletion;

@@ -2,12 +2,22 @@
 import { rootCauseOf } from '../../core/errors.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { asUserCode } from '../../core/host/user-code.ts';
+import { roleAt } from '../../core/model/roles.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { WorkloadRun } from '../../core/seams/workload.ts';
 import { type ActionNotes, actionNotes } from './action-notes.ts';
 import { Inspector } from './inspector.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { RunContext } from './run-context.ts';
 
 export interface ActionsRun extends ActionNotes {
+  readonly workload: WorkloadRun;
+  /** Absent if the workload has no `setUp`, `login` or `prepare`. */
+  readonly setUp: (() => Promise<void>) | undefined;
   readonly log: ActionLog;
   readonly inspector: Inspector;
   /**
@@ -24,11 +34,21 @@ export function actionsRun(
   { plan, resolved, cluster, userCode, loadWatch, isVirtual, signal }: RunContext,
   interpreter: () => Interpreter,
 ): ActionsRun | undefined {
-  const inspections = resolved.workload.inspections?.();
-  if (inspections === undefined) return undefined;
+  if (resolved.workload.openRun === undefined) return undefined;
   const { note, hasProblem } = actionNotes(interpreter, (violation) =>
     loadWatch?.report(violation),
   );
+  const workload = resolved.workload.openRun({
+    plan,
+    rules: rulesOf(plan),
+    clock: cluster.clock,
+    nodes: cluster.clientAddresses ?? {},
+    clientNodes: clientNodes(cluster.topology),
+    directUrl: (name) => directUrl(cluster, resolved.system, name),
+    note,
+  });
+  const { inspections, setUp } = workload;
+  const sink = userCode?.errors.sink;
   const log = new ActionLog();
   const inspector = new Inspector({
     plan,
@@ -37,12 +57,14 @@ export function actionsRun(
     isVirtual,
     log,
     note,
-    sink: userCode?.errors.sink,
+    sink,
     signal,
   });
   return {
     note,
     hasProblem,
+    workload,
+    setUp: setUp && (() => asUserCode(sink!, () => setUp(signal))),
     log,
     inspector,
     async afterWarmUp(anySucceeded, failures) {
@@ -64,6 +86,11 @@ export function actionsRun(
       }
     },
   };
+}
+
+function directUrl({ topology, nodes }: Cluster, system: System, name: string): string {
+  const node = topology.roles.find((role) => role.name === name)?.nodes[0] ?? (name as NodeId);
+  return roleAt({ system, topology }, node).url!(nodes.address!(node));
 }
 
 const firstErrorMessage = (failures: ReadonlyMap<NodeId, unknown>): string =>

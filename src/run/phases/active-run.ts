@@ -26,7 +26,14 @@ export function openRun(context: RunContext): ActiveRun {
   const rules = rulesOf(plan);
   const observations = trackObservations(resolved.workload);
   const actions = actionsRun(context, (): Interpreter => interpreter);
-  const clients = clientsOf(cluster, resolved, plan, context.userCode?.errors.sink, actions?.note);
+  const clients = clientsOf(
+    cluster,
+    resolved,
+    plan,
+    context.userCode?.errors.sink,
+    actions?.note,
+    actions?.workload,
+  );
   const nemeses = rules.faultEffects ? resolved.nemeses.map(measured) : resolved.nemeses;
   const families = new Map(nemeses.map((nemesis) => [nemesis.family, nemesis]));
   const interpreter = openInterpreter({

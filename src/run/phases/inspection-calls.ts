@@ -89,7 +89,6 @@ export class InspectionCalls {
     const context: InspectionContext = {
       nodes: cluster.clientAddresses ?? {},
       node,
-      options: plan.options,
       operations: log.actions,
       rules: rulesOf(plan),
       onRequest: () => void (this.#sendsRequests = true),

@@ -47,6 +47,7 @@ export async function runPhases(context: RunContext): Promise<void> {
   const { cluster, neverSettled, userCode } = context;
   const run = openRun(context);
   await using interpreter = run.interpreter;
+  using _ = run.actions?.workload;
   const exits = beginSetUp(run);
   using assertions = recordAssertions(
     cluster.assertions,
@@ -86,6 +87,7 @@ async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<
 
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
   const isResponding = await recover(run);
+  if (!signal.aborted) actions?.workload.afterRecovery();
   // Final reads of an unsettled cluster would prove nothing: its state may still change.
   // Inspections poll, and may need none of the nodes that are down.
   if (signal.aborted || !(await settle(run, deadlineNs, isResponding))) {
@@ -121,6 +123,11 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
   if (isBuiltInSimulation && !rules.trials) return;
+  if (actions?.setUp !== undefined) {
+    await actions.setUp();
+    if (actions.hasProblem() && exits[0]) throw exitedBeforeLoad(exits[0]);
+    if (actions.hasProblem()) return;
+  }
   await actions?.inspector.begin();
   const anySucceeded = await (rules.trials
     ? warmUp(run, cluster.clock, actions?.hasProblem)

@@ -3,6 +3,7 @@
  * time and simulated connections, but with the real files and environment variables.
  */
 import { AsyncResource } from 'node:async_hooks';
+import { createRequire } from 'node:module';
 import type { Socket } from 'node:net';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import { rulesOf } from '../../core/model/rules.ts';
@@ -65,6 +66,11 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
       connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
       now: () => time.nowMs,
       timeout: (ms) => signals.timeout(ms),
+      async importPackage(name) {
+        const file = createRequire(import.meta.url).resolve(name);
+        const bundle = await time.await(bundleFor({ file }));
+        return nodeJsOn(host, { process, console }, file).start(bundle);
+      },
     },
   };
 }

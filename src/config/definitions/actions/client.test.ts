@@ -7,10 +7,10 @@ import { classify } from '../../../core/model/error-registry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { currentRules } from '../../../core/model/rules.ts';
 import { fail, isOperationError, ok } from '../../../core/seams/client.ts';
-import { realSurroundings } from '../../../core/seams/surroundings.ts';
 import { actionsClient } from './client.ts';
 import type { ActionContext, ActionsDefinition } from './define-actions.ts';
-import type { HttpError } from './http.ts';
+import type { HttpError } from './exchange.ts';
+import { stateOf } from './run-state.fixture.ts';
 
 let server: Server;
 let received = 0;
@@ -54,10 +54,12 @@ async function performed(action: (context: ActionContext) => unknown, given: Giv
   let requests = (): readonly string[] => [];
   let close = (): void => {};
   const perform = actionsClient(
-    { ...given, actions: { act: action } },
+    stateOf({ ...given, actions: { act: action } }, port).state,
     { token: 't' },
     {
       seed: '1',
+      thread: 0,
+      onPrepare() {},
       rules: given.rules ?? currentRules,
       options: {},
       node: 'api' as NodeId,
@@ -66,7 +68,6 @@ async function performed(action: (context: ActionContext) => unknown, given: Giv
       describeRequests: (describe) => void (requests = describe),
       onClose: (closing) => void (close = closing),
     },
-    realSurroundings,
   );
   const completion = await perform({ f: 'act', key: 3, value: 17 }, signal).then(
     (value) => (isOperationError(value) ? classify(value) : ok(value)),

@@ -4,43 +4,51 @@ import { SessionError } from '../../../core/model/error-registry.ts';
 import { rulesOf } from '../../../core/model/rules.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { fail, info, isOperationError, type OperationError } from '../../../core/seams/client.ts';
-import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import type { ClientContext, Perform } from '../../../core/seams/workload.ts';
 import { shown } from '../../../core/text/shown.ts';
-import type { ActionsDefinition } from './define-actions.ts';
 import {
   type Exchange,
-  HttpConnections,
   HttpError,
   isAccepted,
   isNotFound,
   reportedError,
   withErrors,
-} from './http.ts';
-import { serviceNodes } from './nodes.ts';
+} from './exchange.ts';
+import type { HookError } from './hooks.ts';
+import { HttpConnections } from './http.ts';
+import type { RunState } from './run-state.ts';
+import { SqlError } from './sql.ts';
 import { awaitHint, StrictCall } from './strict-call.ts';
 import { bugOf, failedAssertionOf, isOwnError, withOrigin } from './thrown.ts';
 
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
 const actionHeader = 'x-dsp-action';
 
-export function actionsClient(
-  { actions, headers, checks = [] }: ActionsDefinition,
-  session: object,
-  context: ClientContext,
-  surroundings: Surroundings,
-): Perform {
-  const { options, node, note } = context;
+export function actionsClient(state: RunState, session: object, context: ClientContext): Perform {
+  const { actions, headers, checks = [] } = state.definition;
+  const { node, note } = context;
+  const client = context.thread + 1;
   const rules = rulesOf(context);
-  const nodes = serviceNodes(context.nodes);
-  const connections = new HttpConnections(context.nodes[context.node], surroundings);
+  const connections = new HttpConnections(context.nodes[node], state.surroundings);
   const randoms = seededRandom(context.seed).fork('actions');
-  let exchanges: Exchange[] = [];
+  let exchanges: Pick<Exchange, 'request' | 'reply'>[] = [];
   context.onClose(() => connections.close());
   context.describeRequests(() => exchanges.map(({ request, reply }) => `${request} → ${reply}`));
+  context.onPrepare(({ key }) => {
+    if (!state.needsLogin(client, node) && !state.needsPrepare(key!)) return undefined;
+    exchanges = [];
+    return state
+      .logIn(client, node)
+      .then(() => state.prepare(key!, node))
+      .catch(({ message, code, hook }: HookError) => {
+        exchanges = [{ request: message, reply: 'not sent' }];
+        throw fail(code === 'refused' ? `${hook} refused` : notSentErrors[code]);
+      });
+  });
   return async ({ f: action, key, value }, signal) => {
     const id = value as number;
     const own: Exchange[] = (exchanges = []);
+    const webSession = state.session(client, node)!;
     const call = new StrictCall((problem) =>
       note('workload-error', { message: `the action ${action} ${problem}` }),
     );
@@ -48,14 +56,16 @@ export function actionsClient(
       headers: { [actionHeader]: String(id), ...headers },
       signal,
       exchanges: own,
-      isStrict: rules.strictChecks,
+      rules,
+      session: webSession,
       onRequest: () => call.onRequest(),
       onServerError(response) {
         if (rules.warnings) note('server-error', { action, id, node, ...response });
       },
     });
     const random = randoms.fork(String(id));
-    const given = { http, session, nodes, options, key: key!, id, random, signal };
+    const results = { user: webSession.user, prepared: state.prepared.get(key!) };
+    const given = { ...state.common, ...results, http, session, key: key!, id, random, signal };
     try {
       const act = (): unknown => actions[action]!(given);
       const result = await (rules.strictChecks ? call.run(act) : act());
@@ -68,19 +78,38 @@ export function actionsClient(
     } catch (thrown) {
       if (isOperationError(thrown)) throw thrown;
       if (rules.strictChecks) noteUnasserted(thrown, own, { action, id }, note);
-      // Such a response lacks its data, which explains whatever the action then threw.
-      const cause = reportedError(own);
-      if (cause !== undefined)
-        return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
-      if (thrown instanceof HttpError) return outcomeOf(thrown, own);
-      const failure = failedAssertionOf(thrown);
-      const bug = signal.aborted ? undefined : bugOf(thrown);
-      if (failure !== undefined) note('assertion-failed', { action, id, ...failure });
-      else if (bug === undefined) throw thrown;
-      else note('workload-error', { message: `the action ${action} threw ${bug}` });
-      return info(failure === undefined ? bug! : 'assertion failed');
+      return outcomeOfThrown(thrown, own, { action, id }, signal, note);
     }
   };
+}
+
+/** Codes of the error registry, so that an outage does not count as a response. */
+const notSentErrors = {
+  timeout: 'timeout',
+  unavailable: 'not-connected',
+  'server-error': 'not-sent',
+};
+
+function outcomeOfThrown(
+  thrown: unknown,
+  exchanges: readonly Exchange[],
+  { action, id }: { readonly action: string; readonly id: number },
+  signal: AbortSignal,
+  note: NoteMark,
+): OperationError {
+  // Such a response lacks its data, which explains whatever the action then threw.
+  const cause = reportedError(exchanges);
+  if (cause !== undefined)
+    return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
+  if (thrown instanceof HttpError) return outcomeOf(thrown, exchanges);
+  const failure = failedAssertionOf(thrown);
+  const isWrongQuery = thrown instanceof SqlError && thrown.sqlState.startsWith('42');
+  const wrongQuery = isWrongQuery ? `SqlError: ${withOrigin(thrown)}` : undefined;
+  const bug = signal.aborted ? undefined : (wrongQuery ?? bugOf(thrown));
+  if (failure !== undefined) note('assertion-failed', { action, id, ...failure });
+  else if (bug === undefined) throw thrown;
+  else note('workload-error', { message: `the action ${action} threw ${bug}` });
+  return info(failure === undefined ? bug! : 'assertion failed');
 }
 
 /** Records what the outcome `info` would hide: a lost write, or an error meant as a violation. */

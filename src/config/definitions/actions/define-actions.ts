@@ -7,13 +7,16 @@ import type { CheckerSpec, OwnChecker } from '../../../core/seams/checker.ts';
 import type { OptionValues } from '../../../core/seams/system.ts';
 import type { Awaitable } from '../define-server.ts';
 import type { SystemDefinition, RolesDefinition } from '../define-system.ts';
-import type { Http } from './http.ts';
+import type { Http } from './define-http.ts';
 import type { ServiceNodes } from './nodes.ts';
+import type { Sql } from './sql.ts';
 
-/** What actions, `once` and `invariants` all receive. */
+/** What every function of a workload of actions receives. */
 export interface ServiceContext {
   /** Requests to the client's node; in `once` and `invariants` to each instance in turn. */
   readonly http: Http;
+  /** Queries the system's only SQL database, past all network faults. */
+  readonly sql: Sql;
   /** Every node that listens. `url` is that of a ready-made role, or else `http://host:port`. */
   readonly nodes: ServiceNodes;
   /** The values of `--option`. */
@@ -22,11 +25,40 @@ export interface ServiceContext {
   readonly signal: AbortSignal;
 }
 
+/** What `login` receives. */
+export interface LoginContext<Data = unknown> extends ServiceContext {
+  /** Clients count from 1. Client 0 runs `prepare`, `once` and the invariants. */
+  readonly client: number;
+  /** What `setUp` returned. */
+  readonly data: Data;
+}
+
+interface UserContext<Data, User> extends ServiceContext {
+  /** What `setUp` returned. */
+  readonly data: Data;
+  /** What `login` returned for this client. */
+  readonly user: User;
+}
+
+/** What `prepare` receives. */
+export interface KeyContext<
+  K extends Key = number,
+  Data = unknown,
+  User = unknown,
+> extends UserContext<Data, User> {
+  readonly key: K;
+}
+
 /** What an action receives each time that a client performs it. */
 export interface ActionContext<
   Session extends object = object,
   K extends Key = number,
-> extends ServiceContext {
+  Data = unknown,
+  User = unknown,
+  Prepared = unknown,
+> extends UserContext<Data, User> {
+  /** What `prepare` returned for `key`. */
+  readonly prepared: Prepared;
   /** What the system's `connect` returned. */
   readonly session: Session;
   /** One of a few, so that clients collide. */
@@ -41,35 +73,67 @@ export interface ActionContext<
 export interface CheckContext<
   Name extends string = string,
   K extends Key = number,
-> extends ServiceContext {
+  Data = unknown,
+  User = unknown,
+  Prepared = unknown,
+> extends UserContext<Data, User> {
+  /** What `prepare` has returned so far, by key. */
+  readonly prepared: ReadonlyMap<K, Prepared>;
   /** All actions so far. Under load the list grows, and outcomes change, while a check runs. */
   readonly operations: readonly PerformedAction<Name, K>[];
 }
 
-/** The methods only let a definition with narrower types stand for a wider one. */
-interface Functions<Session extends object, Name extends string, K extends Key> {
-  action(context: ActionContext<Session, K>): unknown;
-  once(context: CheckContext<Name, K>): Awaitable<readonly number[]>;
-  check(context: CheckContext<Name, K>): unknown;
-}
+/** The method only lets a definition with narrower types stand for a wider one. */
+type Callback<Context, Result = unknown> = { call(context: Context): Result }['call'];
 
-/** A function that fails an assertion if the invariant is broken; or `{ during: true, check }`. */
-export type ServiceInvariant<Name extends string = string, K extends Key = number> =
-  | Functions<object, Name, K>['check']
-  | { readonly during?: boolean; readonly check: Functions<object, Name, K>['check'] };
+type Check<Context, Result = unknown> = string | Callback<Context, Result>;
+
+/**
+ * A query that must return no rows, or a function that fails an assertion if the invariant is
+ * broken; or `{ during: true, check }`.
+ */
+export type ServiceInvariant<
+  Name extends string = string,
+  K extends Key = number,
+  Data = unknown,
+  User = unknown,
+  Prepared = unknown,
+> =
+  | Check<CheckContext<Name, K, Data, User, Prepared>>
+  | {
+      readonly during?: boolean;
+      readonly check: Check<CheckContext<Name, K, Data, User, Prepared>>;
+    };
 
 /** A workload for a service: the actions of its clients, and the invariants that must hold. */
 export interface ActionsDefinition<
   Session extends object = object,
   Name extends string = string,
   K extends Key = Key,
+  Data = unknown,
+  User = unknown,
+  Prepared = unknown,
 > extends Described {
   /** The only system that it runs on, which also gives `session` its type. */
   readonly system?: SystemDefinition<Session> | RolesDefinition<Session>;
   /** The options that `--option NAME=VALUE` accepts, with a description. */
   readonly options?: Readonly<Record<string, string>>;
+  /** Runs once in each run, before any fault. Its result is `data`. */
+  readonly setUp?: Callback<ServiceContext, Data>;
+  /**
+   * Runs for each client, and again after a 401. Its result is `user`. The cookies and
+   * `http.headers` that it sets stay with the client.
+   */
+  readonly login?: Callback<LoginContext<Awaited<Data>>, User>;
+  /** Runs once for each key, before its first action. Its result is `prepared`. */
+  readonly prepare?: Callback<KeyContext<K, Awaited<Data>, Awaited<User>>, Prepared>;
   /** What clients do. An action may make several requests, and must not retry. */
-  readonly actions: Readonly<Record<Name, Functions<Session, Name, K>['action']>>;
+  readonly actions: {
+    // With `Readonly<Record<…>>`, the results of the functions above would not be inferred.
+    readonly [Action in Name]: Callback<
+      ActionContext<Session, K, Awaited<Data>, Awaited<User>, Awaited<Prepared>>
+    >;
+  };
   /** How often each action is drawn, relative to the others [1]. */
   readonly weights?: Partial<Readonly<Record<NoInfer<Name>, number>>>;
   /**
@@ -83,13 +147,21 @@ export interface ActionsDefinition<
   readonly headers?: Readonly<Record<string, string>>;
   /**
    * For an action: the `id`s that took effect, with repeats. Every `ok` must be there once, an
-   * `info` at most once, and no `fail`.
+   * `info` at most once, and no `fail`. A string is a query whose first column holds them.
    */
-  readonly once?: Partial<
-    Readonly<Record<NoInfer<Name>, Functions<Session, NoInfer<Name>, NoInfer<K>>['once']>>
-  >;
+  readonly once?: {
+    readonly [Action in NoInfer<Name>]?: Check<
+      CheckContext<NoInfer<Name>, NoInfer<K>, Awaited<Data>, Awaited<User>, Awaited<Prepared>>,
+      Awaitable<readonly number[]>
+    >;
+  };
   /** Assertions that must hold after the faults have healed. */
-  readonly invariants?: Readonly<Record<string, ServiceInvariant<NoInfer<Name>, NoInfer<K>>>>;
+  readonly invariants?: Readonly<
+    Record<
+      string,
+      ServiceInvariant<NoInfer<Name>, NoInfer<K>, Awaited<Data>, Awaited<User>, Awaited<Prepared>>
+    >
+  >;
   /** More checkers of the history: dsp's by name, or user-defined ones. */
   readonly checks?: readonly (CheckerSpec | OwnChecker)[];
 }

@@ -1,77 +1,38 @@
 /**
- * The `http` of actions: JSON requests to one node. It never retries and never follows a redirect,
- * because the outcome of an action must be that of the requests that its code shows.
+ * The `http` of actions: requests to one node. It never retries, and follows a redirect only on
+ * request, because the outcome of an action must be that of the requests that its code shows.
  */
 import { Agent, type IncomingMessage, request } from 'node:http';
+import { fields } from '../../../core/data/fields.ts';
+import type { Rules } from '../../../core/model/rules.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import type { Address } from '../../../core/seams/system.ts';
-import { shortened } from '../../../core/text/visible-text.ts';
-import { encodeBody, isGraphQlQuery, parseBody, reportsErrors } from './http-body.ts';
-
-/** The options of one request of `http`. */
-export interface HttpOptions {
-  readonly headers?: Readonly<Record<string, string | number>>;
-  /** Counts a 2xx response as a success even if it has GraphQL or JSON-RPC errors. */
-  readonly allowErrors?: boolean;
-}
-
-// oxlint-disable-next-line typescript/no-explicit-any -- the user knows the shape
-type Json = any;
-
-/** Each resolves to the parsed body of a 2xx response, or rejects with an `HttpError`. */
-export interface Http {
-  get<Body = Json>(path: string, options?: HttpOptions): Promise<Body>;
-  delete<Body = Json>(path: string, options?: HttpOptions): Promise<Body>;
-  post<Body = Json>(path: string, body?: unknown, options?: HttpOptions): Promise<Body>;
-  put<Body = Json>(path: string, body?: unknown, options?: HttpOptions): Promise<Body>;
-  patch<Body = Json>(path: string, body?: unknown, options?: HttpOptions): Promise<Body>;
-}
-
-/** What `http` throws when a request fails. */
-export class HttpError extends Error {
-  override readonly name = 'HttpError';
-  /** Undefined if no complete response arrived. */
-  status: number | undefined;
-  body: Json;
-  /** `fail` if the request definitely had no effect. */
-  outcome: 'fail' | 'info' = 'info';
-}
-
-/** One request of an action, as far as it has come. */
-export interface Exchange {
-  /** `POST /wallets/3/deposits`. */
-  readonly request: string;
-  /** `201`, `200 with errors`, `reset`, `refused` or `no reply`. */
-  reply: string;
-  /** False for a GET, and for a request that was refused. */
-  mayHaveChanged: boolean;
-  /** A GET, or a GraphQL query. */
-  readonly isRead: boolean;
-  /** Whether the string is in the path, in the body or in a header of the request's options. */
-  readonly contains: (text: string) => boolean;
-  /** The parsed response body. */
-  body?: unknown;
-  /** For a response that is not a success. */
-  error?: HttpError;
-}
-
-export const isAccepted = ({ reply }: Exchange): boolean => /^2\d\d$/.test(reply);
-
-export const isNotFound = (thrown: unknown): thrown is HttpError =>
-  thrown instanceof HttpError && (thrown.status === 404 || thrown.status === 410);
-
-/** The error of the first 2xx response with errors, which `http` returns instead of throwing. */
-export const reportedError = (exchanges: readonly Exchange[]): HttpError | undefined =>
-  exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
-
-export const withErrors = ' with errors';
+import type { WebSession } from './cookies.ts';
+import type { Http, HttpOptions, HttpResponse, Json } from './define-http.ts';
+import {
+  type Exchange,
+  excerptOf,
+  HttpError,
+  rejected,
+  unanswered,
+  withErrors,
+} from './exchange.ts';
+import {
+  bodyBytesMax,
+  decompressed,
+  encodeBody,
+  encodeForm,
+  parseBody,
+  reportsErrors,
+} from './http-body.ts';
+import { exchangeOf, headersOf, type HttpRequest, redirected, targetOf } from './http-request.ts';
 
 export interface HttpUse {
   readonly headers: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
-  /** The rules setting `strictChecks`. */
-  readonly isStrict: boolean;
+  readonly rules: Rules;
+  readonly session: WebSession;
   readonly onRequest: () => void;
   /** Receives each request when it is sent. */
   readonly exchanges?: Exchange[];
@@ -91,14 +52,28 @@ export class HttpConnections {
   }
 
   http(use: HttpUse): Http {
+    const { session } = use;
+    // The error is made here, where the stack still has the user's line.
+    const start = (given: HttpRequest): Promise<Json> => this.#send(given, use, new HttpError());
     const send = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
-      this.#send(method, path, body, options, use) as Promise<Json>;
+      start({ call: method.toLowerCase(), method, path, body, options });
     return {
       get: (path, options) => send('GET')(path, undefined, options),
       delete: (path, options) => send('DELETE')(path, undefined, options),
       post: send('POST'),
       put: send('PUT'),
       patch: send('PATCH'),
+      send: (method, path, { body, ...options } = {}) =>
+        start({ call: 'send', method: method.toUpperCase(), path, body, options }),
+      graphql: (path, query, variables, options) =>
+        start({ call: 'graphql', method: 'POST', path, body: { query, variables }, options }),
+      get headers() {
+        return session.headers;
+      },
+      set headers(headers) {
+        session.headers = { ...headers };
+      },
+      cookies: session.cookies,
     };
   }
 
@@ -106,79 +81,75 @@ export class HttpConnections {
     this.#agent.destroy();
   }
 
-  async #send(
-    method: string,
-    path: string,
-    body: unknown,
-    options: HttpOptions | undefined,
-    { headers: common, signal, isStrict, exchanges, onRequest, onServerError }: HttpUse,
-  ): Promise<unknown> {
+  async #send(given: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
     if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
-    const target = targetOf(method, path, options);
-    const given = Object.entries({ accept: 'application/json', ...common, ...options?.headers });
-    const headers = Object.fromEntries(given.map(([name, value]) => [name.toLowerCase(), value]));
-    const bytes = encodeBody(body, headers);
-    learnSecrets(headers, [target, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
+    const { method, body } = given;
+    const { signal, rules, session } = use;
+    const path = targetOf(given);
+    const headers = headersOf(given, use.headers, session, rules);
+    const isForm = rules.webClients && Object.prototype.toString.call(body) === '[object FormData]';
+    const bytes = encodeBody(isForm ? await encodeForm(body as FormData, headers) : body, headers);
+    learnSecrets(headers, [path, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
     signal.throwIfAborted();
-    onRequest();
-    // Made here, where the stack still has the user's line.
-    const error = new HttpError();
+    use.onRequest();
     const { host, port } = this.#address;
-    const sent = request({ host, port, method, path: target, headers, agent: this.#agent, signal });
-    const exchange: Exchange = {
-      request: `${method} ${shortened(target, pathLengthMax)}`,
-      reply: 'no reply',
-      mayHaveChanged: method !== 'GET',
-      isRead: method === 'GET' || isGraphQlQuery(body),
-      contains: (text) =>
-        JSON.stringify([target, options]).includes(text) || Buffer.from(bytes ?? []).includes(text),
-    };
-    exchanges?.push(exchange);
-    const response = await new Promise<Reply | NodeJS.ErrnoException>((resolve) => {
-      sent.on('error', resolve).on('response', (message) => read(message, resolve));
+    const sent = request({ host, port, method, path, headers, agent: this.#agent, signal });
+    const exchange = exchangeOf(given, bytes);
+    use.exchanges?.push(exchange);
+    const response = await new Promise<HttpResponse | NodeJS.ErrnoException>((resolve) => {
+      sent.on('error', resolve).on('response', (message) => {
+        const { 'set-cookie': cookies, date } = message.headers;
+        if (rules.webClients) session.cookies.store(path, cookies, date);
+        read(message, rules.webClients, resolve);
+      });
       sent.end(bytes);
     });
     if (response instanceof Error) throw unanswered(error, exchange, response, signal);
-    const { status } = response;
-    exchange.reply = String(status);
+    exchange.reply = String(response.status);
     exchange.body = response.body;
-    const isSuccess = status >= 200 && status < 300;
-    const hasErrors = isSuccess && reportsErrors(exchange.request, response.body);
-    if (status >= 500 || hasErrors)
-      onServerError?.({
-        request: exchange.request,
-        status,
-        body: excerptOf(response.body, isStrict),
-      });
-    if (!isSuccess) throw rejected(error, exchange, response, isStrict);
-    if (hasErrors && isStrict && options?.allowErrors !== true) {
-      exchange.reply += withErrors;
-      rejected(error, exchange, response, isStrict);
-    }
-    return response.body;
+    if (response.status === 401) session.isExpired = true;
+    const next = redirected(given, response, String(headers['host']));
+    if (next !== undefined) return this.#send(next, use, error);
+    return resultOf(given, response, exchange, use, error);
   }
 }
 
-const pathLengthMax = 120;
-const bodyBytesMax = 2 ** 27;
-
-interface Reply {
-  readonly status: number;
-  readonly body: unknown;
+function resultOf(
+  { call, options }: HttpRequest,
+  response: HttpResponse<unknown>,
+  exchange: Exchange,
+  { rules: { strictChecks, webClients }, onServerError }: HttpUse,
+  error: HttpError,
+): unknown {
+  const { status, headers, body } = response;
+  const isSuccess = status >= 200 && status < 300;
+  const { data, errors } = fields(body);
+  const lacksData = call === 'graphql' && (!data || (Array.isArray(errors) && errors.length > 0));
+  const hasErrors = isSuccess && (lacksData || reportsErrors(exchange.request, body));
+  if (status >= 500 || hasErrors)
+    onServerError?.({ request: exchange.request, status, body: excerptOf(body, strictChecks) });
+  if (!isSuccess && (call !== 'send' || status >= 400)) {
+    rejected(error, exchange, response, strictChecks);
+    const hint = options?.follow ? '' : ', or pass { follow: true }';
+    if (webClients && status < 400 && 'location' in headers)
+      error.message = `${exchange.request} → ${status} to ${excerptOf(headers['location'], true)}: read the redirect with http.send${hint}`;
+    throw error;
+  }
+  if (hasErrors && strictChecks && options?.allowErrors !== true) {
+    exchange.reply += withErrors;
+    rejected(error, exchange, response, strictChecks);
+    if (call === 'graphql') throw error;
+  }
+  if (call === 'send') exchange.body = response;
+  if (call === 'graphql') exchange.body = data;
+  return exchange.body;
 }
 
-function targetOf(method: string, path: unknown, options: object | undefined): string {
-  const call = `http.${method.toLowerCase()}`;
-  if (typeof path !== 'string' || !path.startsWith('/'))
-    throw new TypeError(`${call} takes a path that begins with /, and got ${String(path)}`);
-  const unknown = Object.keys(options ?? {}).find((name) => !/^(headers|allowErrors)$/.test(name));
-  if (unknown !== undefined)
-    throw new TypeError(`${call} has no option ${unknown}; it takes { headers, allowErrors }`);
-  const { pathname, search } = new URL(`http://node${path}`);
-  return pathname + search;
-}
-
-function read(message: IncomingMessage, done: (reply: Reply | Error) => void): void {
+function read(
+  message: IncomingMessage,
+  decodes: boolean,
+  done: (response: HttpResponse | Error) => void,
+): void {
   const chunks: Buffer[] = [];
   let length = 0;
   message.on('error', done).on('data', (chunk: Buffer) => {
@@ -187,9 +158,14 @@ function read(message: IncomingMessage, done: (reply: Reply | Error) => void): v
     if (length > bodyBytesMax) message.destroy(new Error('the response has more than 128 MB'));
   });
   message.on('end', () => {
-    const body = parseBody(Buffer.concat(chunks), message.headers);
+    const headers = Object.fromEntries(
+      Object.entries(message.headers).map(([name, value]) => [name, [value].flat().join(', ')]),
+    );
+    const bytes = decompressed(Buffer.concat(chunks), decodes ? headers['content-encoding'] : '');
+    if (bytes instanceof Error) return done(bytes);
+    const body = parseBody(bytes, headers, decodes);
     learnSecrets(message.headers, body);
-    done({ status: message.statusCode!, body });
+    done({ status: message.statusCode!, headers, body });
   });
 }
 
@@ -199,44 +175,4 @@ function learnSecrets(headers: object, content: unknown): void {
     if (redactor().names.secrecyOf(name) !== undefined)
       for (const value of [values].flat()) redactor().addSecret(String(value));
   redactor().learn(content);
-}
-
-function unanswered(
-  error: HttpError,
-  exchange: Exchange,
-  cause: NodeJS.ErrnoException,
-  signal: AbortSignal,
-): HttpError {
-  if (cause.code === 'ECONNREFUSED') {
-    error.outcome = 'fail';
-    exchange.reply = 'refused';
-    exchange.mayHaveChanged = false;
-  } else if (!signal.aborted) {
-    exchange.reply = /^(ECONNRESET|EPIPE)$/.test(cause.code ?? '') ? 'reset' : cause.message;
-  }
-  error.message = `${exchange.request} → ${exchange.reply}`;
-  return error;
-}
-
-/** A 408 or 499 may come from a proxy that has already passed the request on. */
-function rejected(
-  error: HttpError,
-  exchange: Exchange,
-  { status, body }: Reply,
-  isStrict: boolean,
-): HttpError {
-  exchange.error = error;
-  if (status >= 400 && status < 500 && status !== 408 && !(isStrict && status === 499)) {
-    error.outcome = 'fail';
-    exchange.mayHaveChanged = false;
-  }
-  error.message = `${exchange.request} → ${status} ${excerptOf(body, isStrict)}`.trimEnd();
-  return Object.assign(error, { status, body });
-}
-
-/** One line without HTML tags. Redacts first, because a truncated secret may go unrecognised. */
-function excerptOf(body: unknown, redacts: boolean): string {
-  const whole = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
-  const text = redacts ? redactor().text(whole.slice(0, 2 ** 16)) : whole;
-  return shortened(text.replaceAll(/<[^>]{0,200}>|\s+/g, ' ').replaceAll(/ +/g, ' '), 160).trim();
 }

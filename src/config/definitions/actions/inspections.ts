@@ -6,23 +6,27 @@ import type {
   InspectionContext,
   InspectionResult,
 } from '../../../core/seams/inspection.ts';
-import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import { shown } from '../../../core/text/shown.ts';
-import { type Call, type Check, checkCall, mistakeOf } from './check-call.ts';
-import type { ActionsDefinition } from './define-actions.ts';
+import { type Call, type Check, checkCall, loggedInCall, mistakeOf } from './check-call.ts';
 import { InvariantInspection } from './invariant.ts';
+import { invariantQuery, onceQuery } from './queries.ts';
+import type { RunState } from './run-state.ts';
 
-/** They have state, so each run needs its own. */
-export function inspectionsOf(
-  { once = {}, invariants = {}, headers = {} }: ActionsDefinition,
-  surroundings: Surroundings,
-): readonly Inspection[] {
-  const call = checkCall(headers, surroundings);
+export function inspectionsOf(state: RunState): readonly Inspection[] {
+  const { once = {}, invariants = {} } = state.definition;
+  const [anonymous, loggedIn] = [checkCall(state), loggedInCall(state)];
   return [
-    ...Object.entries(once).map(([action, read]) => onceInspection(action, read!, call)),
-    ...Object.entries(invariants).map(
-      ([name, given]) => new InvariantInspection(name, given, call),
+    ...Object.entries(once).map(([action, read]) =>
+      typeof read === 'string'
+        ? onceInspection(action, onceQuery(state, action, read), anonymous)
+        : onceInspection(action, read!, loggedIn),
     ),
+    ...Object.entries(invariants).map(([title, given]) => {
+      const { check, during = false } = typeof given === 'object' ? given : { check: given };
+      return typeof check === 'string'
+        ? new InvariantInspection(title, invariantQuery(state, title, check), during, anonymous)
+        : new InvariantInspection(title, check, during, loggedIn);
+    }),
   ];
 }
 

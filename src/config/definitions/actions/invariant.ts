@@ -1,6 +1,5 @@
 /** The inspection of one invariant: classifies what its function returned or threw. */
 import { routeOf } from '../../../../checkers/actions/read-backs.ts';
-import type { Key } from '../../../core/history/entry.ts';
 import type { FailedAssertion } from '../../../core/model/action-marks.ts';
 import type {
   Inspection,
@@ -9,8 +8,7 @@ import type {
 } from '../../../core/seams/inspection.ts';
 import { shown } from '../../../core/text/shown.ts';
 import { type Call, type Check, mistakeOf } from './check-call.ts';
-import type { ServiceInvariant } from './define-actions.ts';
-import { type Exchange, isAccepted, isNotFound, reportedError } from './http.ts';
+import { type Exchange, isAccepted, isNotFound, reportedError } from './exchange.ts';
 import { hasAssertions, isBlank, wrongResultOf } from './returned.ts';
 import { failedAssertionOf, isOwnError, notFoundFailure, withOrigin } from './thrown.ts';
 
@@ -24,8 +22,7 @@ export class InvariantInspection implements Inspection {
   readonly #routes = new Set<string>();
   #wasBlankAtFirst: boolean | undefined;
 
-  constructor(title: string, given: ServiceInvariant<string, Key>, call: Call) {
-    const { check, during = false } = typeof given === 'function' ? { check: given } : given;
+  constructor(title: string, check: Check, during: boolean, call: Call) {
     this.name = `the invariant "${title}"`;
     this.underLoad = during;
     this.#title = title;

@@ -23,6 +23,7 @@ const freshKeys = 3;
 const actionsPerFreshKey = 6;
 /** The first use of this many fixed keys is a burst. */
 const openingBurstsMax = 20;
+const firstKeysMax = 100;
 
 export function actionLoad(mix: Mix, random: Random): Generator {
   /** `n` counts operations, and `round` single actions and bursts. */
@@ -48,6 +49,12 @@ export function actionTrial(mix: Mix, random: Random, ordinal: number): Generato
   const key = mix.keys === 'fresh' ? 10 * (ordinal + 1) : fixedKey(mix, anyPlace(mix, random));
   return inOrder(names.map((f, at) => ({ f, key, value: 10 * (ordinal * names.length + at + 1) })));
 }
+
+/** The keys that are prepared before the load. With fresh keys, that of the first trial. */
+export const firstKeys = (mix: Mix): readonly Key[] =>
+  mix.keys === 'fresh'
+    ? [10]
+    : Array.from({ length: Math.min(keyCount(mix), firstKeysMax) }, (_, at) => fixedKey(mix, at));
 
 function drawn(mix: Mix, random: Random, n: number, round: number): readonly OperationSpec[] {
   const isOpening = mix.keys !== 'fresh' && round < Math.min(keyCount(mix), openingBurstsMax);

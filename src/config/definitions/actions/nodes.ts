@@ -1,8 +1,9 @@
 /** The `nodes` that actions, `once` and `invariants` receive. */
 import { nearestHint } from '../../../core/text/nearest.ts';
 import type { NodeAddress, NodeAddresses } from '../../../core/seams/system.ts';
+import type { Sql } from './sql.ts';
 
-type ServiceNode = NodeAddress & { readonly url: string };
+type ServiceNode = NodeAddress & { readonly url: string; readonly sql: Sql };
 
 /**
  * A name that the system lacks throws, so no value is ever undefined. The usual names are listed
@@ -12,25 +13,26 @@ export type ServiceNodes = Readonly<Record<string, ServiceNode> & Record<UsualNa
 
 type UsualName = 'api' | 'cache' | 'database' | 'db' | 'mariadb' | 'mysql' | 'postgres' | 'redis';
 
-const made = new WeakMap<NodeAddresses, ServiceNodes>();
-
 /** Gives every address a `url`. The names of roles with several nodes stay non-enumerable. */
-export function serviceNodes(nodes: NodeAddresses): ServiceNodes {
-  if (made.has(nodes)) return made.get(nodes)!;
-  const names = Object.getOwnPropertyNames(nodes);
-  const described = names.map((name) => {
+export function withUrls(nodes: NodeAddresses): NodeAddresses {
+  const described = Object.getOwnPropertyNames(nodes).map((name) => {
     const address = nodes[name]!;
     const url = address.url ?? `http://${address.host}:${address.port}`;
     return [name, { ...Object.getOwnPropertyDescriptor(nodes, name), value: { ...address, url } }];
   });
-  const all = Object.defineProperties({}, Object.fromEntries(described) as PropertyDescriptorMap);
-  const checked = new Proxy(all as ServiceNodes, {
+  return Object.defineProperties({}, Object.fromEntries(described) as PropertyDescriptorMap);
+}
+
+export function serviceNodes(nodes: NodeAddresses, sqlAt: (name: string) => Sql): ServiceNodes {
+  const all = withUrls(nodes);
+  const names = Object.getOwnPropertyNames(all);
+  // Not enumerable, because users spread an address into the options of a driver.
+  for (const name of names) Object.defineProperty(all[name], 'sql', { value: sqlAt(name) });
+  return new Proxy(all as ServiceNodes, {
     get(target, name) {
       if (typeof name === 'symbol' || name in target || name === 'toJSON' || name === 'then')
         return Reflect.get(target, name) as unknown;
       throw new ReferenceError(`nodes.${name} is not known: ${nearestHint(name, names)}`);
     },
   });
-  made.set(nodes, checked);
-  return checked;
 }

@@ -15,14 +15,16 @@ const isKeys = (value: unknown): boolean =>
 
 const isWeight = (value: unknown): boolean => Number.isFinite(value) && Number(value) >= 0;
 
+const isCheck = (value: unknown): boolean => isFunction(value) || isText(value);
+
 const invariant = z.preprocess(
-  (value) => (isFunction(value) ? { check: value } : value),
+  (value) => (isCheck(value) ? { check: value } : value),
   z.strictObject(
     {
       during: is('true or false', (value) => typeof value === 'boolean').optional(),
-      check: func('a function with assertions'),
+      check: is('a function with assertions, or a query', isCheck),
     },
-    { error: 'a function with assertions, or { during: true, check }' },
+    { error: 'a function with assertions, a query, or { during: true, check }' },
   ),
 );
 
@@ -31,12 +33,18 @@ const byName = <Value extends z.ZodType>(value: Value, example: string) =>
 
 const schema = z.strictObject({
   ...commonFields,
+  setUp: func('a function').optional(),
+  login: func('a function').optional(),
+  prepare: func('a function').optional(),
   actions: byName(func('a function'), "{ order: ({ http }) => http.post('/orders') }"),
   weights: byName(is('a number from 0', isWeight), '{ order: 3 }').optional(),
   keys: is("a count, a list of numbers or strings, or 'fresh'", isKeys).optional(),
   idempotent: z.array(z.string('the name of an action'), 'a list of actions').optional(),
   headers: is('an object of strings', isTexts).optional(),
-  once: byName(func('a function that returns ids'), '{ order: () => ids }').optional(),
+  once: byName(
+    is('a function that returns ids, or a query', isCheck),
+    '{ order: () => ids }',
+  ).optional(),
   invariants: byName(invariant, "{ 'none is negative': () => assert(…) }").optional(),
   checks: is("a list of checks, such as [{ checker: 'set-full' }]", isChecks).optional(),
 });

@@ -76,7 +76,7 @@ export const notFoundFailure = (error: Error, request: string): FailedAssertion 
 const rowsMax = 10;
 const atomsMax = 20;
 
-const oneLine = (text: string): string =>
+export const oneLine = (text: string): string =>
   shortened(stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim(), 300);
 
 const numbersIn = (text: string): number[] => (text.match(/\b\d+\b/g) ?? []).map(Number);

@@ -1,7 +1,7 @@
 /** Converts a checked workload of actions into a workload of the harness. */
 import { isRead } from '../../../../checkers/availability/kinds.ts';
 import { realSurroundings, type Surroundings } from '../../../core/seams/surroundings.ts';
-import type { Workload } from '../../../core/seams/workload.ts';
+import type { Workload, WorkloadRun } from '../../../core/seams/workload.ts';
 import { hasAssertions } from './returned.ts';
 import { nothing } from '../../../core/generator/step.ts';
 import { checksOf, namedAs } from '../workload.ts';
@@ -9,6 +9,7 @@ import { actionsClient } from './client.ts';
 import type { ActionsDefinition } from './define-actions.ts';
 import { inspectionsOf } from './inspections.ts';
 import { actionLoad, actionTrial } from './load.ts';
+import { RunState } from './run-state.ts';
 
 /** The parameters are those of `workloadFrom`. */
 export function actionsWorkloadFrom(
@@ -36,8 +37,8 @@ export function actionsWorkloadFrom(
     namesItsKeys: true,
     ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
     finalReads: () => nothing,
-    client: (_, session, context) => actionsClient(definition, session, context!, surroundings),
-    inspections: () => inspectionsOf(definition, surroundings),
+    client: (_, session, context) => context!.run!.client(session, context!),
+    openRun: (context) => runOf(new RunState(definition, context, surroundings)),
     idempotent,
     checks: () => [
       ...inspected,
@@ -46,6 +47,17 @@ export function actionsWorkloadFrom(
     ],
     ignoresResults: checks.length === 0,
     ownCheckers: added.ownCheckers,
+  };
+}
+
+function runOf(state: RunState): WorkloadRun {
+  const { setUp, login, prepare } = state.definition;
+  return {
+    inspections: inspectionsOf(state),
+    ...((setUp ?? login ?? prepare) && { setUp: (signal) => state.setUp(signal) }),
+    client: (session, context) => actionsClient(state, session, context),
+    afterRecovery: () => state.reportRefusals(),
+    [Symbol.dispose]: () => state.close(),
   };
 }
 

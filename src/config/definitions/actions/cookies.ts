@@ -1,0 +1,52 @@
+/** The cookies of one client. */
+import { createRequire } from 'node:module';
+import type * as ToughCookie from 'tough-cookie';
+
+/** Loaded synchronously, so that no virtual time passes meanwhile. */
+const library = (): typeof ToughCookie =>
+  createRequire(import.meta.url)('tough-cookie') as typeof ToughCookie;
+
+/** A service may be configured for its public domain, behind a proxy that terminates TLS. */
+const origin = 'https://localhost';
+
+export class Cookies {
+  #jar: ToughCookie.CookieJar | undefined;
+
+  get(name: string): string | undefined {
+    return this.#jar?.getCookiesSync(origin, { allPaths: true }).find(({ key }) => key === name)
+      ?.value;
+  }
+
+  clear(): void {
+    this.#jar = undefined;
+  }
+
+  headerFor(path: string): string {
+    return this.#jar?.getCookieStringSync(origin + path) ?? '';
+  }
+
+  /**
+   * A cookie lasts until the service deletes it. The service's clock may be virtual or skewed, so
+   * `Expires` is compared only with the `date` of the response.
+   */
+  store(path: string, lines: readonly string[] = [], date = '2000-01-01'): void {
+    for (const line of lines) {
+      const { Cookie, CookieJar } = library();
+      const cookie = Cookie.parse(line);
+      if (cookie === undefined) continue;
+      const expires = cookie.TTL(Date.parse(date)) <= 0 ? new Date(1) : 'Infinity';
+      Object.assign(cookie, { expires, maxAge: null, domain: null });
+      (this.#jar ??= new CookieJar()).setCookieSync(cookie, origin + path, { ignoreError: true });
+    }
+  }
+}
+
+/** What a client keeps between requests, also when its connection is replaced. */
+export class WebSession {
+  readonly cookies = new Cookies();
+  headers: Record<string, string | undefined> = {};
+  /** What `login` returned. */
+  user: unknown;
+  /** It has got a 401. */
+  isExpired = false;
+}

@@ -1,0 +1,80 @@
+/** `pg` and `mysql2` behind one interface. Integers are numbers, or strings beyond 2^53. */
+import type { Socket } from 'node:net';
+import type * as Mysql from 'mysql2';
+import type * as Pg from 'pg';
+import { exactInteger } from './http-body.ts';
+
+export interface Table {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly unknown[])[];
+}
+
+export interface Connection {
+  /** Closes the connection afterwards. */
+  query(text: string, values: unknown[] | undefined): Promise<Table[]>;
+  destroy(): void;
+}
+
+interface Driver {
+  readonly packageName: string;
+  connect(library: unknown, url: string): Connection;
+}
+
+export function driverFor(url = ''): Driver | undefined {
+  if (/^postgres(ql)?:/.test(url)) return { packageName: 'pg', connect: connectPostgres };
+  if (/^(mysql|mariadb):/.test(url)) return { packageName: 'mysql2', connect: connectMysql };
+  return undefined;
+}
+
+/** An error of a connection also rejects its query. */
+const ignore = (): void => {};
+
+function connectPostgres({ Client, types }: typeof Pg, connectionString: string): Connection {
+  // Only the URL may ask for TLS: the shell's PGSSLMODE is meant for another server.
+  const client = new Client({ connectionString, ssl: false }).on('error', ignore);
+  client.setTypeParser(types.builtins.INT8, exactInteger);
+  return {
+    async query(text, values = []) {
+      try {
+        await client.connect();
+        return [await client.query({ text, values, rowMode: 'array' })]
+          .flat()
+          .filter(({ fields, command }) => fields.length > 0 || command === 'SELECT')
+          .map(({ fields, rows }) => tableOf(fields, rows));
+      } finally {
+        await client.end();
+      }
+    },
+    destroy: () => void client.connection.stream.destroy(),
+  };
+}
+
+function connectMysql({ createConnection }: typeof Mysql, uri: string): Connection {
+  const settings = { multipleStatements: true, supportBigNumbers: true, rowsAsArray: true };
+  const connection = createConnection({ uri, timezone: 'Z', ...settings }).on('error', ignore);
+  return {
+    query: (sql, values) =>
+      new Promise((resolve, reject) => {
+        const tables: { columns: Columns; rows: unknown[][] }[] = [];
+        connection.on('error', reject);
+        connection
+          .query({ sql, values })
+          .on('error', reject)
+          .on('fields', (columns?: Columns) => columns && tables.push({ columns, rows: [] }))
+          .on('result', (row) => Array.isArray(row) && tables.at(-1)!.rows.push(row))
+          .on('end', () => {
+            connection.end(ignore);
+            resolve(tables.map(({ columns, rows }) => tableOf(columns, rows)));
+          });
+      }),
+    // The driver's own `destroy` waits for the server to close its side.
+    destroy: () => void (Reflect.get(connection, 'stream') as Socket).destroy(),
+  };
+}
+
+type Columns = readonly { readonly name: string }[];
+
+const tableOf = (columns: Columns, rows: Table['rows']): Table => ({
+  columns: columns.map(({ name }) => name),
+  rows,
+});
