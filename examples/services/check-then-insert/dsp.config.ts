@@ -1,7 +1,5 @@
-import assert from 'node:assert/strict';
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const accounts = defineSystem({
   compose: 'compose.yaml',
@@ -16,10 +14,7 @@ const signups = defineWorkload({
     signup: ({ http, key }) => http.post('/users', { email: `${key}@example.org` }),
   },
   invariants: {
-    'an address has one account': async ({ nodes }) => {
-      const repeated = 'SELECT email FROM users GROUP BY email HAVING count(*) > 1';
-      assert.deepEqual(await sql(nodes.db.url, repeated), []);
-    },
+    'an address has one account': 'SELECT email FROM users GROUP BY email HAVING count(*) > 1',
   },
 });
 

@@ -1,6 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const billing = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -9,10 +8,7 @@ const invoices = defineWorkload({
   actions: {
     invoice: ({ http, key, id }) => http.post('/invoices', { id, customer: key }),
   },
-  once: {
-    invoice: async ({ nodes }) =>
-      (await sql(nodes.db.url, 'SELECT id FROM invoices')).map((row) => row.id),
-  },
+  once: { invoice: 'SELECT id FROM invoices' },
 });
 
 export default defineConfig({

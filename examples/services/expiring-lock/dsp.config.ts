@@ -1,6 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const shop = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -9,10 +8,7 @@ const carts = defineWorkload({
   actions: {
     add: ({ http, key, id }) => http.post(`/carts/${key}/items`, { item: id }),
   },
-  once: {
-    add: async ({ nodes }) =>
-      (await sql(nodes.db.url, 'SELECT items FROM carts')).flatMap((row) => row.items),
-  },
+  once: { add: 'SELECT unnest(items) FROM carts' },
 });
 
 export default defineConfig({

@@ -1,6 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const shop = defineSystem({ compose: 'compose.yaml', options, roles: { worker: { environment } } });
 
@@ -9,10 +8,7 @@ const refunds = defineWorkload({
   actions: {
     refund: ({ http, key, id }) => http.post(`/customers/${key}/refunds`, { id }),
   },
-  once: {
-    refund: async ({ nodes }) =>
-      (await sql(nodes.db.url, 'SELECT refund FROM credits')).map((row) => row.refund),
-  },
+  once: { refund: 'SELECT refund FROM credits' },
 });
 
 export default defineConfig({

@@ -1,7 +1,5 @@
-import assert from 'node:assert/strict';
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const wallets = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -11,11 +9,8 @@ const deposits = defineWorkload({
     deposit: ({ http, key, id }) => http.post(`/wallets/${key}/deposits`, { amount: id }),
   },
   invariants: {
-    'a balance is the sum of its entries': async ({ nodes }) => {
-      const wrong = `SELECT id AS wallet, balance - sum(amount) AS difference
-        FROM wallets JOIN entries ON wallet = id GROUP BY id HAVING balance <> sum(amount)`;
-      assert.deepEqual(await sql(nodes.db.url, wrong), []);
-    },
+    'a balance is the sum of its entries': `SELECT id AS wallet, sum(amount) - balance AS missing
+      FROM wallets JOIN entries ON wallet = id GROUP BY id HAVING balance <> sum(amount)`,
   },
 });
 

@@ -1,6 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const wallets = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -9,10 +8,7 @@ const deposits = defineWorkload({
   actions: {
     deposit: ({ http, key, id }) => http.post(`/wallets/${key}/deposits`, { amount: id }),
   },
-  once: {
-    deposit: async ({ nodes }) =>
-      (await sql(nodes.db.url, 'SELECT amount FROM entries')).map((row) => row.amount),
-  },
+  once: { deposit: 'SELECT amount FROM entries' },
 });
 
 export default defineConfig({

@@ -1,6 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const blog = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -13,8 +12,8 @@ const comments = defineWorkload({
   },
   once: {
     // Reads as users do, through the cache.
-    comment: async ({ http, nodes }) => {
-      const posts = await sql(nodes.db.url, 'SELECT id FROM posts');
+    comment: async ({ http, sql }) => {
+      const posts = await sql('SELECT id FROM posts');
       const shown = [];
       for (const { id } of posts) shown.push(...(await http.get(`/posts/${id}/comments`)));
       return shown;

@@ -1,7 +1,5 @@
-import assert from 'node:assert/strict';
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 import { environment, options, settings } from '../shared/settings.ts';
-import { sql } from '../shared/sql.ts';
 
 const rooms = defineSystem({ compose: 'compose.yaml', options, roles: { api: { environment } } });
 
@@ -15,11 +13,8 @@ const bookings = defineWorkload({
     },
   },
   invariants: {
-    'bookings of a room do not overlap': async ({ nodes }) => {
-      const overlapping = `SELECT DISTINCT a.room FROM bookings a JOIN bookings b
-        ON a.room = b.room AND a.id < b.id AND a.hours && b.hours`;
-      assert.deepEqual(await sql(nodes.db.url, overlapping), []);
-    },
+    'bookings of a room do not overlap': `SELECT DISTINCT a.room FROM bookings a JOIN bookings b
+      ON a.room = b.room AND a.id < b.id AND a.hours && b.hours`,
   },
 });
 
