@@ -6,7 +6,8 @@ import { expect, test } from 'vitest';
 import { projectFolder } from '../../src/config/compose/folder.fixture.ts';
 import { portText } from '../../src/cli/init/env-file.ts';
 import { apiWith } from '../../src/cli/init/openapi/awkward.fixture.ts';
-import { evaluated } from '../../src/cli/init/openapi/written.fixture.ts';
+import { textMatching } from '../../src/cli/init/openapi/pattern.ts';
+import { evaluated, performed } from '../../src/cli/init/openapi/written.fixture.ts';
 import { survey } from '../../src/cli/init/survey.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz } from './fuzzing.ts';
@@ -32,7 +33,8 @@ const placesIn = (value: unknown, path: string[] = []): string[][] =>
   );
 
 const keywords = `type format enum const example examples default items minItems minimum maxLength minLength
-  pattern required properties allOf oneOf discriminator $ref in name schema content url variables`;
+  pattern required properties allOf oneOf discriminator $ref in name schema content url variables
+  multipleOf exclusiveMaximum links`;
 const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     fc.jsonValue({ maxDepth: 1 }),
@@ -73,6 +75,39 @@ test('any text arrives as it was written', async () => {
   await fuzz(80, [awkward], (text: string) => {
     const [first] = requestsFor(folder, JSON.stringify(apiWith(text)));
     expect(first![2]).toHaveProperty('choice', text);
+  });
+});
+
+test('any text in a link stays text', async () => {
+  const folder = projectFolder({});
+  await fuzz(40, [awkward], async (text: string) => {
+    const parameters = { id: `$response.body#/${text.replaceAll('/', '~1')}` };
+    const post = { responses: { 201: { links: { a: { operationId: 'b', parameters } } } } };
+    const paths = { [`/a${text}`]: { post }, '/b/{id}': { get: { operationId: 'b' } } };
+    writeFileSync(join(folder, 'openapi.json'), JSON.stringify({ openapi: '3.1.0', paths }));
+    const { sent } = await performed(survey(folder, []), { [text]: 42 });
+    expect(sent.at(-1)).toEqual(['get', '/b/42']);
+  });
+});
+
+test('a pattern without lookarounds gets a string, and a damaged one no wrong string', async () => {
+  const atom = fc.constantFrom(
+    ...String.raw`x . \d \W \. [A-F] [^a-z\]] (b|c) (?:-\w+)`.split(' '),
+  );
+  const part = fc.tuple(atom, fc.constantFrom('', '?', '*', '+?', '{2}', '{2,}', '{0,3}'));
+  const sample = (pattern: string) =>
+    textMatching({
+      type: 'string',
+      properties: new Map(),
+      required: new Set(),
+      fields: { pattern },
+    });
+  await fuzz(200, [fc.array(part, { maxLength: 5 }), damage], (parts: string[][], done: Damage) => {
+    const pattern = `^${parts.flat().join('')}$`;
+    expect(sample(pattern)).toMatch(new RegExp(pattern));
+    const other = damaged(pattern, done);
+    const text = sample(other);
+    expect(text === undefined || new RegExp(other).test(text)).toBe(true);
   });
 });
 

@@ -2,9 +2,11 @@
  * `dsp init`: writes a first `dsp.config.ts`, for a server of the user's own from what can be found
  * out about it, or for a stock database from its example.
  */
+import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { print } from '../output.ts';
+import type { Candidate } from '../init/compose-system.ts';
+import { print, say } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
 import { table } from '../table.ts';
 import { exitStatus } from '../../core/errors.ts';
@@ -13,8 +15,8 @@ import { summaries } from './summaries.ts';
 export class Init extends DspCommand {
   static override summary = summaries.init;
   static override description =
-    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, and at the OpenAPI file for the actions of a service; asks nothing, runs nothing, ' +
-    'and never writes over a file that is there. What it cannot find is marked FILL IN. Where there is only a stock database, such as ' +
+    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, and at the OpenAPI file for the actions of a service; runs nothing, ' +
+    'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. Where there is only a stock database, such as ' +
     'PostgreSQL, Redis or Kafka, it copies an example that runs as it is. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = ['dsp init', 'dsp init ../my-kv', 'dsp init --server mongodb'];
   static override args = {
@@ -40,13 +42,18 @@ export class Init extends DspCommand {
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Init);
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
-    const { init, initWithCi } = await import('../init/init.ts');
+    const { candidatesIn, init, initWithCi } = await import('../init/init.ts');
+    const { folder = '.' } = args;
+    const { server, openapi } = flags;
+    const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
+    const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, { openapi }) : [];
+    const clients = candidates.length > 1 ? await ask(candidates) : undefined;
     const asked = [
-      args.folder ?? '.',
-      flags.server,
+      folder,
+      server,
       reservedSystemNames,
       packageFolder,
-      flags.openapi,
+      { openapi, clients },
     ] as const;
     const { written, rows } =
       flags.ci === undefined ? init(...asked) : initWithCi(flags.ci, ...asked);
@@ -54,4 +61,11 @@ export class Init extends DspCommand {
     print(table(rows, '  '));
     return exitStatus.valid;
   }
+}
+
+async function ask(candidates: readonly Candidate[]): Promise<string | undefined> {
+  const { createInterface } = await import('node:readline');
+  const { askForClients } = await import('../init/ask.ts');
+  using lines = createInterface({ input: process.stdin, terminal: false });
+  return await askForClients(candidates, lines, say);
 }

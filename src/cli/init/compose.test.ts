@@ -1,12 +1,25 @@
 import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { projectFolder, type Files } from '../../config/compose/folder.fixture.ts';
-import { init } from './init.ts';
+import { readProject } from '../../config/compose/project.ts';
+import { askForClients } from './ask.ts';
+import { fullHost } from './folder.fixture.ts';
+import { candidatesIn, init } from './init.ts';
+import type { Host } from './runtime.ts';
+import { type Given, survey } from './survey.ts';
 
-function initialized(services: string, others: Files = {}) {
+function initialized(services: string, others: Files = {}, given: Given = {}) {
   const folder = projectFolder({ 'compose.yml': `services:\n${services}`, ...others });
-  const { written, rows } = init(folder, undefined, [], new URL('../../../', import.meta.url));
-  return { text: readFileSync(written[0]!, 'utf8'), rows: rows.map((row) => row.join(' | ')) };
+  const { written, rows } = init(folder, undefined, [], new URL('../../../', import.meta.url), {
+    host: fullHost,
+    ...given,
+  });
+  return {
+    folder,
+    text: readFileSync(written[0]!, 'utf8'),
+    rows: rows.map((row) => row.join(' | ')),
+  };
 }
 
 const Dockerfile = 'FROM node:24\nEXPOSE 3000\nCMD ["node", "server.js"]\n';
@@ -46,7 +59,7 @@ test('the members of a cluster are the system, and a helper before them is a job
 test('a server that the Compose file lacks is added as a role', () => {
   const { text } = initialized('  db: { image: postgres }\n', { 'server.js': 'app.listen(3000)' });
   expect(text).toMatch(/command: \['node', 'server\.js'\],[^]*dependsOn: \['db'\],/);
-  expect(text).toContain('FILL IN: the variables that point it to db:5432');
+  expect(text).toContain("DATABASE_URL: 'postgres://postgres@db/postgres'");
   expect(text).toContain('ports: { client: 3000 }');
 });
 
@@ -67,13 +80,128 @@ test.each([
   ['{ image: "rabbitmq:4" }', '{ image: acme/kv }'],
   ['{ build: ./nginx }', '{ image: acme/kv, build: . }'],
   ['{ build: ., command: node worker.js }', '{ build: . }'],
+  ['{ build: ./dashboard, ports: [3000] }', '{ image: acme/gateway, ports: [8080] }'],
+  ['{ build: ./react }', '{ image: registry.acme.test/express-admin, ports: [8080] }'],
+  ['{ image: acme/relay, ports: [25] }', '{ image: acme/shop, ports: [8080] }'],
+  ['{ image: "wordpress:6-fpm", expose: [9000] }', '{ image: nginx, ports: [80] }'],
   ['{ image: acme/load }', '{ image: acme/kv, deploy: { replicas: 5 } }'],
 ])('clients pass over %s for %s', (first, own) => {
-  const files = { Dockerfile, 'nginx/Dockerfile': Dockerfile };
+  const files = {
+    Dockerfile,
+    'nginx/Dockerfile': 'FROM nginx\nEXPOSE 80',
+    'dashboard/Dockerfile': 'FROM grafana/grafana',
+    'react/Dockerfile': Dockerfile,
+    'react/package.json': '{"dependencies":{"react-dom":"19"}}',
+  };
   expect(initialized(`  first: ${first}\n  own: ${own}\n`, files).text).toContain("clients: 'own'");
 });
 
 test('a proxy is tested where there is nothing else, and its port is asked for', () => {
   const { text } = initialized('  edge: { image: haproxy }\n');
   expect(text).toMatch(/FILL IN: the port.*\n {2}roles: \{ edge: \{ ports/);
+});
+
+const db = '  db: { image: postgres }\n';
+const built = `${db}  api: { build: . }\n`;
+
+test('two instances of a web service get actions, at their HTTP port', () => {
+  const web = '{ image: acme/shop, ports: [25, 80] }';
+  const { text } = initialized(`  web1: ${web}\n  web2: ${web}\n${db}`);
+  expect(text).toContain('web: { ports: { client: 80, others: { port25: 25 } } }');
+  expect(text).toContain("// create: 'SELECT reference FROM orders',");
+  expect(text).not.toContain('which of these');
+});
+
+test('in doubt the candidates are listed, unless the user has chosen', async () => {
+  const services = '  orders: { image: a, ports: [80] }\n  users: { image: b, ports: [81] }\n';
+  expect(initialized(services).text).toMatch(/FILL IN: which.*\n.*orders \(a, port 80\)\n.*users /);
+  const candidates = candidatesIn(
+    projectFolder({ 'compose.yml': `services:\n${services}` }),
+    [],
+    {},
+  );
+  const ask = (...lines: string[]) => askForClients(candidates, Readable.from(lines), () => {});
+  const chosen = await Promise.all([ask('3', '0', '2'), ask('users'), ask(' '), ask('x')]);
+  expect(chosen).toEqual(['users', 'users', 'orders', undefined]);
+  const { text } = initialized(services, {}, { clients: 'users' });
+  expect(text).toContain("clients: 'users'");
+  expect(text).not.toContain('which of these');
+});
+
+test.each<[Files, RegExp]>([
+  [{ 'go.mod': '', '.env.example': 'DB_HOST=x' }, /DB_HOST: 'db'[^]*FILL IN: what starts/],
+  [{ 'pom.xml': 'spring-boot' }, /jdbc:postgresql:\/\/db:5432\/postgres[^]*java -jar/],
+  [{ 'backend/manage.py': 'django' }, /workingFolder: 'backend'[^]*migrate: [^]*runserver/],
+  [{ Dockerfile }, /build: \{ context: '\.' \}[^]*runtime: 'docker'/],
+])('the application of %j is tested, and not its database', (files, expected) => {
+  expect(initialized(db, files).text).toMatch(expected);
+});
+
+test('no application is added beside the images that are built from it', () => {
+  const files = { 'package.json': '{"name":"shop"}', 'pom.xml': '' };
+  expect(initialized('  edge: { image: acme/shop-edge }\n', files).text).not.toContain('...app');
+});
+
+test.each([
+  ['a@b', 'a%40b'],
+  ['${SHOP_PASSWORD}', 'FILL-IN'],
+])('the password %s is written as %s', (password, written) => {
+  const services = `  db: { image: postgres, environment: { POSTGRES_PASSWORD: "${password}" } }\n`;
+  const { text } = initialized(services, { 'server.js': '', '.env': 'SHOP_PASSWORD=hunter2' });
+  expect(text).toContain(`'postgres://postgres:${written}@db/postgres'`);
+});
+
+const scripts = { start: 'node a.js', 'migrate:undo': 'a', 'db:migrate': 'b', seed: 'c' };
+const scripted = { Dockerfile, 'package.json': JSON.stringify({ scripts }) };
+
+test('scripts that migrate and seed become jobs with the variables of their service', () => {
+  const api = '{ build: ., container_name: shop, deploy: { replicas: 2 }, environment: [A=b] }';
+  const { folder, text } = initialized(`${db}  api: ${api}\n`, scripted);
+  expect(text).toContain("compose: ['compose.yml', 'compose.dsp.yaml'],");
+  const job = { isJob: true, replicas: 1, aliases: [], environment: { A: 'b' } };
+  expect(readProject(['compose.yml', 'compose.dsp.yaml'], folder).services.slice(1)).toMatchObject([
+    { name: 'api', dependsOn: ['seed'], replicas: 2 },
+    { ...job, command: ['npm', 'run', 'db:migrate'], dependsOn: ['db'] },
+    { ...job, command: ['npm', 'run', 'seed'], dependsOn: ['migrate'] },
+  ]);
+});
+
+test.each([
+  `${built}  schema: { build: ., command: "npm run db:migrate" }\n`,
+  `${db}  api: { build: ., entrypoint: /boot.sh }\n`,
+  '  api: { build: . }\n',
+])('no job is added to %j', (services) => {
+  const files = { ...scripted, 'docker/boot.sh': 'npm run db:migrate' };
+  expect(initialized(services, files).text).not.toContain('compose.dsp.yaml');
+});
+
+test.each<[Partial<Host>, string, boolean, RegExp]>([
+  [{ isLinux: false, hasDocker: false }, 'node', true, /only on Linux\nnext \| install Docker/],
+  [{ installed: [] }, 'node', true, /PostgreSQL is not installed/],
+  [{ allowsNamespaces: false }, 'node', true, /forbids user namespaces/],
+  [{}, 'python', true, /docker \| for api/],
+  [{ hasDocker: false }, 'python', false, /build or install api/],
+  [{ hasDocker: false, installed: [] }, 'node', false, /apt-get install postgresql/],
+])('on a host with %j a service from %s uses Docker: %s', (host, base, usesDocker, row) => {
+  const given = { host: { ...fullHost, ...host } };
+  const { text, rows } = initialized(built, { Dockerfile: `FROM ${base}` }, given);
+  expect(text.includes("runtime: 'docker'")).toBe(usesDocker);
+  expect(rows.join('\n')).toMatch(row);
+});
+
+test('samples stand in for the env files that a fresh checkout lacks', () => {
+  const samples = { '.env.example': 'SHOP_PORT=81', 'api.env.example': '' };
+  const api = '  api: { image: a, ports: ["${SHOP_PORT}"], env_file: [api.env, keys.env] }\n';
+  const steps = (services: string) =>
+    initialized(services, samples).rows.filter((row) => row.endsWith('needs it'));
+  expect(steps(api).map((row) => row.split(' | ')[1])).toEqual([
+    'cp .env.example .env',
+    'cp api.env.example api.env',
+    'create keys.env',
+  ]);
+  expect(steps('  api: { image: a }\n')).toEqual([]);
+});
+
+test.each(['docker/compose.yaml', 'docker-compose.dev.yml'])('%s is found', (file) => {
+  expect(survey(projectFolder({ [file]: `services:\n${db}` }), []).compose?.file).toBe(file);
 });

@@ -1,18 +1,33 @@
-/** The roles that a folder's Compose file has, and which of them clients should use. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { stageOf } from '../../config/compose/build.ts';
-import { groupServices } from '../../config/compose/groups.ts';
+/** The roles that a folder's Compose file has, and what each of them is. */
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { buildOf, stageOf } from '../../config/compose/build.ts';
+import { type Group, groupServices } from '../../config/compose/groups.ts';
 import { readyMadeFor } from '../../config/compose/images.ts';
 import { listeningOf } from '../../config/compose/listening.ts';
-import { composeFileNames, readProject, type Project } from '../../config/compose/project.ts';
-import type { Service } from '../../config/compose/service.ts';
+import { pathsOf, type Project } from '../../config/compose/project.ts';
+import { type Service, settingsOf } from '../../config/compose/service.ts';
 import { DspError } from '../../core/errors.ts';
+import { applicationIn, type SetUpJob } from './application.ts';
+import { findComposeFile, type MissingFiles, readWithSamples } from './compose-files.ts';
+import { missingJobs } from './compose-jobs.ts';
+import { type Database, databaseOf } from './database.ts';
 import type { Sourced } from './findings.ts';
-import { isInfrastructure, isTool, serverOfImage, type StockServer } from './stock-servers.ts';
+import { readProjectFile } from './project-files.ts';
+import type { Need } from './runtime.ts';
+import {
+  imageName,
+  isInfrastructure,
+  isTool,
+  serverOfImage,
+  type StockServer,
+} from './stock-servers.ts';
+import { httpPortOf, isWebPort, scoreOf } from './target.ts';
 
 export interface ComposeSurvey {
   readonly file: string;
+  /** With its override file. */
+  readonly files: readonly string[];
+  readonly missing: MissingFiles;
   readonly roles: readonly ComposeRole[];
   /** Admin consoles and the like, on which nothing depends. */
   readonly tools: readonly string[];
@@ -22,17 +37,25 @@ export interface ComposeSurvey {
 
 export interface ComposeRole {
   readonly name: string;
+  readonly services: readonly string[];
   readonly nodes: number;
-  /** Several services form it, such as `store1` to `store3`. */
+  /** Its services replicate data, unlike two instances of a web service. */
   readonly isCluster: boolean;
   /** Its image, or how it is built. */
   readonly origin: string;
+  /** The folder of its code, relative to the project's. */
+  readonly source: string | undefined;
+  /** The first is the client port, unless the configuration names another. */
+  readonly ports: readonly number[];
+  /** Where clients should connect. */
   readonly port: number | undefined;
   readonly kind: 'own' | 'infrastructure' | 'stock' | 'job';
-  /** It is ready-made or a Node.js program, so it probably runs without its image. */
-  readonly runsOnHost: boolean;
+  readonly need: Need;
+  readonly database: Database | undefined;
+  /** Those of its code that the Compose file does not run. */
+  readonly jobs: readonly SetUpJob[];
   /** The higher, the likelier it is what the user wants to test. */
-  readonly rank: number;
+  readonly score: number;
 }
 
 /** `name` is the project's. Both fields are absent if the folder has no Compose file. */
@@ -40,65 +63,117 @@ export function surveyCompose(
   folder: string,
   name: string,
 ): { readonly compose?: ComposeSurvey; readonly problem?: Sourced<string> } {
-  const file = composeFileNames.find((each) => existsSync(join(folder, each)));
+  const file = findComposeFile(folder);
   if (file === undefined) return {};
   try {
-    return { compose: surveyOf(readProject(file, folder), name) };
+    return { compose: surveyOf(file, folder, name) };
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
     return { problem: { from: file, value: thrown.message.replace(`${file}: `, '') } };
   }
 }
 
-function surveyOf(project: Project, projectName: string): ComposeSurvey {
-  const { file, services } = project;
-  const tools = services.filter(
-    ({ name, build, image = '' }) =>
-      build === undefined &&
-      isTool(image) &&
-      !services.some(({ dependsOn }) => dependsOn.includes(name)),
-  );
-  const kept = services.filter((service) => !tools.includes(service));
-  const roles = groupServices(kept).map((group): ComposeRole => {
-    const [first] = group.members;
-    const stage = stageOf(first, project);
-    const port = listeningOf(group, kept, stage).ports?.client;
-    const nodes = group.members.length * first.replicas;
-    const signs = [
-      group.name === projectName,
-      port !== undefined,
-      first.build?.context === project.folder,
-      stage !== undefined && /(^|[-_])(api|backend)$/.test(group.name),
-      stage !== undefined,
-      nodes > 1,
-    ];
-    return {
-      name: group.name,
-      nodes,
-      isCluster: group.members.length > 1,
-      origin: stage === undefined ? first.image! : `built from ${stage.base}`,
-      port,
-      kind: kindOf(first),
-      runsOnHost: stage ? /(^|\/)node\b/.test(stage.base) : readyMadeFor(first.image) !== undefined,
-      rank: signs.reduce((rank, sign) => rank * 2 + Number(sign), 0),
-    };
+function surveyOf(file: string, root: string, projectName: string): ComposeSurvey {
+  const { project: whole, missing } = readWithSamples(file, root);
+  const { services } = whole;
+  const baseOf = (service: Service): string => stageOf(service, whole)?.base ?? service.image!;
+  const needed = new Set(services.filter((service) => !isTool(baseOf(service))));
+  for (const service of needed) for (const other of usedBy(service, whole)) needed.add(other);
+  const project = { ...whole, services: services.filter((service) => needed.has(service)) };
+  const stock = project.services.flatMap((service) => {
+    const value = serverOfImage(baseOf(service));
+    return value === undefined ? [] : [{ value, from: `${file} (${service.name})` }];
   });
-  const stock = kept.flatMap(({ name, build, image = '' }) => {
-    const value = build ? undefined : serverOfImage(image);
-    return value === undefined ? [] : [{ value, from: `${file} (${name})` }];
-  });
-  return { file, roles, tools: tools.map(({ name }) => name), stock };
+  const stores = new Set(project.services.filter((service) => serverOfImage(baseOf(service))));
+  const text = [file, ...[...missing.values()].flat()]
+    .map((each) => readProjectFile(join(root, each)))
+    .join('\n');
+  const context = { project, root, projectName, stores, text };
+  return {
+    file,
+    files: pathsOf(file, root).map((path) => relative(root, path)),
+    missing,
+    roles: groupServices(project.services).map((group) => roleOf(group, context)),
+    tools: services.filter((service) => !needed.has(service)).map(({ name }) => name),
+    stock,
+  };
 }
 
-function kindOf({ name, build, image, isJob }: Service): ComposeRole['kind'] {
+/** The services that it waits for, or names in its settings. */
+function usedBy(service: Service, { services }: Project): readonly Service[] {
+  const words = new Set([...service.dependsOn, ...settingsOf([service]).split(/[^\w.-]+/)]);
+  return services.filter(({ name, aliases }) => [name, ...aliases].some((host) => words.has(host)));
+}
+
+interface Context {
+  readonly project: Project;
+  readonly root: string;
+  readonly projectName: string;
+  /** Of the Compose file and the samples of env files, which are not secret. */
+  readonly text: string;
+  /** Databases and brokers. */
+  readonly stores: ReadonlySet<Service>;
+}
+
+function roleOf(group: Group, { project, root, projectName, stores, text }: Context): ComposeRole {
+  const { name, members } = group;
+  const [service] = members;
+  const stage = stageOf(service, project);
+  const base = stage?.base ?? service.image!;
+  const { client, others = {}, peers } = listeningOf(group, project.services, stage).ports ?? {};
+  const ports = client === undefined ? [] : [client, ...Object.values(others)];
+  const port = peers ? client : httpPortOf(ports);
+  const nodes = members.length * service.replicas;
+  // A cluster that is built on a stock image, such as Patroni on PostgreSQL, is the user's own.
+  const kind = stage && members.length > 1 ? 'own' : kindOf(service, base);
+  const source =
+    kind === 'own' ? sourceOf(service, stage?.workingFolder ?? '', project) : undefined;
+  const usesDatabase = usedBy(service, project).some((other) => stores.has(other));
+  const hasProjectName = [name, imageName(service.image ?? '')].includes(projectName);
+  const readyMade = kind === 'stock' ? readyMadeFor(base) : undefined;
+  // A job cannot extend a service that only an included or an override file has.
+  const isInFile = text.includes(` ${service.name}:`);
+  const builtNeed = imageName(base) === 'node' ? 'node' : 'toolchain';
+  return {
+    name,
+    services: members.map((member) => member.name),
+    nodes,
+    isCluster:
+      members.length > 1 && (peers !== undefined || !(usesDatabase || ports.some(isWebPort))),
+    origin: stage === undefined ? base : `built from ${base}`,
+    source: source && (relative(root, source) || '.'),
+    ports,
+    port,
+    kind,
+    need: stage ? (kind === 'own' || kind === 'job' ? builtNeed : 'image') : (readyMade ?? 'image'),
+    database: readyMade && port ? { ...databaseOf(readyMade, service, text), port } : undefined,
+    jobs: source && isInFile ? missingJobs(service, stage, source, project) : [],
+    score: scoreOf({ service, source, port, nodes, hasProjectName, usesDatabase }),
+  };
+}
+
+/** `base` is its image, or the one that it is built from. */
+function kindOf({ name, isJob }: Service, base: string): ComposeRole['kind'] {
   if (isJob) return 'job';
-  if (build === undefined && (serverOfImage(image!) || isTool(image!))) return 'stock';
-  return isInfrastructure(image ?? name) ? 'infrastructure' : 'own';
+  if (serverOfImage(base) || isTool(base)) return 'stock';
+  return isInfrastructure(base) || isInfrastructure(name) ? 'infrastructure' : 'own';
 }
 
-/** The likeliest role of a kind to be the one under test; of equals, the first. */
-export const likeliest = (
-  { roles }: ComposeSurvey,
-  kind: ComposeRole['kind'],
-): ComposeRole | undefined =>
-  roles.filter((role) => role.kind === kind).toSorted((a, b) => b.rank - a.rank)[0];
+/** For development, the code is often mounted into the image of its language. */
+function sourceOf(service: Service, workingFolder: string, project: Project): string | undefined {
+  const build = buildOf(service, project);
+  const mounted = service.mounts.filter(({ type }) => type === 'bind').map(({ source }) => source);
+  const beside = build?.dockerfile ? [dirname(resolve(build.context, build.dockerfile))] : [];
+  // `WORKDIR /app/src`
+  const inner =
+    build && workingFolder.split('/').length > 2
+      ? [join(build.context, basename(workingFolder))]
+      : [];
+  return (
+    [...inner, ...mounted, ...beside].find((folder) => applicationIn(folder, '.')) ?? build?.context
+  );
+}
+
+/** The roles of a kind, the likeliest to be under test first. */
+export const ranked = ({ roles }: ComposeSurvey, kind: ComposeRole['kind']): ComposeRole[] =>
+  roles.filter((role) => role.kind === kind).toSorted((a, b) => b.score - a.score);

@@ -24,6 +24,15 @@ export function portInEnvFiles(folder: string): {
   return {};
 }
 
+/** The names of the variables in all of the files. */
+export const namesInEnvFiles = (folder: string): readonly string[] =>
+  files.flatMap((file) =>
+    Array.from(
+      (readProjectFile(join(folder, file)) ?? '').matchAll(assignment),
+      ([, name]) => name!,
+    ),
+  );
+
 /** A quoted value may span lines, and may contain what looks like an assignment. */
 const assignment =
   /^[^\S\n]*(?:(?:export|set)[^\S\n]+)?([\w.-]+)[^\S\n]*[=:][^\S\n]*(?:"([^"]*)"(?!\w)|'([^']*)'(?!\w)|(.*))/gim;

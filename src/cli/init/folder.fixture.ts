@@ -2,6 +2,14 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import type { Host } from './runtime.ts';
+
+export const fullHost: Host = {
+  isLinux: true,
+  allowsNamespaces: true,
+  hasDocker: true,
+  installed: ['postgres', 'mysql', 'redis'],
+};
 
 /** A fresh folder called `name` with these files; the caller removes the folder that holds it. */
 export function folderWith(

@@ -1,11 +1,13 @@
 /** The rows that `dsp init` prints: what was found and where, and what to do next. */
 import { fileURLToPath } from 'node:url';
-import type { ComposeSystem } from './compose-scaffold.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
+import type { SetUpJob } from './application.ts';
+import type { ComposeSystem } from './compose-system.ts';
 import { commandOf } from './examples.ts';
 import { missingPrograms } from './programs.ts';
 import type { Row } from './row.ts';
 import { actionRows, serviceSteps } from './service-rows.ts';
-import { isService } from './service-scaffold.ts';
+import { isService, serviceRoleOf } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { Survey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
@@ -33,8 +35,11 @@ export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
 export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[] {
   const { hasDsp, findings } = surveyed;
   const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
-  if (isService(surveyed))
-    return [...actionRows(surveyed), ...install, ...serviceSteps(surveyed), clusterRow];
+  if (isService(surveyed)) {
+    const { jobs, rows } = serviceRoleOf(surveyed);
+    const found = [...jobRows(jobs), ...actionRows(surveyed), ...rows];
+    return [...found, ...install, ...serviceSteps(surveyed), clusterRow];
+  }
   return [
     ...install,
     [
@@ -50,10 +55,11 @@ export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[]
 
 export function composeRows(
   surveyed: Survey,
-  { compose, clients, addsServer, ...system }: ComposeSystem,
+  { compose, clients, added, candidates, ...system }: ComposeSystem,
   dspPackage: URL,
 ): readonly Row[] {
-  const { name, findings, hasDsp } = surveyed;
+  const { name, hasDsp } = surveyed;
+  const others = candidates.slice(1).map((each) => each.name);
   const { file, roles, tools } = compose;
   return [
     ['system', name, file],
@@ -62,24 +68,28 @@ export function composeRows(
       role.nodes > 1 ? `${role.name} (${role.nodes} nodes)` : role.name,
       role.origin,
     ]),
-    ...(addsServer ? [['role', `${clients} (2 nodes)`, findings.command?.from ?? 'FILL IN']] : []),
+    ...jobRows(system.jobs),
+    ...(added ? [['role', clients, candidates[0]!.origin]] : []),
     ...(tools.length > 0 ? [['excluded', tools.join(', '), 'no service depends on it']] : []),
-    ['clients', clients, 'the role that clients connect to'],
-    ...(system.needsContainers ? [runtimeRow(roles)] : []),
+    [
+      'clients',
+      clients,
+      others.length === 0 ? 'the role that clients connect to' : `FILL IN: or ${others.join(', ')}`,
+    ],
     ...(system.isService ? actionRows(surveyed) : []),
+    ...system.runtime.rows,
+    ...Array.from(compose.missing, ([path, samples]) => [
+      'next',
+      samples.length === 1 ? `cp ${quoted(samples[0]!)} ${quoted(path)}` : `create ${path}`,
+      `${file} needs it${samples.length > 1 ? `; see ${samples.join(', ')}` : ''}`,
+    ]),
     ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
     ...(system.isService ? serviceSteps(surveyed) : composeClusterSteps),
   ];
 }
 
-const runtimeRow = (roles: ComposeSystem['compose']['roles']): Row => [
-  'runtime',
-  'docker',
-  `for ${roles
-    .filter(({ runsOnHost }) => !runsOnHost)
-    .map(({ name }) => name)
-    .join(', ')}; docs/compose.md says how to run without it`,
-];
+const jobRows = (jobs: readonly SetUpJob[]): readonly Row[] =>
+  jobs.map(({ name, command }) => ['job', name, command.join(' ')]);
 
 const composeClusterSteps: readonly Row[] = [
   ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],
@@ -104,7 +114,7 @@ export function exampleRows(
   name: string,
   from: string,
   { finding, packages }: WrittenExample,
-  { hasDsp, dependencies }: Survey,
+  { hasDsp, dependencies, host }: Survey,
   dspPackage: URL,
 ): readonly Row[] {
   const { server, needs, safe, unsafe, seconds } = finding;
@@ -116,6 +126,9 @@ export function exampleRows(
     ['system', stockServer?.title ?? server, from],
     ...installRow([...(hasDsp ? [] : dspPackages(dspPackage)), ...packages.filter(isNew)]),
     ...(missing.length === 0 ? [] : [['next', install, `not on PATH: ${missing.join(', ')}`]]),
+    ...(host.isLinux
+      ? []
+      : [['next', 'add --runtime docker, or use Linux', 'servers run as processes only on Linux']]),
     ['next', commandOf(safe, seconds), `${safe.setting}: exit status 0, valid`],
     ['next', commandOf(unsafe, seconds), `${unsafe.setting}: exit status 1, ${finding.finding}`],
     [

@@ -45,6 +45,14 @@ const commandOf = (script: string): readonly string[] =>
 const portIn = (script: string): number | undefined =>
   portOf(/(?:--port[ =]|-p |\bPORT=)(\d+)\b/.exec(script)?.[1] ?? '');
 
+export const scriptsIn = (text: string): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries({ ...(fieldsOf(text)['scripts'] as object) }).map(([name, script]) => [
+      name,
+      textOf(script) ?? '',
+    ]),
+  );
+
 /** The packages that it depends on. */
 export const dependenciesIn = (text: string): readonly string[] => {
   const { dependencies, devdependencies: devDependencies } = fieldsOf(text);

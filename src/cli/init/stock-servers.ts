@@ -70,11 +70,12 @@ export const stockServers: readonly StockServer[] = [
 /** The usual name of each. */
 export const stockServerNames = stockServers.map(({ images }) => images[0]!);
 
-/** Of `docker.io/library/postgres:16-alpine`, `bitnami/kafka@sha256:…`. */
-export function serverOfImage(image: string): StockServer | undefined {
-  const name = image.replace(/@.*$/, '').split('/').at(-1)!.replace(/:.*$/, '');
-  return stockServers.find(({ images }) => images.includes(name));
-}
+/** `postgres` of `docker.io/library/postgres:16-alpine`. */
+export const imageName = (image: string): string =>
+  image.replace(/@.*$/, '').split('/').at(-1)!.replace(/:.*$/, '');
+
+export const serverOfImage = (image: string): StockServer | undefined =>
+  stockServers.find(({ images }) => images.includes(imageName(image)));
 
 /** Those whose drivers a package depends on, in the order above. */
 export const serversOfDrivers = (packages: readonly string[]): readonly Sourced<StockServer>[] =>
@@ -83,14 +84,23 @@ export const serversOfDrivers = (packages: readonly string[]): readonly Sourced<
     return driver === undefined ? [] : [{ value: server, from: `package.json (${driver})` }];
   });
 
-/** Images that come with a database and are not what its user wants to test. */
-export const isTool = (image: string): boolean =>
-  /zookeeper|admin|express|commander|insight|exporter|registry|[-_]ui\b|prometheus|grafana/.test(
-    image,
-  );
+const startsWithOneOf = (names: string): RegExp =>
+  new RegExp(`^(${names.trim().replaceAll(/\s+/g, '|')})(?![a-z])`);
+
+const tools = startsWithOneOf(`
+  adminer pgadmin pgweb phpmyadmin phpredisadmin cloudbeaver mongo-express redis-commander
+  redisinsight (cp-)?zookeeper (cp-)?schema-registry kafdrop akhq (kafka|swagger)-ui .*[-_]exporter
+  prometheus alertmanager grafana kibana loki promtail tempo cadvisor portainer watchtower dozzle
+  flower certbot cloudflared ngrok otel-lgtm playwright k6 locust`);
+
+const infrastructure = startsWithOneOf(`
+  toxiproxy nginx httpd openresty haproxy envoy traefik caddy varnish pgbouncer proxysql memcached
+  rabbitmq activemq redpanda elasticsearch opensearch meilisearch typesense solr qdrant cassandra
+  clickhouse influxdb minio mc azurite localstack dynamodb-local consul vault keycloak jaeger
+  all-in-one zipkin opentelemetry mailhog mailpit maildev mailcatcher inbucket smtp postfix exim`);
+
+/** Consoles, monitors and test runners, which are left out unless a service needs them. */
+export const isTool = (image: string): boolean => tools.test(imageName(image));
 
 /** Proxies, caches and other stock programs that run beside a project's own service. */
-export const isInfrastructure = (image: string): boolean =>
-  /^(toxiproxy|nginx|haproxy|envoy|traefik|caddy|pgbouncer|proxysql|memcached|rabbitmq|elasticsearch|opensearch|cassandra|clickhouse|minio|consul|vault|jaeger|zipkin|opentelemetry|localstack|mailhog)\b/.test(
-    image.split('/').at(-1)!,
-  );
+export const isInfrastructure = (image: string): boolean => infrastructure.test(imageName(image));

@@ -3,10 +3,11 @@
  * questions.
  */
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { likeliest, surveyCompose, type ComposeSurvey } from './compose.ts';
+import { basename, join, resolve } from 'node:path';
+import { type Application, applicationIn, findApplication } from './application.ts';
+import { ranked, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings } from './dockerfile.ts';
-import { portInEnvFiles } from './env-file.ts';
+import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
 import { firstOf, type Findings, type Sourced } from './findings.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
 import {
@@ -15,19 +16,31 @@ import {
   packageFindings,
   packageProblem,
 } from './package-json.ts';
-import { readProjectFile } from './project-files.ts';
+import { foldersUp, readProjectFile } from './project-files.ts';
+import { type Host, thisHost } from './runtime.ts';
 import { hasFixedPort, sourceFindings } from './source-file.ts';
 import { serversOfDrivers, type StockServer } from './stock-servers.ts';
 
-export interface Survey {
+export interface Given {
+  /** The path of the service's OpenAPI file. */
+  readonly openapi?: string | undefined;
+  /** The role that the user chose for clients. */
+  readonly clients?: string | undefined;
+  readonly host?: Host;
+}
+
+export interface Survey extends Pick<Given, 'clients'> {
+  readonly host: Host;
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
   readonly findings: Findings;
+  readonly application: Application | undefined;
   readonly compose: ComposeSurvey | undefined;
   /** What its OpenAPI file describes. */
   readonly api: Api | undefined;
   /** `PORT` in its `.env`. */
   readonly envPort: Sourced<number> | undefined;
+  readonly envNames: readonly string[];
   /** Why files could not be parsed. */
   readonly broken: readonly Sourced<string>[];
   /** Databases and brokers that are used here, each once. */
@@ -40,8 +53,9 @@ export interface Survey {
   readonly hasDsp: boolean;
 }
 
-/** `taken` are names that no system of a user's may have. `openapi` is the path of that file. */
-export function survey(folder: string, taken: readonly string[], openapi?: string): Survey {
+/** `taken` are names that no system of a user's may have. */
+export function survey(folder: string, taken: readonly string[], given: Given = {}): Survey {
+  const { openapi, clients, host = thisHost() } = given;
   const here = resolve(folder);
   const manifest = readProjectFile(join(here, 'package.json')) ?? '';
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(here, file)));
@@ -50,23 +64,34 @@ export function survey(folder: string, taken: readonly string[], openapi?: strin
   const { compose, problem } = surveyCompose(here, name);
   const program = fromPackage.program?.value;
   const code = program === undefined ? '' : (readProjectFile(join(here, program)) ?? '');
-  const { port: envPort, problem: envProblem } = portInEnvFiles(here);
+  const application = compose ? findApplication(here) : applicationIn(here, '.');
+  const home = join(here, application?.folder ?? '.');
+  const { port: envPort, problem: envProblem } = portInEnvFiles(home);
   const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
-  const described = surveyApi(here, openapi, compose && likeliest(compose, 'own')?.name);
+  const described = surveyApi(
+    here,
+    openapi,
+    clients ?? (compose && ranked(compose, 'own')[0]?.name),
+  );
   const findings = firstOf([
     envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
     dockerfile === undefined ? {} : dockerfileFindings(dockerfile, name),
+    application?.manifest === 'package.json' ? {} : (application?.findings ?? {}),
     fromPackage,
     program === undefined ? {} : sourceFindings(code, program),
   ]);
   const dependencies = dependenciesIn(manifest);
-  const manifests = foldersUpFrom(here).map((each) => readProjectFile(join(each, 'package.json')));
+  const manifests = foldersUp(here).map((each) => readProjectFile(join(each, 'package.json')));
   return {
+    host,
+    clients,
     name,
     findings,
+    application,
     compose,
     api: described.api,
     envPort,
+    envNames: namesInEnvFiles(home),
     broken: [
       { from: 'package.json', value: packageProblem(manifest) },
       problem,
@@ -76,7 +101,7 @@ export function survey(folder: string, taken: readonly string[], openapi?: strin
     stock: onceEach([...(compose?.stock ?? []), ...serversOfDrivers(dependencies)]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
-    hasDsp: foldersUpFrom(here).some((each) =>
+    hasDsp: foldersUp(here).some((each) =>
       existsSync(join(each, 'node_modules', 'dsp-harness', 'package.json')),
     ),
   };
@@ -84,10 +109,6 @@ export function survey(folder: string, taken: readonly string[], openapi?: strin
 
 const onceEach = (all: readonly Sourced<StockServer>[]): readonly Sourced<StockServer>[] =>
   all.filter(({ value }, at) => all.findIndex((each) => each.value === value) === at);
-
-/** As Node looks for packages and their kind. */
-const foldersUpFrom = (folder: string): string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
 
 /** `@acme/My KV` → `my-kv`. */
 function systemName(text: string, taken: readonly string[]): string {

@@ -17,6 +17,11 @@ export function fieldName(text: string): string {
   return /^[A-Za-z_]\w*$/.test(text) ? text : quoted(text);
 }
 
+/** `base.a['b-c']` */
+export const accessor = (base: string, steps: readonly string[]): string =>
+  base +
+  steps.map((step) => (fieldName(step) === step ? `.${step}` : `[${quoted(step)}]`)).join('');
+
 /** Text for a `//` comment: one line of limited length. */
 export function commentText(text: string, lengthMax = 90): string {
   const line = text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();

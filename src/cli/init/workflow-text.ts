@@ -10,6 +10,8 @@ export interface Job {
   /** Where dsp runs, relative to the root of the repository. */
   readonly folder: string;
   readonly packages: Installation;
+  /** Packages for apt. */
+  readonly servers: readonly string[];
   /** The arguments of dsp. */
   readonly test: string;
 }
@@ -62,7 +64,26 @@ function installSteps({ manager, setUp, install, folder, lockFile }: Installatio
   ];
 }
 
-const github = ({ folder, packages, test }: Job): string => `name: ${jobName(folder)}
+const aptInstall = (servers: readonly string[], prefix: string): readonly string[] =>
+  servers.length === 0
+    ? []
+    : [
+        `${prefix}apt-get update`,
+        `${prefix}DEBIAN_FRONTEND=noninteractive apt-get install --yes ${servers.join(' ')}`,
+      ];
+
+/** The runner comes with MySQL's profile. Installing loads it again, so this step comes after. */
+const appArmorStep = [
+  '- name: Let mysqld use a data folder outside /var/lib/mysql',
+  '  run: sudo apparmor_parser -R /etc/apparmor.d/usr.sbin.mysqld || true',
+];
+
+const serverSteps = (servers: readonly string[]): readonly string[] => [
+  ...aptInstall(servers, 'sudo ').flatMap((command) => step(command)),
+  ...(servers.some((name) => /mysql|mariadb/.test(name)) ? appArmorStep : []),
+];
+
+const github = ({ folder, packages, servers, test }: Job): string => `name: ${jobName(folder)}
 on: [push, pull_request]
 permissions:
   contents: read
@@ -74,7 +95,7 @@ jobs:
       - uses: actions/checkout@v7
       - name: Allow the namespaces that servers need
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-${indented(6, installSteps(packages))}
+${indented(6, [...serverSteps(servers), ...installSteps(packages)])}
       # Build or install your server here.
 ${indented(6, step(`${packages.dsp} ${test}`, folder))}
 ${indented(6, step('cat results/latest/summary.md >> "$GITHUB_STEP_SUMMARY"', folder))}
@@ -96,13 +117,13 @@ const script = (commands: readonly string[]): string =>
     commands.map((command) => `- ${scalar(command)}`),
   );
 
-const gitlab = ({ folder, packages, test }: Job): string =>
+const gitlab = ({ folder, packages, servers, test }: Job): string =>
   `# The runner must allow user namespaces; npx dsp doctor says whether it does.
 ${jobName(folder)}:
-  image: node:24
+  image: node:24-trixie
   timeout: 20m
   script:
-${script([...packages.setUp, ...move('', packages.folder), packages.install])}
+${script([...aptInstall(servers, ''), ...packages.setUp, ...move('', packages.folder), packages.install])}
     # Build or install your server here.
 ${script([...move(packages.folder, folder), `${packages.dsp} ${test}`])}
   artifacts:

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { configFileNames } from '../../config/load.ts';
-import { folderWith } from './folder.fixture.ts';
+import { folderWith, fullHost } from './folder.fixture.ts';
 import { serviceSettings } from './service-settings.ts';
 import { survey } from './survey.ts';
 import { printed } from './typescript.ts';
@@ -21,8 +21,8 @@ function folderOf(files: Readonly<Record<string, string>>, name?: string): strin
 
 const written = (files: Readonly<Record<string, string>>, name?: string) => {
   const folder = folderOf(files, name);
-  const surveyed = survey(folder, ['etcd']);
-  const path = writeConfig(folder, surveyed);
+  const surveyed = survey(folder, ['etcd'], { host: fullHost });
+  const path = writeConfig(folder, surveyed)[0]!;
   return { file: basename(path), text: readFileSync(path, 'utf8'), survey: surveyed };
 };
 
@@ -79,9 +79,8 @@ describe('what is written', () => {
     ['const port = 3000;', 'server.js', 3000],
   ])('beside a .env, the port of %s is from %s', (code, from, port) => {
     const { text } = written({ 'server.js': code, '.env': 'SECRET=hunter2\nPORT=4000\n' });
-    expect(text).toContain(
-      `{ PORT: '${port}' },\n      // From ${from}\n      ports: { client: ${port} },`,
-    );
+    expect(text).toContain(`{ PORT: '${port}' },`);
+    expect(text).toContain(`// From ${from}\n      ports: { client: ${port} },`);
     expect(text).not.toContain('hunter2');
   });
 

@@ -3,17 +3,30 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
-import { composeScaffold, composeSystemOf } from './compose-scaffold.ts';
+import { jobsFileBeside, jobsText } from './compose-jobs.ts';
+import { composeScaffold } from './compose-scaffold.ts';
+import { composeSystemOf } from './compose-system.ts';
 import { scaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { Survey } from './survey.ts';
 
-/** Returns its path. Throws a usage error where a configuration exists already. */
-export function writeConfig(folder: string, surveyed: Survey): string {
+/** Returns the new paths. Throws a usage error where a configuration exists already. */
+export function writeConfig(folder: string, surveyed: Survey): readonly string[] {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
   const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;
   const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
+  if (system === undefined || system.added || system.jobs.length === 0)
+    return [writeNew(path, text)];
+  const { compose, clients, jobs, databases } = system;
+  const { services } = compose.roles.find(({ name }) => name === clients)!;
+  const hosts = databases.filter(({ kind }) => kind !== 'redis').map(({ host }) => host);
+  const jobsPath = join(folder, jobsFileBeside(compose.file));
+  if (existsSync(jobsPath)) throw alreadyExists(jobsPath, 'remove it to have it written again');
+  return [writeNew(path, text), writeNew(jobsPath, jobsText(compose.files, services, jobs, hosts))];
+}
+
+function writeNew(path: string, text: string): string {
   try {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith } from './folder.fixture.ts';
+import { folderWith, fullHost } from './folder.fixture.ts';
 import { initWithCi } from './init.ts';
 import type { CiService } from './workflow-text.ts';
 
@@ -14,11 +14,16 @@ function project(files: Readonly<Record<string, string>>) {
     folder,
     read: (file: string): unknown => parse(readFileSync(join(folder, file), 'utf8')),
     init: (service: CiService, below = ''): string[] =>
-      initWithCi(service, join(folder, below), undefined, [], dsp).written.map((path) =>
-        relative(folder, path),
+      initWithCi(service, join(folder, below), undefined, [], dsp, { host: fullHost }).written.map(
+        (path) => relative(folder, path),
       ),
   };
 }
+
+const apt: unknown[] = [
+  expect.stringMatching(/apt-get update$/),
+  expect.stringMatching(/--yes iproute2 nftables$/),
+];
 
 test('a new project gets a configuration, and a workflow that uploads failed runs too', () => {
   const { init, read } = project({});
@@ -35,7 +40,10 @@ test('an existing configuration and pipeline are kept', () => {
   expect(init('gitlab')).toEqual(['.gitlab/dsp.yml']);
   expect(read('.gitlab-ci.yml')).toEqual({ ours: 1 });
   expect(read('.gitlab/dsp.yml')).toMatchObject({
-    dsp: { script: ['npm ci', expect.stringContaining('dsp test')], artifacts: { when: 'always' } },
+    dsp: {
+      script: [...apt, 'npm ci', expect.stringContaining('dsp test')],
+      artifacts: { when: 'always' },
+    },
   });
 });
 
@@ -47,6 +55,21 @@ test('the job of a service leaves the nemeses to its configuration', () => {
       !('server.js' in files),
     );
   }
+});
+
+test.each<[CiService, string, string | undefined]>([
+  ['github', 'db: postgres(), cache: redis() // or mysql()', 'postgresql redis-server'],
+  ['github', "db: mysql({ image: 'mariadb:11' })", 'mariadb-server'],
+  ['github', "compose: 'db.yaml'", 'mysql-server redis-server'],
+  ['gitlab', "compose: { files: ['db.yaml'], exclude: ['cache'] }", 'mariadb-server'],
+  ['github', "compose: 'db.yaml', runtime: 'docker'", undefined],
+])('the job for %s of %s installs %s', (service, config, servers) => {
+  const compose = 'services: { db: { image: "mysql:8.4" }, cache: { image: redis } }';
+  const { init, read } = project({ 'dsp.config.ts': config, 'db.yaml': compose });
+  const job = JSON.stringify(read(init(service)[0]!));
+  expect(/nftables ([^"]*)/.exec(job)?.[1]).toBe(servers);
+  const hasProfile = service === 'github' && /mysql|mariadb/.test(servers ?? '');
+  expect(/apt-get install.*apparmor_parser -R/.test(job)).toBe(hasProfile);
 });
 
 test('nothing is written where the workflow exists', () => {
@@ -73,6 +96,7 @@ test('the workflow of a member of a workspace is in the root, and names its fold
   const steps = [
     { uses: 'actions/checkout@v7' },
     { run: expect.stringContaining('sysctl') },
+    ...apt.map((run) => ({ run })),
     { uses: 'actions/setup-node@v7' },
     { run: 'npm install --global pnpm@10' },
     { with: { cache: 'pnpm', 'cache-dependency-path': 'js/pnpm-lock.yaml' } },
@@ -90,6 +114,7 @@ test('so is its job for GitLab', () => {
   expect(read('.gitlab-ci.yml')).toMatchObject({
     'dsp js/apps/api': {
       script: [
+        ...apt,
         'npm install --global pnpm@10',
         'cd js',
         'pnpm install --frozen-lockfile',

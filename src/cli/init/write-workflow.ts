@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf } from '../../core/errors.ts';
+import { serverPackages, usesDocker } from './ci-servers.ts';
 import { installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
 import type { Row } from './row.ts';
@@ -54,7 +55,12 @@ function fileFor(service: CiService, root: string, folder: string): string {
 /** Returns the next steps. */
 export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly Row[] {
   const packages = installation(root, folder);
-  const text = workflowText(service, { folder, packages, test: testArguments(join(root, folder)) });
+  const tested = join(root, folder);
+  const config = configFileNames
+    .map((name) => readProjectFile(join(tested, name)) ?? '')
+    .join('\n');
+  const servers = serverPackages(config, tested, service);
+  const text = workflowText(service, { folder, packages, servers, test: testArguments(config) });
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text, { flag: 'wx' });
@@ -64,11 +70,14 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
   const isIncluded = service === 'gitlab' && file !== gitlabFile;
   return [
     ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
+    ...(service === 'gitlab' && usesDocker(config) ? [runnerRow] : []),
     ...(packages.isPlugAndPlay ? [linkerRow] : []),
     ['next', `edit ${path}`, 'build or install your server there'],
     ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository'],
   ];
 }
+
+const runnerRow: Row = ['next', 'use a shell runner with Docker', 'dsp needs a local daemon'];
 
 const linkerRow: Row = [
   'next',
@@ -77,10 +86,7 @@ const linkerRow: Row = [
 ];
 
 /** The configuration of a service names its own nemeses, and a flag would replace them. */
-function testArguments(folder: string): string {
-  const config = configFileNames
-    .map((name) => readProjectFile(join(folder, name)) ?? '')
-    .join('\n');
+function testArguments(config: string): string {
   const hasOwn = /^\s*actions:/m.test(config) && /^\s*nemesis:/m.test(config);
   const nemeses = hasOwn ? '' : ' --nemesis partition,kill,pause';
   return `test${nemeses} --time-limit 60 --out results`;

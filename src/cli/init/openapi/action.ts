@@ -2,6 +2,7 @@
 import { Code, type Literal, printed } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
+import type { Linked } from './links.ts';
 import type { Operation, Parameter } from './operations.ts';
 import { isReference, plainestText, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
@@ -19,7 +20,10 @@ export interface Action extends Pick<SampleBody, 'marked'> {
   readonly code: string;
   /** The expression of its path. */
   readonly target: string;
-  readonly usesKey: boolean;
+  /** `http.post(…)`, indented for a statement of `login` or `prepare`. */
+  readonly call: string;
+  /** Those of `key`, `id` and `prepared` that it reads. */
+  readonly variables: readonly string[];
   readonly usesUuid: boolean;
   /** The file says that it takes an idempotency key. */
   readonly isIdempotent: boolean;
@@ -31,15 +35,16 @@ export function actionOf(
   operation: Operation,
   taken: readonly string[],
   credentials: ReadonlyMap<string, string>,
+  linked: Linked,
 ): Action {
   const { method, parameters, body } = operation;
   const valuesAt = (place: string): [string, Scalar][] =>
     parameters
       .filter((each) => each.place === place && (each.isRequired || carriesKey(each)))
-      .map((each) => [each.name, valueOf(document, each)]);
-  const sample = body && sampleBody(document, body);
+      .map((each) => [each.name, valueOf(document, each, linked)]);
+  const sample = body && sampleBody(document, body, linked);
   const parts = [
-    ...pathParts(document, operation),
+    ...pathParts(document, operation, linked),
     ...[...valuesAt('query'), ...credentials].flatMap(([name, value], at) => [
       `${at === 0 ? '?' : '&'}${encoded(name)}=`,
       inUrl(value),
@@ -47,7 +52,9 @@ export function actionOf(
   ];
   const headers = headersOf(operation, valuesAt('header'), valuesAt('cookie'));
   const used = variablesIn([parts, headers, sample?.value ?? null]);
-  const variables = ['key', 'id'].filter((name) => used.some(({ variable }) => variable === name));
+  const variables = ['key', 'id', 'prepared'].filter((name) =>
+    used.some(({ variable }) => variable === name),
+  );
   const target = templateOf(parts);
   const takesBody = method !== 'get' && (sample !== undefined || headers.size > 0);
   const values = [
@@ -55,12 +62,16 @@ export function actionOf(
     ...(headers.size > 0 ? [new Map([['headers', headers]])] : []),
   ];
   const name = nameOf(operation, taken);
+  const head = `({ ${['http', ...variables].join(', ')} }) =>`;
+  const call = callCode(method, target, values, '      ');
+  const fitsLine = name.length + head.length + call.length <= 92 && !call.includes('\n');
   return {
     name,
     operation,
-    code: callCode(name, `({ ${['http', ...variables].join(', ')} }) =>`, method, target, values),
+    code: `${head}${fitsLine ? ' ' : '\n      '}${call}`,
+    call: callCode(method, target, values, '    '),
     target,
-    usesKey: variables.includes('key'),
+    variables,
     usesUuid: used.some(({ form }) => form === 'uuid'),
     isIdempotent:
       method !== 'get' && (sample?.hasIdempotencyKey === true || parameters.some(carriesKey)),
@@ -68,30 +79,18 @@ export function actionOf(
   };
 }
 
-function callCode(
-  name: string,
-  head: string,
-  method: string,
-  target: string,
-  values: Literal[],
-): string {
-  const call = (indent: string) => {
-    const start = `http.${method}(${target}`;
-    const width = 96 - indent.length - start.length;
-    const hugged = [start, ...values.map((value) => printed(value, indent, width))].join(', ');
-    const isPlain =
-      values.length < 2 || (hugged.length <= 96 - indent.length && !hugged.includes('\n'));
-    return isPlain
-      ? `${hugged})`
-      : `http.${method}(\n${[new Code(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
-  };
-  const line = `${head} ${call('      ')}`;
-  return line.length + name.length <= 93 && !line.includes('\n')
-    ? line
-    : `${head}\n      ${call('      ')}`;
+function callCode(method: string, target: string, values: Literal[], indent: string): string {
+  const start = `http.${method}(${target}`;
+  const width = 96 - indent.length - start.length;
+  const hugged = [start, ...values.map((value) => printed(value, indent, width))].join(', ');
+  const isPlain =
+    values.length < 2 || (hugged.length <= 96 - indent.length && !hugged.includes('\n'));
+  return isPlain
+    ? `${hugged})`
+    : `http.${method}(\n${[new Code(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
 }
 
-function valueOf(document: ApiDocument, parameter: Parameter): Scalar {
+function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): Scalar {
   const { name, place } = parameter;
   const schema = flattened(document, parameter.schema);
   const isUnique = carriesKey(parameter) || /^(x-)?(request|correlation)-?id$/i.test(name);
@@ -99,8 +98,9 @@ function valueOf(document: ApiDocument, parameter: Parameter): Scalar {
     return fromVariable('id', schema, name) ?? new VariableCode('id', 'uuid', 'uuid(id)');
   const isKey = place === 'path' || name === 'id' || isReference(name);
   const value =
+    linked(name) ??
     (isKey ? fromVariable('key', schema, name) : undefined) ??
-    new Sampler(document).value(schema, name);
+    new Sampler(document, linked).value(schema, name);
   // Nothing is known about it, so any value is a guess.
   const isGuess = place === 'path' && value === plainestText;
   return isGuess ? new VariableCode('key', 'number', 'key') : scalarIn(value);
@@ -114,7 +114,11 @@ function scalarIn(value: Literal): Scalar {
 }
 
 /** Text and expressions in turn. */
-function pathParts(document: ApiDocument, { prefix, path, parameters }: Operation): Scalar[] {
+function pathParts(
+  document: ApiDocument,
+  { prefix, path, parameters }: Operation,
+  linked: Linked,
+): Scalar[] {
   // Files that are generated from Express routes keep `:id`.
   const steps = path
     .replace(/[?#][^]*/, '')
@@ -124,7 +128,11 @@ function pathParts(document: ApiDocument, { prefix, path, parameters }: Operatio
     if (at % 2 === 0) return encodedPath(step);
     const declared = parameters.find(({ name, place }) => place === 'path' && name === step);
     return inUrl(
-      valueOf(document, declared ?? { name: step, place: 'path', isRequired: true, schema: {} }),
+      valueOf(
+        document,
+        declared ?? { name: step, place: 'path', isRequired: true, schema: {} },
+        linked,
+      ),
     );
   });
   return [encodedPath(prefix), ...parts];

@@ -4,7 +4,7 @@ import { type Files, projectFolder } from '../../../config/compose/folder.fixtur
 import { actionRows } from '../service-rows.ts';
 import { survey } from '../survey.ts';
 import { awkwardApi, awkwardText } from './awkward.fixture.ts';
-import { evaluated } from './written.fixture.ts';
+import { evaluated, performed } from './written.fixture.ts';
 
 const surveyOf = (files: Files) => survey(projectFolder(files), []);
 const described = (document: object, files: Files = {}) =>
@@ -25,6 +25,16 @@ describe('a body', () => {
     [{ type: 'number', minimum: 1, exclusiveMinimum: true }, 2],
     [{ type: ['null', 'integer'], exclusiveMinimum: 4 }, 5],
     [{ type: 'string', enum: [null, 'x', 'y'], example: 'z' }, 'x'],
+    [{ type: 'integer', minimum: 7, multipleOf: 5, example: 8 }, 10],
+    [{ type: 'number', minimum: 0, exclusiveMaximum: 1 }, 0.5],
+    [{ type: 'number', maximum: 0.4, exclusiveMaximum: true, multipleOf: 0.1 }, 0.3],
+    [{ type: 'integer', exclusiveMaximum: -3 }, -4],
+    [{ type: 'string', pattern: '^SKU-\\d{4}$', example: 'x' }, 'SKU-1111'],
+    [{ type: 'string', pattern: '^\\+?[1-9](?:-\\w+|x){2}\\.(eur|usd)$' }, '1-a-a.eur'],
+    [{ type: 'string', pattern: '^\\p{Lu}+-[^a-z]$', minLength: 6 }, 'AAAA-1'],
+    [{ type: 'string', pattern: '^(?=.*[A-Z])(?=.*\\d)\\w{8,}$' }, 'Test1234'],
+    [{ type: 'string', pattern: '^([A-Z])\\1$' }, 'FILL-IN'],
+    [{ type: 'string', pattern: '[' }, 'FILL-IN'],
     [{ const: 7 }, 7],
     [{ type: 'string', pattern: '^[A-Z]+$', examples: ['EUR'] }, 'EUR'],
     [{ type: 'string', format: 'date' }, '2030-01-01'],
@@ -39,6 +49,8 @@ describe('a body', () => {
     ['amount', { type: 'integer', maximum: 100 }, 1],
     ['reference', { type: 'string', minLength: 4 }, '0017'],
     ['name', { type: 'string', maxLength: 3 }, 'tes'],
+    ['amount', { type: 'number', multipleOf: 0.3 }, 1.2],
+    ['amount', { type: 'number', multipleOf: 0.01 }, 17],
     ['email', { type: 'string' }, 'user17@example.com'],
     ['id', { type: 'string', format: 'uuid' }, uuid('17')],
     ['walletId', { type: 'integer' }, 3],
@@ -141,6 +153,59 @@ test('what is left out is named with the reason, and writes come first', () => {
   ]);
 });
 
+const json = (properties: object) => ({
+  content: { 'application/json': { schema: object(properties) } },
+});
+
+describe('prepare', () => {
+  test.each([{ operationId: 'pay' }, { operationRef: '#/paths/~1pay~1%7Bcart%7D/post' }])(
+    'follows a link with %j',
+    async (target) => {
+      const links = { next: { ...target, parameters: { 'path.cart': '$response.body#/a-b/0' } } };
+      const paths = {
+        '/open': { post: { responses: { 201: { links } } } },
+        '/pay/{cart}': { post: { operationId: 'pay' }, get: {} },
+      };
+      const { sent } = await performed(described({ paths }), { 'a-b': ['c9'] });
+      expect(sent.map(([, path]) => path)).toEqual(['/open', '/open', '/pay/c9', '/pay/3']);
+    },
+  );
+
+  test('creates what paths and fields refer to, parents first, and ends a cycle', async () => {
+    const responses = { 201: json({ data: object({ id: {} }) }) };
+    const paths = {
+      '/visits': { post: { requestBody: json({ petId: { type: 'integer' } }) } },
+      '/owners/{id}/pets': { post: { responses } },
+      '/owners': {
+        post: { requestBody: json({ name: {}, petId: { type: 'integer' } }), responses },
+      },
+    };
+    const { sent } = await performed(described({ paths }), { data: { id: 42 } });
+    expect(sent.slice(0, 3)).toEqual([
+      ['post', '/owners', { name: '90000003', petId: 3 }],
+      ['post', '/owners/42/pets'],
+      ['post', '/visits', { petId: 42 }],
+    ]);
+  });
+});
+
+test.each([
+  [{ type: 'http', scheme: 'bearer' }, '/login', { authorization: 'Bearer t' }],
+  [{ type: 'apiKey', in: 'cookie', name: 'sid' }, '/login', {}],
+  [{ type: 'http', scheme: 'basic' }, '/a', {}],
+])('with the security %j the first request is to %s', async (own, first, expected) => {
+  const post = {
+    requestBody: json({ email: {}, password: {} }),
+    responses: { 200: json({ jwt: {} }) },
+  };
+  const paths = { '/login': { post }, '/a': { get: { security: [{ own: [] }] } } };
+  const surveyed = described({ paths, components: { securitySchemes: { own } } });
+  const { sent, headers } = await performed(surveyed, { jwt: 't' });
+  const body = first === '/login' ? [{ email: 'FILL-IN', password: 'FILL-IN' }] : [];
+  expect([sent[0]!.slice(1), headers]).toEqual([[first, ...body], expected]);
+  expect(evaluated(surveyed).headers === undefined).toBe(first === '/login');
+});
+
 test('text from the file stays text', () => {
   const [first] = Object.values(evaluated(described(awkwardApi)).requests);
   expect(first![1]).toMatch(/^\/a'b%22c%60d\$\S+$/);
@@ -175,7 +240,11 @@ describe('the file', () => {
     expect(survey(folder, []).broken).toEqual([
       { from: 'openapi.yaml', value: expect.stringMatching(/line 5/) },
     ]);
-    expect(() => survey(folder, [], join(folder, 'openapi.yaml'))).toThrow(/^--openapi .*line 5/);
-    expect(() => survey(folder, [], join(folder, 'none.yaml'))).toThrow(/no such file$/);
+    expect(() => survey(folder, [], { openapi: join(folder, 'openapi.yaml') })).toThrow(
+      /^--openapi .*line 5/,
+    );
+    expect(() => survey(folder, [], { openapi: join(folder, 'none.yaml') })).toThrow(
+      /no such file$/,
+    );
   });
 });

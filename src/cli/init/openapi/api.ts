@@ -6,7 +6,9 @@ import type { Sourced } from '../findings.ts';
 import { type Action, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';
-import { operationsOf } from './operations.ts';
+import { type Linked, linksOf } from './links.ts';
+import { type Login, loginOf } from './login.ts';
+import { type Operation, operationsOf } from './operations.ts';
 import { type Credential, credentialOf } from './security.ts';
 import { select, type Selection } from './selection.ts';
 
@@ -15,6 +17,9 @@ export interface Api extends Pick<Selection, 'leftOut'> {
   readonly file: string;
   /** May be empty. */
   readonly actions: readonly Action[];
+  /** The requests of `prepare` in their order, by their field in `prepared`. */
+  readonly prepared: ReadonlyMap<string, Action>;
+  readonly login: Login | undefined;
   /** Those that its actions need. */
   readonly credentials: readonly Credential[];
   /** The `$ref`s that could not be followed. */
@@ -57,17 +62,30 @@ export function readApi(path: string, folder: string): Api {
   const document = readDocument(path, folder);
   const operations = operationsOf(document);
   if (operations.length === 0) throw usageError('it has no operations under "paths"');
-  const { chosen, leftOut } = select(operations);
-  const schemes = new Set(chosen.flatMap(({ security }) => security));
-  const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
+  const { chosen, suitable, leftOut } = select(operations);
+  const schemes = new Set<string>();
   const actions: Action[] = [];
-  for (const operation of chosen) {
-    const inQuery = credentials
-      .filter(({ scheme, place }) => place === 'query' && operation.security.includes(scheme))
+  const written = (operation: Operation, linked: Linked): Action => {
+    for (const scheme of operation.security) schemes.add(scheme);
+    const inQuery = operation.security
+      .map((scheme) => credentialOf(document, scheme))
+      .filter(({ place }) => place === 'query')
       .map(({ name, value }) => [name, value] as const);
     const taken = actions.map(({ name }) => name);
-    actions.push(actionOf(document, operation, taken, new Map(inQuery)));
-  }
-  const file = relative(folder, path);
-  return { file, actions, leftOut, credentials, unresolved: [...document.unresolved] };
+    return actionOf(document, operation, taken, new Map(inQuery), linked);
+  };
+  const { of, prepared } = linksOf(document, suitable, written);
+  for (const operation of chosen) actions.push(written(operation, of(operation)));
+  const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
+  const login = loginOf(document, operations, credentials);
+  const unresolved = [...document.unresolved];
+  return {
+    file: relative(folder, path),
+    actions,
+    prepared,
+    login,
+    leftOut,
+    credentials,
+    unresolved,
+  };
 }

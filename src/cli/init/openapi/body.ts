@@ -1,6 +1,7 @@
 /** The body of an action's request, with the action's `id` in a field where `once` can find it. */
 import type { Literal } from '../typescript.ts';
 import type { ApiDocument } from './document.ts';
+import type { Linked } from './links.ts';
 import type { Body } from './operations.ts';
 import { isReference, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
@@ -26,13 +27,16 @@ const markers = [
   /name$/i,
 ];
 
-export function sampleBody(document: ApiDocument, body: Body): SampleBody {
+export function sampleBody(document: ApiDocument, body: Body, linked: Linked): SampleBody {
   const schema = flattened(document, body.schema);
   const isEmpty = schema.type === undefined && body.example === undefined;
-  const sample = isEmpty ? new Map() : new Sampler(document).value(schema, '', body.example);
+  const sample = isEmpty
+    ? new Map()
+    : new Sampler(document, linked).value(schema, '', body.example);
   if (!(sample instanceof Map)) return { value: sample, hasIdempotencyKey: false };
   const value = new Map<string, Literal>(sample as ReadonlyMap<string, Literal>);
   const candidates = [...schema.properties].flatMap(([name, written]) => {
+    if (value.has(name) && linked(name) !== undefined) return [];
     const field = flattened(document, written);
     const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
     // The server assigns an `id` that is optional.

@@ -102,7 +102,7 @@ const pointedAt = (root: unknown, pointer: string): unknown =>
       root,
     );
 
-function decoded(text: string): string {
+export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -14,6 +14,8 @@ export interface Operation {
   readonly summary: string;
   readonly parameters: readonly Parameter[];
   readonly body: Body | undefined;
+  /** Of its first success. */
+  readonly response: { readonly schema: unknown; readonly links: unknown };
   /** The names of the security schemes that it needs. */
   readonly security: readonly string[];
   readonly isDeprecated: boolean;
@@ -72,6 +74,10 @@ function operationOf(
     .concat(listOf(own['produces']).map((type) => textOf(type) ?? ''));
   const consumes = listOf(own['consumes'] ?? root['consumes']).map((type) => textOf(type) ?? '');
   const body = bodyOf(document, own['requestbody']) ?? swaggerBodyOf(all, parameters, consumes);
+  const success = Object.entries(resolved(own['responses'])).find(([code]) =>
+    code.startsWith('2'),
+  )?.[1];
+  const { schema, links, 'x-links': swaggerLinks } = resolved(success);
   return {
     method,
     path: path.startsWith('/') ? path : `/${path}`,
@@ -80,6 +86,7 @@ function operationOf(
     summary: textOf(own['summary']) ?? '',
     parameters,
     body: method === 'get' || method === 'delete' ? undefined : body,
+    response: { schema: bodyOf(document, success)?.schema ?? schema, links: links ?? swaggerLinks },
     // The requirements are alternatives, and an empty one allows every client.
     security: requirements.some(({ length }) => length === 0) ? [] : (requirements[0] ?? []),
     isDeprecated: own['deprecated'] === true,

@@ -2,7 +2,11 @@
 import { fieldsOf } from '../project-files.ts';
 import type { Literal } from '../typescript.ts';
 import { type ApiDocument, listOf, textOf } from './document.ts';
+import type { Linked } from './links.ts';
+import { allowsNumber, plainNumber } from './numbers.ts';
+import { allowsText, textMatching } from './pattern.ts';
 import { choicesOf, flattened, isNumeric, numberIn, type Schema } from './schema.ts';
+import { placeholder } from './security.ts';
 import { fromVariable } from './variables.ts';
 
 /** Schemas and YAML examples may contain themselves. */
@@ -18,9 +22,11 @@ export const isReference = (name: string): boolean => /[a-z\d](Id|ID)$|[_-]id$/.
 /** Makes the values of one request, up to a limited size. */
 export class Sampler {
   readonly #document: ApiDocument;
+  readonly #linked: Linked;
   #left = valuesMax;
 
-  constructor(document: ApiDocument) {
+  constructor(document: ApiDocument, linked: Linked) {
+    this.#linked = linked;
     this.#document = document;
   }
 
@@ -30,6 +36,9 @@ export class Sampler {
     const { type, fields } = schema;
     const example =
       given ?? fields['example'] ?? listOf(fields['examples'])[0] ?? fields['default'];
+    // A nested `id` is that of another object than the one in the path.
+    const linked = name === '' || (depth > 1 && name === 'id') ? undefined : this.#linked(name);
+    if (linked !== undefined && type !== 'object' && type !== 'array') return linked;
     const key = isReference(name) ? fromVariable('key', schema, name) : undefined;
     if (key !== undefined && type !== undefined) return key;
     const isMapping = Object.keys(fieldsOf(example)).length > 0;
@@ -74,22 +83,16 @@ function scalarOf(schema: Schema, name: string, example: unknown): Literal {
   if (type === 'boolean') return wanted === true || wanted === 'true';
   if (isNumeric(schema)) {
     const number = Number(textOf(wanted) || Number.NaN);
-    return Number.isFinite(number) ? number : leastNumber(schema);
+    return allowsNumber(schema, number) ? number : plainNumber(schema);
   }
   if (type === undefined && (typeof wanted === 'boolean' || Number.isFinite(wanted)))
     return wanted as boolean | number;
   const text = textOf(wanted);
-  return text !== undefined && text.length <= exampleLengthMax ? text : plainText(schema, name);
-}
-
-/** 1, if the bounds allow it. */
-function leastNumber(schema: Schema): number {
-  const minimum = numberIn(schema, 'minimum');
-  // OpenAPI 3.0 has a flag where 3.1 has the bound.
-  const above =
-    schema.fields['exclusiveMinimum'] === true ? minimum : numberIn(schema, 'exclusiveMinimum');
-  const least = Math.max(1, minimum ?? 1, (above ?? 0) + 1, numberIn(schema, 'multipleOf') ?? 1);
-  return Math.min(least, numberIn(schema, 'maximum') ?? least);
+  return text !== undefined &&
+    text.length <= exampleLengthMax &&
+    (choices.length > 0 || allowsText(schema, text))
+    ? text
+    : plainText(schema, name, text);
 }
 
 const byFormat = new Map([
@@ -113,8 +116,14 @@ const byFormat = new Map([
 
 export const plainestText = 'test';
 
-function plainText(schema: Schema, name: string): string {
+function plainText(schema: Schema, name: string, example: string | undefined): string {
   const known = byFormat.get(textOf(schema.fields['format']) ?? name.toLowerCase());
   const length = Math.min(numberIn(schema, 'minLength') ?? 0, exampleLengthMax);
-  return known ?? plainestText.padEnd(length, 't').slice(0, numberIn(schema, 'maxLength'));
+  const plain = (known ?? plainestText).padEnd(length, 't').slice(0, numberIn(schema, 'maxLength'));
+  if (schema.fields['pattern'] === undefined || allowsText(schema, plain)) return plain;
+  // Lookaheads usually demand kinds of characters. An example may fit a pattern of another dialect.
+  const mixed = ['Test1234!', 'Test1234', 'Test@12345678901'].find((text) =>
+    allowsText(schema, text),
+  );
+  return textMatching(schema) ?? mixed ?? example?.slice(0, exampleLengthMax) ?? placeholder;
 }

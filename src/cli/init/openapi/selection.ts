@@ -4,6 +4,8 @@ import type { Operation, Parameter } from './operations.ts';
 export interface Selection {
   /** In the order of the file. */
   readonly chosen: readonly Operation[];
+  /** These and the ones beyond the limit. */
+  readonly suitable: readonly Operation[];
   /** The others, by the reason for leaving them out. */
   readonly leftOut: ReadonlyMap<string, readonly Operation[]>;
 }
@@ -25,6 +27,7 @@ export function select(operations: readonly Operation[]): Selection {
   const chosen = new Set(ranked.slice(0, actionsMax));
   return {
     chosen: operations.filter((operation) => chosen.has(operation)),
+    suitable,
     leftOut: Map.groupBy(
       operations.filter((operation) => !chosen.has(operation)),
       (operation) => whyNot(operation) ?? `more than ${actionsMax} actions; writes come first`,
@@ -66,12 +69,14 @@ function whyNot(operation: Operation): string | undefined {
   const isRoot = method === 'get' && path === '/';
   if (
     isRoot ||
+    /^(reload|restart|shutdown)$/i.test(steps.at(-1) ?? '') ||
     operational.test(steps[0] ?? '') ||
     steps.some((step) => /^health/i.test(step) && operational.test(step))
   )
     return 'health checks and the like';
   if (aboutLogin.test(wordsOf(steps.join(' ')).join(' '))) return 'logins and the like';
-  if (method === 'delete') return 'they would delete what the other actions use';
+  if (method === 'delete' || /^(delete|purge)$/i.test(steps.at(-1) ?? ''))
+    return 'they would delete what the other actions use';
   if (isDeprecated) return 'deprecated';
   return isStream || body?.kind === 'other' ? 'uploads, streams and other formats' : undefined;
 }

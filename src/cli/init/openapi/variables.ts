@@ -1,9 +1,11 @@
 /** Expressions that make a value of a schema from an action's `key` or `id`. */
 import { Code } from '../typescript.ts';
 import { textOf } from './document.ts';
+import { allowsNumber } from './numbers.ts';
+import { allowsText } from './pattern.ts';
 import { choicesOf, isNumeric, numberIn, type Schema } from './schema.ts';
 
-type Variable = 'key' | 'id';
+type Variable = 'key' | 'id' | 'prepared';
 
 export class VariableCode extends Code {
   readonly variable: Variable;
@@ -20,12 +22,15 @@ export class VariableCode extends Code {
 export const uuidLine =
   "const uuid = (n: number) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`;";
 
+/** `prepare` fills unique fields with numbers above this one. */
+export const preparedIdBase = 90_000_000;
+
 /** The greatest values that a field must allow. */
 const greatest = { key: 5, id: 99_999_999 };
 
 /** Undefined if the schema allows too few values, or only some that dsp cannot make. */
 export function fromVariable(
-  variable: Variable,
+  variable: keyof typeof greatest,
   schema: Schema,
   name = '',
 ): VariableCode | undefined {
@@ -34,11 +39,15 @@ export function fromVariable(
   const as = (form: VariableCode['form'], text: string) => new VariableCode(variable, form, text);
   if (choicesOf(schema).length > 0) return undefined;
   if (isNumeric(schema))
-    return allowsNumbers(schema, greatest[variable]) ? as('number', source) : undefined;
+    return [1, greatest[variable]].every((value) => allowsNumber(schema, value))
+      ? as('number', source)
+      : undefined;
   if (type !== 'string') return undefined;
   const format = textOf(fields['format']) ?? formatByName(name, fields['example']) ?? 'string';
-  if (format === 'uuid') return as('uuid', `uuid(${source})`);
-  if (format === 'email') return as('email', `\`user\${${source}}@example.com\``);
+  if (format === 'uuid' && allowsText(schema, '00000000-0000-4000-8000-000000000001'))
+    return as('uuid', `uuid(${source})`);
+  if (format === 'email' && allowsText(schema, 'user1@example.com'))
+    return as('email', `\`user\${${source}}@example.com\``);
   const length = Math.min(Math.ceil(numberIn(schema, 'minLength') ?? 0), 255);
   const extremes = ['1', String(greatest[variable])].map((text) => text.padStart(length, '0'));
   const isPlain = /^(string|text|decimal|u?int\d+)$/.test(format);
@@ -49,31 +58,12 @@ export function fromVariable(
 /** The other end of a transfer, which must differ from the first. */
 const isReceiver = /^(to(?![a-z])|dest|target|receiver|recipient|payee)/;
 
-/** Only short patterns without repeated groups are tried, on short texts: others may not end. */
-function allowsText(schema: Schema, text: string): boolean {
-  const pattern = textOf(schema.fields['pattern']);
-  if (text.length > (numberIn(schema, 'maxLength') ?? Infinity)) return false;
-  if (pattern === undefined) return true;
-  try {
-    const isQuick = text.length <= 8 && pattern.length <= 40 && !/\)[*+{]/.test(pattern);
-    return isQuick && new RegExp(pattern).test(text);
-  } catch {
-    return false;
-  }
-}
-
 function formatByName(name: string, example: unknown): string | undefined {
   if (/e-?mail(_?address)?$/i.test(name)) return 'email';
   const isUuid =
     typeof example === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(example);
   return isUuid || /uuid$/i.test(name) ? 'uuid' : undefined;
 }
-
-const allowsNumbers = (schema: Schema, most: number): boolean =>
-  (numberIn(schema, 'minimum') ?? 0) <= 1 &&
-  (numberIn(schema, 'exclusiveMinimum') ?? 0) < 1 &&
-  (numberIn(schema, 'maximum') ?? numberIn(schema, 'exclusiveMaximum') ?? most) >= most &&
-  (numberIn(schema, 'multipleOf') ?? 1) <= 1;
 
 /** The `id` again, from the stored value that `read` evaluates to. */
 export function idFrom({ form }: VariableCode, read: string): string {

@@ -3,37 +3,56 @@ import { runInNewContext } from 'node:vm';
 import { serviceLines } from '../service-workload.ts';
 import type { Survey } from '../survey.ts';
 
+type Step = (context: object) => unknown;
+
 interface Workload {
-  readonly actions: Readonly<Record<string, (context: object) => unknown>>;
+  readonly actions: Readonly<Record<string, Step>>;
+  readonly login?: Step;
+  readonly prepare?: Step;
   readonly headers?: object;
   readonly idempotent?: readonly string[];
 }
 
-/** Each request is its method and arguments, for the key 3 and the id 17. */
-export function evaluated(surveyed: Survey) {
+const same = (value: unknown): unknown => value;
+
+function loaded(surveyed: Survey) {
   const script = serviceLines(surveyed, [])
     .replace(/^const uuid = \(n: number\)/, 'const uuid = (n)')
+    .replace(/^ +const prepared: any/m, 'const prepared')
     .replace(/^export default /m, '');
-  const same = (value: unknown): unknown => value;
   const scope = { server: {}, defineWorkload: same, defineConfig: same, URLSearchParams };
   const { workloads, nemesis } = runInNewContext(script, scope) as {
     readonly workloads: { readonly actions: Workload };
     readonly nemesis: readonly string[];
   };
-  const { actions, headers, idempotent } = workloads.actions;
-  const http = new Proxy(
-    {},
-    {
-      get:
-        (_, method) =>
-        (...given: unknown[]) => [method, ...given],
-    },
-  );
-  const requests = Object.fromEntries(
-    Object.entries(actions).map(([name, act]) => [
-      name,
-      act({ http, key: 3, id: 17 }) as unknown[],
+  return { ...workloads.actions, nemesis };
+}
+
+const httpWith = (send: (request: unknown[]) => unknown): object =>
+  Object.fromEntries(
+    ['get', 'post', 'put', 'patch'].map((method) => [
+      method,
+      (...given: unknown[]) => send([method, ...given]),
     ]),
   );
+
+/** Each request is its method and arguments, for the key 3 and the id 17. */
+export function evaluated(surveyed: Survey) {
+  const { actions, headers, idempotent, nemesis } = loaded(surveyed);
+  const context = { http: httpWith(same), key: 3, id: 17 };
+  const requests = Object.fromEntries(
+    Object.entries(actions).map(([name, act]) => [name, act(context) as unknown[]]),
+  );
   return { requests, headers, idempotent, nemesis };
+}
+
+/** The requests of `login`, `prepare` and each action, which all get `response`. */
+export async function performed(surveyed: Survey, response: object) {
+  const { login, prepare, actions } = loaded(surveyed);
+  const sent: unknown[][] = [];
+  const http = { ...httpWith((request) => sent.push(request) && response), headers: {} };
+  await login?.({ http });
+  const prepared = await prepare?.({ http, key: 3 });
+  for (const act of Object.values(actions)) act({ http, key: 3, id: 17, prepared });
+  return { sent, headers: http.headers };
 }

@@ -1,0 +1,123 @@
+/** The role of an application that no Compose file starts, and the jobs that come before it. */
+import type { SetUpJob } from './application.ts';
+import { type Database, springVariablesFor, variablesFor } from './database.ts';
+import type { Need } from './runtime.ts';
+import { fillIn, source } from './scaffold.ts';
+import type { Survey } from './survey.ts';
+import { httpPortOf } from './target.ts';
+import { Code, fieldName, printed, quoted } from './typescript.ts';
+
+export interface AddedRole {
+  readonly name: string;
+  readonly dependsOn: readonly string[];
+  readonly databases: readonly Database[];
+  readonly jobs: readonly SetUpJob[];
+  /** What else the user must point it to. */
+  readonly open: readonly string[];
+  /** Its state is in other roles, so it can have two instances. */
+  readonly sharesData: boolean;
+  readonly usesDocker: boolean;
+}
+
+export function needOfAdded({ findings: { command, image }, application }: Survey): Need {
+  if (command === undefined && image !== undefined) return 'image';
+  return (application?.image ?? 'node').startsWith('node') ? 'node' : 'toolchain';
+}
+
+export const hasSql = (databases: readonly Database[]): boolean =>
+  databases.some(({ kind }) => kind !== 'redis');
+
+const portOf = ({ findings }: Survey): number => httpPortOf(findings.ports?.value ?? []) ?? 8080;
+
+/** The constant `app`, which the role and its jobs share. */
+export function appLines(surveyed: Survey, role: AddedRole): string {
+  const { application, findings } = surveyed;
+  const folder = application?.folder ?? '.';
+  const lines = [
+    ...(findings.image ? ["build: { context: '.' }, // For --runtime docker."] : []),
+    ...(!findings.image && role.usesDocker
+      ? [
+          fillIn('an image that can run it, or `build` with a Dockerfile'),
+          `image: ${quoted(application?.image ?? 'node:24')},`,
+          `container: { copies: { '/app': import.meta.dirname }, workingFolder: ${quoted(folder === '.' ? '/app' : `/app/${folder}`)} },`,
+        ]
+      : []),
+    ...(folder === '.' ? [] : [`workingFolder: ${quoted(folder)},`]),
+    ...role.open.map(fillIn),
+    ...(role.databases.length > 0
+      ? [fillIn('the names that it reads. Otherwise it may use the database in your .env')]
+      : []),
+    `environment: ${printed(environmentOf(surveyed, role), '  ', 80)},`,
+    'privateFiles: true, // It writes to a copy of its folder.',
+  ];
+  return `const app = {\n${indented(lines, '  ')}};\n\n`;
+}
+
+function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, string> {
+  const port = String(portOf(surveyed));
+  const used = [false, true].flatMap(
+    (isCache) => databases.find(({ kind }) => (kind === 'redis') === isCache) ?? [],
+  );
+  if (surveyed.application?.isSpring !== true)
+    return new Map([
+      ['PORT', port],
+      ...used.flatMap((database) => variablesFor(database, surveyed.envNames)),
+    ]);
+  return new Map([
+    ['SERVER_PORT', port],
+    // It would start the Compose file itself, and use those databases.
+    ['SPRING_DOCKER_COMPOSE_ENABLED', 'false'],
+    ...used.flatMap(springVariablesFor),
+  ]);
+}
+
+/** Entries of `roles`. */
+export function roleLines(surveyed: Survey, role: AddedRole): string {
+  const { command, image, ports, dataFolder } = surveyed.findings;
+  const { name, jobs, dependsOn } = role;
+  const port = portOf(surveyed);
+  const after = (index: number) => printed(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
+  const needed = [...dependsOn, ...jobs.slice(-1).map((job) => job.name)];
+  // Only npm has the programs of every package on PATH.
+  const needsNpm =
+    command?.from.includes('package.json') &&
+    command.value[0] !== 'node' &&
+    (role.usesDocker || surveyed.application?.folder !== '.');
+  const fields = [
+    '...app,',
+    ...(command
+      ? [
+          source(command),
+          `command: ${commandText(needsNpm ? ['npm', 'start'] : command.value, port)},`,
+        ]
+      : []),
+    ...(command && image ? ["container: { command: [] }, // The Dockerfile's command."] : []),
+    ...((command ?? image) ? [] : [fillIn('what starts the service'), "command: ['./my-server'],"]),
+    role.sharesData
+      ? 'count: 2,'
+      : '// With count: 2, requests race between instances. They must share their data for that.',
+    ...(needed.length > 0 ? [`dependsOn: ${printed(needed, '      ')},`] : []),
+    ports ? source(ports) : fillIn('where it listens, unless it reads PORT'),
+    `ports: { client: ${port} },`,
+    ...(dataFolder ? [source(dataFolder), `dataFolder: ${quoted(dataFolder.value)},`] : []),
+  ];
+  const jobLines = jobs.map(
+    (job, index) =>
+      `${job.name}: { ...app, job: true, command: ${printed(job.command)}, dependsOn: ${after(index)} },`,
+  );
+  const own = [`${fieldName(name)}: {`, ...fields.map((line) => `  ${line}`), '},'];
+  return indented([...jobLines, ...own], '    ');
+}
+
+function commandText(command: readonly string[], port: number): string {
+  const words = command.map((word) =>
+    /^[\w=-]*\$HOST(:\$PORT)?$/.test(word)
+      ? new Code(`\`${word.replace('$PORT', String(port)).replace('$HOST', '${listenHost}')}\``)
+      : word.replace(/=\$PORT$/, `=${port}`),
+  );
+  const head = words.some((word) => word instanceof Code) ? '({ listenHost }) => ' : '';
+  return head + printed(words, '      ');
+}
+
+export const indented = (lines: readonly string[], indent: string): string =>
+  lines.map((line) => `${indent}${line}\n`).join('');

@@ -1,0 +1,69 @@
+/** Finds a project's Compose file, and reads it in a fresh checkout, which lacks the env files. */
+import { existsSync, globSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { basename, dirname, join, relative } from 'node:path';
+import {
+  composeFileNames,
+  type ComposeSource,
+  type Project,
+  readProject,
+} from '../../config/compose/project.ts';
+import { DspError } from '../../core/errors.ts';
+
+const folders = ['.', 'docker', '.docker', 'compose', 'deploy', 'deployment', 'infra', 'dev'];
+const variants = ['', '.dev', '-dev', '.development', '.local', '-local', '.test', '-test'];
+
+export const findComposeFile = (root: string): string | undefined =>
+  folders
+    .flatMap((folder) =>
+      variants.flatMap((variant) =>
+        composeFileNames.map((name) => join(folder, name.replace('.', `${variant}.`))),
+      ),
+    )
+    .find((file) => existsSync(join(root, file)));
+
+/** The env files that the user must create, each with its samples. Paths are relative. */
+export type MissingFiles = ReadonlyMap<string, readonly string[]>;
+
+/** Reads a sample for each env file that is missing, unless the project is complete without. */
+export function readWithSamples(
+  source: ComposeSource,
+  root: string,
+): { readonly project: Project; readonly missing: MissingFiles } {
+  const missing = new Map<string, readonly string[]>();
+  try {
+    const project = readProject(source, root);
+    if (project.unset.length === 0) return { project, missing };
+  } catch (thrown) {
+    if (!(thrown instanceof DspError)) throw thrown;
+  }
+  const project = readProject(source, root, process.env, (path, isRequired) => {
+    if (existsSync(path)) return path;
+    const samples = samplesOf(path);
+    if (isRequired || samples.length > 0)
+      missing.set(
+        relative(root, path),
+        samples.map((sample) => relative(root, sample)),
+      );
+    return samples[0] ?? devNull;
+  });
+  return { project, missing };
+}
+
+const wordsOf = (name: string): string[] => name.toLowerCase().match(/[a-z\d]+/g) ?? [];
+
+/** `.env.example`, `TEMPLATE.env` or `env-example-mysql` for `.env`; only the closest names. */
+function samplesOf(path: string): readonly string[] {
+  const wanted = wordsOf(basename(path));
+  const isSample = (words: readonly string[]): boolean =>
+    wanted.every((word) => words.includes(word)) &&
+    words.some((word) => /^(example|sample|template|dist|defaults?)$/.test(word));
+  const names = globSync(['*', '.*'], { cwd: dirname(path) }).filter((name) =>
+    isSample(wordsOf(name)),
+  );
+  const least = Math.min(...names.map((name) => wordsOf(name).length));
+  return names
+    .filter((name) => wordsOf(name).length === least)
+    .toSorted()
+    .map((name) => join(dirname(path), name));
+}

@@ -1,0 +1,88 @@
+/**
+ * Migrations and seeds that a Compose file leaves to the developer. They go into a second Compose
+ * file that extends the service, so they get its image and variables and no secret is copied.
+ */
+import { globSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Stage } from '../../config/compose/dockerfile.ts';
+import type { Project } from '../../config/compose/project.ts';
+import type { Service } from '../../config/compose/service.ts';
+import { applicationIn, type SetUpJob } from './application.ts';
+import { scriptsIn } from './package-json.ts';
+import { readProjectFile } from './project-files.ts';
+
+export const jobsFileBeside = (file: string): string => join(dirname(file), 'compose.dsp.yaml');
+
+const migrates = /migrat|alembic|flyway|liquibase|db[: ](prepare|push|setup)/i;
+
+/** `source` is the folder of the service's code. */
+export function missingJobs(
+  service: Service,
+  stage: Stage | undefined,
+  source: string,
+  { services }: Project,
+): readonly SetUpJob[] {
+  const jobs = applicationIn(source, '.')?.jobs ?? [];
+  if (jobs.length === 0) return [];
+  const words = [
+    ...services.flatMap(({ name, command = [], entrypoint = [] }) => [
+      name,
+      ...entrypoint,
+      ...command,
+    ]),
+    ...(service.entrypoint ?? stage?.entrypoint ?? []),
+    ...(service.command ?? stage?.command ?? []),
+  ].flatMap((word) => word.split(/[\s;&"']+/));
+  const scripts = scriptsIn(readProjectFile(join(source, 'package.json')) ?? '');
+  const started = [
+    ...words,
+    ...words.flatMap((word) => [scripts.get(word), scripts.get(`pre${word}`)]),
+    ...[...new Set(words)].flatMap((word) => shellScripts(word, source)),
+  ].join(' ');
+  // A seed cannot run before a service that creates the tables itself.
+  if (migrates.test(started)) return [];
+  return jobs.filter(({ name }) => !started.includes(name));
+}
+
+/** The path is one in the image, so the file is looked for by its name. */
+function shellScripts(path: string, cwd: string): (string | undefined)[] {
+  const name = basename(path);
+  if (!/^[\w.-]+$/.test(name) || !/\.sh$|entrypoint|\/start/.test(path)) return [];
+  const exclude = (each: string): boolean => /(^|\/)(node_modules|vendor)$/.test(each);
+  return globSync(`{,*/,*/*/,*/*/*/}${name}`, { cwd, exclude }).map((file) =>
+    readProjectFile(join(cwd, file)),
+  );
+}
+
+const json = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
+
+/** `services` wait for the jobs, which wait for `databases`. */
+export function jobsText(
+  [file = '', override]: readonly string[],
+  services: readonly string[],
+  jobs: readonly SetUpJob[],
+  databases: readonly string[],
+): string {
+  const after = (index: number): string =>
+    index === 0
+      ? `depends_on: ${json(databases)}`
+      : `depends_on: { ${jobs[index - 1]!.name}: { condition: service_completed_successfully } }`;
+  const entries = jobs.map(
+    ({ name, command }, index) => `  ${name}:
+    extends: { file: ${json(basename(file))}, service: ${json(services[0])} }
+    entrypoint: []
+    command: ${json(command)}
+    ${after(index)}
+${notInherited.map((key) => `    ${key}: !reset null\n`).join('')}`,
+  );
+  const waiting = services.map((name) => `  ${json(name)}:\n    ${after(jobs.length)}\n`);
+  const note = override
+    ? `# FILL IN: what the jobs need from ${basename(override)}, which they do not inherit.\n`
+    : '';
+  return `# Sets up the database, which is empty in each run of dsp.
+${note}services:
+${[...entries, ...waiting].join('')}`;
+}
+
+const notInherited =
+  'container_name deploy healthcheck hostname networks ports restart scale'.split(' ');

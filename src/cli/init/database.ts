@@ -1,0 +1,85 @@
+/** The variables that point an application to the databases of a run. */
+import type { ReadyMade } from '../../config/compose/images.ts';
+import type { Service } from '../../config/compose/service.ts';
+import { placeholder } from './openapi/security.ts';
+
+export interface Database {
+  readonly kind: ReadyMade;
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly name: string;
+}
+
+export const defaultDatabases: Readonly<Record<ReadyMade, Database>> = {
+  postgres: {
+    kind: 'postgres',
+    host: 'db',
+    port: 5432,
+    user: 'postgres',
+    password: '',
+    name: 'postgres',
+  },
+  mysql: { kind: 'mysql', host: 'db', port: 3306, user: 'root', password: '', name: 'app' },
+  redis: { kind: 'redis', host: 'cache', port: 6379, user: '', password: '', name: '' },
+};
+
+/** A password is copied only from `publicText`: one from `.env` or the shell may be a secret. */
+export function databaseOf(kind: ReadyMade, service: Service, publicText: string): Database {
+  const usual = defaultDatabases[kind];
+  const get = (suffix: string): string | undefined =>
+    ['POSTGRES', 'MYSQL', 'MARIADB', 'REDIS']
+      .map((prefix) => service.environment[`${prefix}_${suffix}`])
+      .find(Boolean);
+  const user = get('USER') ?? usual.user;
+  const password =
+    (user === 'root' ? get('ROOT_PASSWORD') : undefined) ??
+    get('PASSWORD') ??
+    /--requirepass[ =]["']?([^\s"']+)/.exec(service.command?.join(' ') ?? '')?.[1] ??
+    '';
+  const written = publicText.match(/(?<=PASS|requirepass).*/g) ?? [];
+  const isPublic = password === '' || written.some((line) => line.includes(password));
+  const name = get('DB') ?? get('DATABASE') ?? (kind === 'postgres' ? user : '');
+  return { ...usual, host: service.name, user, password: isPublic ? password : placeholder, name };
+}
+
+const prefixes: Readonly<Record<ReadyMade, RegExp>> = {
+  postgres: /^(DB_|DATABASE_|POSTGRES(QL)?_|PG_?)/,
+  mysql: /^(DB|DATABASE|MYSQL|MARIADB)_/,
+  redis: /^(REDIS|VALKEY)_/,
+};
+
+/** `names` are those in the project's env files, of which `DB_HOST` and the like are set too. */
+export function variablesFor(database: Database, names: readonly string[]): [string, string][] {
+  const { kind, host, port, user, password, name } = database;
+  const login = [user, ...(password === '' ? [] : [password])].map(encoded).join(':');
+  const address = port === defaultDatabases[kind].port ? host : `${host}:${port}`;
+  const url = `${kind}://${login && `${login}@`}${address}${name && `/${encoded(name)}`}`;
+  const parts: readonly (readonly [RegExp, string])[] = [
+    [/^(URL|URI|DSN)$/, url],
+    [/^(HOST|HOSTNAME|SERVER)$/, host],
+    [/^PORT$/, String(port)],
+    [/^USER(NAME)?$/, user],
+    [/^PASS(WORD)?$/, password],
+    [/^(NAME|DB|DATABASE)$/, kind === 'redis' ? '0' : name],
+  ];
+  return [kind === 'redis' ? 'REDIS_URL' : 'DATABASE_URL', ...names]
+    .filter((variable) => prefixes[kind].test(variable))
+    .flatMap((variable) => {
+      const part = parts.find(([suffix]) => suffix.test(variable.replace(prefixes[kind], '')));
+      return part === undefined ? [] : [[variable, part[1]] as [string, string]];
+    });
+}
+
+const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
+
+export function springVariablesFor(database: Database): [string, string][] {
+  const { kind, host, port, user, password, name } = database;
+  if (kind === 'redis') return [['SPRING_DATA_REDIS_URL', variablesFor(database, [])[0]![1]]];
+  return Object.entries({
+    SPRING_DATASOURCE_URL: `jdbc:${kind === 'mysql' ? kind : 'postgresql'}://${host}:${port}/${name}`,
+    SPRING_DATASOURCE_USERNAME: user,
+    SPRING_DATASOURCE_PASSWORD: password,
+  });
+}

@@ -1,0 +1,61 @@
+/** The `login` of a workload, from the operation that exchanges a password for a session. */
+import { accessor, Code, quoted } from '../typescript.ts';
+import { actionOf } from './action.ts';
+import type { ApiDocument } from './document.ts';
+import { fieldIn } from './links.ts';
+import type { Operation } from './operations.ts';
+import { flattened } from './schema.ts';
+import { type Credential, placeholder } from './security.ts';
+
+export interface Login {
+  /** The body of the function. */
+  readonly lines: readonly string[];
+  /** What it obtains, if the file declares that. */
+  readonly credential: Credential | undefined;
+  readonly usesUuid: boolean;
+}
+
+const loginPath =
+  /\b(log[-_]?in|sign[-_]?in|sessions?|(access[-_])?tokens?|auth|authenticate)(_\w+)?\/?$/i;
+const isPassword = /^pass(word|wd)?$/i;
+const isUser = /^(e-?mail|user(_?name)?|login|identifier)$/i;
+const tokenNames = 'access_token accessToken token access jwt id_token auth_token key'.split(' ');
+
+export function loginOf(
+  document: ApiDocument,
+  operations: readonly Operation[],
+  credentials: readonly Credential[],
+): Login | undefined {
+  const hasPassword = (schema: unknown, depth = 0): boolean =>
+    [...flattened(document, schema).properties].some(
+      ([name, inner]) => isPassword.test(name) || (depth === 0 && hasPassword(inner, 1)),
+    );
+  const operation = operations.find(
+    ({ method, path, body }) =>
+      method === 'post' &&
+      loginPath.test(path) &&
+      body?.kind !== 'other' &&
+      hasPassword(body?.schema),
+  );
+  const credential = credentials.find(
+    ({ name, value }) => /^(authorization|cookie)$|token/.test(name) && !value.startsWith('Basic'),
+  );
+  if (operation === undefined || (credentials.length > 0 && credential?.place !== 'header'))
+    return undefined;
+  const { call, variables, usesUuid } = actionOf(document, operation, [], new Map(), (name) =>
+    isPassword.test(name) || isUser.test(name) ? new Code(quoted(placeholder)) : undefined,
+  );
+  const token = fieldIn(document, operation, tokenNames);
+  const constants = variables.map((name) => `const ${name} = 1;`);
+  if (credential ? credential.name === 'cookie' : token === undefined)
+    return { lines: [...constants, `await ${call};`], credential, usesUuid };
+  const name = credential?.name ?? 'authorization';
+  const read = accessor('session', token ?? ['token']);
+  const lines = [
+    ...constants,
+    `const session = await ${call};`,
+    ...(token ? [] : ['// FILL IN: where the response has the token.']),
+    `http.headers[${quoted(name)}] = ${name === 'authorization' ? `\`Bearer \${${read}}\`` : read};`,
+  ];
+  return { lines, credential, usesUuid };
+}

@@ -1,0 +1,45 @@
+/** Numbers that the bounds and `multipleOf` of a schema allow. */
+import { numberIn, type Schema } from './schema.ts';
+
+export function allowsNumber(schema: Schema, value: number): boolean {
+  const { minimum, maximum, above, below, step } = limitsOf(schema);
+  return (
+    value >= minimum &&
+    value <= maximum &&
+    value > above &&
+    value < below &&
+    (step === undefined || Number.isInteger(rounded(value / step))) &&
+    (schema.type !== 'integer' || Number.isInteger(value))
+  );
+}
+
+/** Near 1, and positive if possible: servers refuse an amount of 0 without saying so. */
+export function plainNumber(schema: Schema): number {
+  const { minimum, maximum, above, below, step = 1 } = limitsOf(schema);
+  const [low, high] = [Math.max(minimum, above), Math.min(maximum, below)];
+  const nearest = Math.ceil(rounded(Math.min(Math.max(1, low), high) / step));
+  const multiples = [0, 1, -1, 2, -2, 3, 4].map((offset) => (nearest + offset) * step);
+  const allowed = [...multiples, (Math.max(low, 0) + high) / 2, (low + high) / 2]
+    .map(rounded)
+    .filter((value) => allowsNumber(schema, value));
+  return allowed.find((value) => value > 0) ?? allowed[0] ?? 1;
+}
+
+/** 3 * 0.1 is 0.30000000000000004. */
+const rounded = (value: number): number =>
+  Number.isInteger(value) ? value + 0 : Number(value.toPrecision(14));
+
+function limitsOf(schema: Schema) {
+  const minimum = numberIn(schema, 'minimum') ?? -Infinity;
+  const maximum = numberIn(schema, 'maximum') ?? Infinity;
+  // OpenAPI 3.0 has a flag where 3.1 has the bound.
+  const exclusive = (keyword: string, bound: number): number | undefined =>
+    schema.fields[keyword] === true ? bound : numberIn(schema, keyword);
+  return {
+    minimum,
+    maximum,
+    above: exclusive('exclusiveMinimum', minimum) ?? -Infinity,
+    below: exclusive('exclusiveMaximum', maximum) ?? Infinity,
+    step: numberIn(schema, 'multipleOf') || undefined,
+  };
+}

@@ -1,0 +1,69 @@
+/** Chooses between processes and containers, by what the system needs and this host has. */
+import type { ReadyMade } from '../../config/compose/images.ts';
+import { programPath } from './programs.ts';
+import { readProjectFile } from './project-files.ts';
+import type { Row } from './row.ts';
+import { serverOfImage } from './stock-servers.ts';
+
+export interface Host {
+  readonly isLinux: boolean;
+  readonly allowsNamespaces: boolean;
+  readonly hasDocker: boolean;
+  readonly installed: readonly ReadyMade[];
+}
+
+const programs = [
+  ['postgres', 'postgres'],
+  ['mysql', 'mysqld|mariadbd'],
+  ['redis', 'redis-server|valkey-server'],
+] as const;
+
+export const thisHost = (): Host => ({
+  isLinux: process.platform === 'linux',
+  allowsNamespaces:
+    process.getuid?.() === 0 ||
+    readProjectFile('/proc/sys/kernel/apparmor_restrict_unprivileged_userns')?.trim() !== '1',
+  hasDocker: Boolean(process.env['DOCKER_HOST'] ?? programPath('docker')),
+  installed: programs.filter(([, names]) => programPath(names)).map(([kind]) => kind),
+});
+
+/** `toolchain` is a program that must first be built or installed on the host. */
+export type Need = ReadyMade | 'image' | 'toolchain' | 'node';
+
+export interface RuntimeChoice {
+  readonly usesDocker: boolean;
+  /** The reason, and what to install. */
+  readonly rows: readonly Row[];
+}
+
+/** `needs` is by role. Without `hasImages`, the user would have to write a Dockerfile first. */
+export function chooseRuntime(
+  host: Host,
+  needs: ReadonlyMap<string, Need>,
+  hasImages: boolean,
+): RuntimeChoice {
+  const rolesWith = (need: Need): string =>
+    [...needs.keys()].filter((role) => needs.get(role) === need).join(', ');
+  const [images, built] = [rolesWith('image'), rolesWith('toolchain')];
+  const missing = programs
+    .filter(([kind]) => rolesWith(kind) !== '' && !host.installed.includes(kind))
+    .map(([kind]) => serverOfImage(kind)!);
+  const isOption = host.hasDocker && hasImages;
+  const reasons: readonly (readonly [boolean, string])[] = [
+    [!host.isLinux, 'servers run as processes only on Linux'],
+    [images !== '', `for ${images}; docs/compose.md says how to run without it`],
+    [isOption && built !== '', `for ${built}; docs/compose.md says how to run without it`],
+    [isOption && missing.length > 0, `${missing[0]?.title} is not installed`],
+    [isOption && !host.allowsNamespaces, 'this host forbids user namespaces'],
+  ];
+  const reason = reasons.find(([applies]) => applies)?.[1];
+  if (reason !== undefined) {
+    const install = host.hasDocker ? [] : [['next', 'install Docker', 'it is not on PATH']];
+    return { usesDocker: true, rows: [['runtime', 'docker', reason], ...install] };
+  }
+  const rows = [
+    ...missing.map(({ install, title }) => ['next', install, `${title} is not installed`]),
+    ...(built === '' ? [] : [['next', `build or install ${built}`, 'it runs as a process']]),
+  ];
+  return { usesDocker: false, rows };
+}

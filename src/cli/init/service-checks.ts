@@ -1,0 +1,88 @@
+/**
+ * `once` and `invariants` of a new configuration. They are empty, with examples in comments: only
+ * the user knows what must hold, and a guess could pass.
+ */
+import type { Database } from './database.ts';
+import type { Action } from './openapi/action.ts';
+import type { Api } from './openapi/api.ts';
+import { wordsOf } from './openapi/selection.ts';
+import { idFrom, preparedIdBase } from './openapi/variables.ts';
+import { fillIn } from './scaffold.ts';
+import { accessor } from './typescript.ts';
+
+export function checkLines(api: Api | undefined, databases: readonly Database[]): string[] {
+  // A plain query needs exactly one SQL database.
+  const hasSql = databases.filter(({ kind }) => kind !== 'redis').length === 1;
+  const forms = hasSql ? queries : functions;
+  const once = api && api.actions.length > 0 ? onceExample(api, hasSql) : forms.once;
+  return [
+    `  ${fillIn('`once`, `invariants`, or both. While both are empty, no run is valid')}`,
+    '  // For an action: a query or a function that returns the `id`s that took effect, with repeats.',
+    '  once: {',
+    ...once.map((line) => `    // ${line}`),
+    '  },',
+    '  // After the faults have healed: a query that must return no rows, or a function that asserts.',
+    '  invariants: {',
+    ...forms.invariant.map((line) => `    // ${line}`),
+    '  },',
+  ];
+}
+
+const queries = {
+  once: ["create: 'SELECT reference FROM orders',"],
+  invariant: ["'no balance is negative': 'SELECT id, balance FROM wallets WHERE balance < 0',"],
+};
+
+const functions = {
+  once: [
+    'create: async ({ http }) =>',
+    "  (await http.get('/orders')).map((each: any) => each.reference),",
+  ],
+  invariant: [
+    "'no balance is negative': async ({ http }) =>",
+    "  assert((await http.get('/wallets/1')).balance >= 0), // From node:assert/strict.",
+  ],
+};
+
+/** Prefers an action whose effects another one lists, and then one with an idempotency key. */
+function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
+  const listOf = ({ operation: { path } }: Action) =>
+    actions.find(
+      ({ operation, variables }) =>
+        operation.method === 'get' && operation.path === path && !variables.includes('prepared'),
+    );
+  const rankOf = (each: Action): number =>
+    [each.operation.method === 'post', each.marked, listOf(each), each.isIdempotent].reduce(
+      (rank: number, sign) => rank * 2 + (sign ? 1 : 0),
+      0,
+    );
+  const action = actions.toSorted((a, b) => rankOf(b) - rankOf(a))[0]!;
+  if (action.marked === undefined)
+    return [
+      `${action.name}: async () => [], // Send \`id\` in its request, and read them all here.`,
+    ];
+  const { name, code } = action.marked;
+  const isPrepared = [...prepared.values()].some(({ operation }) => operation === action.operation);
+  if (hasSql && /^(id|String\(id\))$/.test(code.text)) {
+    const column = wordsOf(name).join('_');
+    const table = wordsOf(action.operation.path.replaceAll(/\{[^{}]*\}/g, '')).at(-1) ?? 'orders';
+    const own =
+      code.form === 'number'
+        ? `${column} < ${preparedIdBase}`
+        : `length(${column}) < ${String(preparedIdBase).length}`;
+    return [
+      `${action.name}: 'SELECT ${column} FROM ${table}${isPrepared ? ` WHERE ${own}` : ''}',`,
+    ];
+  }
+  const list = listOf(action);
+  const get = `http.get(${list?.target ?? "'/path/that/lists/them'"})`;
+  const all = list?.variables.includes('key')
+    ? `(await Promise.all([1, 2, 3, 4, 5].map((key) => ${get}))).flat()`
+    : `(await ${get})`;
+  const filter = isPrepared ? `.filter((id: number) => id < ${preparedIdBase})` : '';
+  return [
+    `${action.name}: async ({ http }) =>`,
+    `  ${all}`,
+    `    .map((each: any) => ${idFrom(code, accessor('each', [name]))})${filter},`,
+  ];
+}

@@ -1,0 +1,69 @@
+/** Scores the services of a Compose file by how likely each is the one that clients should use. */
+import { join } from 'node:path';
+import type { Service } from '../../config/compose/service.ts';
+import { dependenciesIn } from './package-json.ts';
+import { readProjectFile } from './project-files.ts';
+
+export interface Signs {
+  readonly service: Service;
+  /** The absolute path of its code, if that is in the project. */
+  readonly source: string | undefined;
+  readonly port: number | undefined;
+  readonly nodes: number;
+  readonly hasProjectName: boolean;
+  readonly usesDatabase: boolean;
+}
+
+/**
+ * For an application that is in the folder, and not in the Compose file. An unknown image with a
+ * port may be that application, so it is within the margin.
+ */
+export const outsideScore = 8;
+
+/** Scores that differ by at most this leave the choice to the user. */
+export const doubtMargin = 2;
+
+export function scoreOf(signs: Signs): number {
+  const { service, source, port, nodes } = signs;
+  const points: readonly (readonly [boolean, number])[] = [
+    [port !== undefined && mayBeHttp(port), 6],
+    [signs.usesDatabase, 3],
+    [source !== undefined, 3],
+    [signs.hasProjectName, 3],
+    [isNamed(service, 'api|back-?end|gateway'), 3],
+    [isNamed(service, 'app|web|server'), 1],
+    [nodes > 1, 1],
+    [isNamed(service, 'workers?|cron|scheduler|beat|celery|sidekiq|flower|consumer|queue'), -7],
+    [isNamed(service, 'tests?|e2e|mocks?|docs|storybook|studio'), -7],
+    [isFrontEnd(signs), -7],
+  ];
+  return points.reduce((sum, [applies, value]) => sum + (applies ? value : 0), 0);
+}
+
+const isNamed = ({ name }: Service, words: string): boolean =>
+  new RegExp(`(^|[-_.])(${words})\\d*($|[-_.])`, 'i').test(name);
+
+/** One with a database renders on the server, and has the API too. */
+function isFrontEnd({ service, source, usesDatabase }: Signs): boolean {
+  if (usesDatabase) return false;
+  const packages = dependenciesIn((source && readProjectFile(join(source, 'package.json'))) ?? '');
+  const has = (pattern: RegExp): boolean => packages.some((name) => pattern.test(name));
+  return (
+    isNamed(service, 'front-?end|front|client|ui|spa') ||
+    (has(/^(react-dom|vue|svelte|@angular\/core)$/) && !has(/^(express|fastify|koa|hono|@nestjs)/))
+  );
+}
+
+/** SSH, mail, DNS, LDAP, MQTT, debuggers and gRPC. */
+const otherProtocols = new Set([
+  22, 25, 53, 110, 143, 389, 465, 587, 636, 993, 995, 1025, 1883, 2222, 2345, 2525, 5005, 5678,
+  5858, 9229, 50_051,
+]);
+
+export const mayBeHttp = (port: number): boolean => !otherProtocols.has(port);
+
+export const isWebPort = (port: number): boolean => [80, 3000, 5000, 8000, 8080].includes(port);
+
+/** The first that may serve plain HTTP. */
+export const httpPortOf = (ports: readonly number[]): number | undefined =>
+  ports.find((port) => mayBeHttp(port) && port % 1000 !== 443) ?? ports[0];

@@ -1,0 +1,55 @@
+/** From `dsp init` to a verdict, for an application with a migration, a login and links. */
+import { cpSync, globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { isAvailable } from '../support/needs.ts';
+import { hasNetworks } from '../support/networks.ts';
+import { ownProject } from '../support/own-project.ts';
+
+const initdb = '/usr/lib/postgresql/*/bin/initdb';
+const canRun =
+  hasNetworks &&
+  isAvailable('postgresql', globSync(initdb).length > 0 ? undefined : `${initdb} is missing`);
+
+const service = `  api:
+    build: .
+    environment: { PORT: 3000, DATABASE_URL: 'postgres://notes:local-only@db/notes' }
+`;
+
+async function verdictsWith(services: string): Promise<unknown[]> {
+  using project = await ownProject(['pg']);
+  const read = (file: string): string => readFileSync(join(project.folder, file), 'utf8');
+  cpSync(new URL('../fixtures/openapi/notes', import.meta.url), project.folder, {
+    recursive: true,
+  });
+  const scripts = { 'db:migrate': 'node server.mjs migrate' };
+  project.write('package.json', JSON.stringify({ name: 'notes', type: 'module', scripts }));
+  project.write('Dockerfile', 'FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "server.mjs"]\n');
+  project.write('compose.yaml', read('compose.yaml') + services);
+  await project.dsp('init');
+  const filled = read('dsp.config.ts')
+    .replaceAll('FILL-IN', 'demo')
+    .replace('// addNote', 'addNote');
+  project.write('dsp.config.ts', filled);
+  expect(await project.typeErrors('dsp.config.ts')).toBe('');
+  const flags = '--nemesis none --concurrency 2 --time-limit 2 --json';
+  const { stdout, stderr } = await project.dsp('test', ...flags.split(' '));
+  expect(stdout, stderr).toContain('"checks"');
+  const { checks } = JSON.parse(stdout) as VerdictFile;
+  return ['actions', 'once'].map((name) => checks.find(({ checker }) => checker === name)?.verdict);
+}
+
+const valid = { verdict: 'valid' };
+
+test.runIf(canRun)('an application beside a Compose file needs only its credentials', async () => {
+  expect(await verdictsWith('')).toEqual([valid, valid]);
+});
+
+test.runIf(canRun)(
+  'a service of the Compose file is migrated first',
+  { tags: 'full' },
+  async () => {
+    expect(await verdictsWith(service)).toEqual([valid, valid]);
+  },
+);
