@@ -78,7 +78,10 @@ function endings(shutdowns: readonly RecordedShutdown[]): string {
     const orphans = same.some((each) => each.orphans)
       ? ' and left processes running, which were killed: does the command pass the signal on?'
       : '';
-    return `${grouped(same.length)} ${ending}${time}${orphans}`;
+    const shell = same.some((each) => each.behindShell)
+      ? " (the image's shell does not pass the signal on: start the program with `exec`)"
+      : '';
+    return `${grouped(same.length)} ${ending}${time}${shell || orphans}`;
   }).join(', ');
 }
 

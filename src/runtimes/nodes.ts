@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { areSettled, roleAt, usesEnv } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
 import type { Disks } from '../core/seams/host-faults.ts';
 import type { ClusterSpec, ExitListener, Nodes } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
@@ -184,6 +185,7 @@ export function launchedNodes(
         expectedEnds.add(victim);
         return terminate(victim, roleAt(spec, node), {
           graceSeconds,
+          followsImages: rulesOf(spec).followsImages,
           clock: checks.clock,
           kill: () => inTurn(node, async () => (killed.has(victim) ? undefined : victim.kill())),
           wasKilled: () => killed.has(victim),

@@ -15,7 +15,7 @@ async function terminated(fields: Partial<Role>, graceSeconds?: number, wasKille
   const role = { ...stage.system.roles[soleRole]!, ...fields };
   const clock = virtualClock(time);
   const context = { graceSeconds, clock, kill: () => node.kill(), wasKilled: () => wasKilled };
-  return { node, termination: await terminate(node, role, context) };
+  return { node, termination: await terminate(node, role, { ...context, followsImages: true }) };
 }
 
 test.each([
@@ -37,4 +37,14 @@ test.each([
   const { node, termination } = await terminated({}, undefined, wasKilled);
   node.end(how);
   expect(await termination.ended).toMatchObject({ by, how });
+});
+
+test.each([
+  ['ignores', []],
+  ['dies', ['SIGKILL']],
+] as const)('behind a shell that %s, a program gets the signals %j', async (shell, signals) => {
+  const service = { file: '', envFiles: [], environment: {}, shell };
+  const { node, termination } = await terminated({ service });
+  expect(node.signals).toEqual(signals);
+  expect(await termination.ended).toMatchObject({ how: 'SIGKILL', behindShell: true });
 });

@@ -9,6 +9,8 @@ interface Context {
   /** Replaces the role's. */
   readonly graceSeconds: number | undefined;
   readonly clock: Clock;
+  /** Outside containers, the signal has the effect that it has on the image's shell. */
+  readonly followsImages?: boolean;
   /** Resolves when all processes of the node have ended. */
   readonly kill: () => Promise<void>;
   /** Whether another fault has killed it. */
@@ -18,11 +20,19 @@ interface Context {
 /** Resolves when the signal has been sent. */
 export async function terminate(
   node: RunningNode,
-  { stopSignal, stopGraceSeconds = defaultGraceSeconds }: Role,
+  { stopSignal, stopGraceSeconds = defaultGraceSeconds, service }: Role,
   context: Context,
 ): Promise<Termination> {
   const graceSeconds = Math.min(context.graceSeconds ?? stopGraceSeconds, graceSecondsMax);
   const atNs = context.clock.now();
+  if (service?.shell && context.followsImages && !node.isContainer && stopSignal !== 'SIGKILL') {
+    if (service.shell === 'dies') await node.signal('SIGKILL');
+    const ended = untilEnded(node, graceSeconds, context).then((end) => ({
+      ...end,
+      behindShell: true,
+    }));
+    return { signal: stopSignal ?? 'SIGTERM', atNs, graceSeconds, ended };
+  }
   const signal = await node.signal(stopSignal);
   return { signal, atNs, graceSeconds, ended: untilEnded(node, graceSeconds, context) };
 }

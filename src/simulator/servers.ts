@@ -22,6 +22,7 @@ import { inheritedBy } from '../runtimes/user-databases/role-settings.ts';
 import { atTheirAddresses } from '../runtimes/health.ts';
 import { launchSpec } from '../runtimes/launch-spec.ts';
 import { parseCommand } from './command/command.ts';
+import { sharedFiles } from './nodejs/fs/mounts.ts';
 import { enforceLimits } from './nodejs/limits.ts';
 import { bundleFor } from './nodejs/bundles.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
@@ -125,8 +126,13 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
 }
 
 /** The programs of the nodes that are not stepped. */
-async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+async function commandsOf(given: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+  const { followsImages } = rulesOf(given);
+  const roles = followsImages ? undefined : given.system.legacyRoles?.();
+  const spec = roles ? { ...given, system: { ...given.system, roles } } : given;
   const { nodes } = spec.topology;
+  const mountsOf = (id: NodeId) => (rulesOf(spec).mounts && roleAt(spec, id).mounts?.(id)) || [];
+  const shared = followsImages ? sharedFiles(nodes.map(mountsOf)) : undefined;
   const own = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
   const commands = own.map(async (id): Promise<[NodeId, NodeCommand]> => {
     const { ports, workingFolder = '.' } = roleAt(spec, id);
@@ -145,8 +151,8 @@ async function commandsOf(spec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCo
       env: { ...inheritedBy(roleAt(spec, id)), ...environment },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
-    const mounts = rulesOf(spec).mounts ? (roleAt(spec, id).mounts?.(id) ?? []) : [];
-    return [id, { bundle: await bundleFor(entry), ...parsed, cwd, mounts, ...folders }];
+    const files = { cwd, mounts: mountsOf(id), shared, ...folders };
+    return [id, { bundle: await bundleFor(entry), ...parsed, ...files }];
   });
   return new Map(await Promise.all(commands));
 }

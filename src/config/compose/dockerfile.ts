@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { DspError, usageError } from '../../core/errors.ts';
 import { present } from '../../core/data/present.ts';
 import { stopSignalNamed } from '../../core/faults/stop-signal.ts';
+import { isWithin } from '../../core/host/paths.ts';
 import { interpolate } from './interpolate.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { own, unique } from './values.ts';
@@ -21,6 +22,20 @@ export interface Stage {
   readonly volumes: readonly string[];
   readonly workingFolder: string;
   readonly stopSignal?: string;
+  readonly copies?: readonly Copy[];
+  /** `SHELL` has chosen bash for commands in shell form. */
+  readonly usesBash?: boolean;
+}
+
+/** One source of a `COPY` or `ADD`. */
+export interface Copy {
+  /** Undefined for the build context. */
+  readonly from: Stage | undefined;
+  /** An absolute path in `from`, which may have wildcards. */
+  readonly pattern: string;
+  readonly target: string;
+  /** A file keeps its name, below `target`. */
+  readonly intoFolder: boolean;
 }
 
 /** The stage called `target`, or else the last. `args` are the values of build arguments. */
@@ -33,6 +48,7 @@ export function parseDockerfile(
   const declared = new Map<string, string>();
   let stage = emptyStage('');
   let name = '';
+  let index = -1;
   let hasCommand = false;
   const get = (key: string) => own(stage.environment, key) ?? declared.get(key);
   const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
@@ -43,19 +59,27 @@ export function parseDockerfile(
       stage = stages.get(base.toLowerCase()) ?? emptyStage(base);
       name = alias.toLowerCase();
       hasCommand = false;
+      index += 1;
     } else if (instruction === 'ARG') {
       for (const [key = '', fallback] of words.map((word) => word.split(/=(.*)/s))) {
         const value = own(args, key) ?? fallback;
         if (value !== undefined) declared.set(key, value);
       }
     } else if (instruction === 'CMD') {
-      stage = { ...stage, command: commandOf(rest) };
+      stage = { ...stage, command: commandOf(rest, stage) };
       hasCommand = true;
     } else if (instruction === 'ENTRYPOINT') {
       // It discards a CMD that was inherited, but not one of the same stage.
-      stage = { ...stage, entrypoint: commandOf(rest), ...(hasCommand ? {} : { command: [] }) };
+      stage = {
+        ...stage,
+        entrypoint: commandOf(rest, stage),
+        ...(hasCommand ? {} : { command: [] }),
+      };
+    } else if (instruction === 'COPY' || instruction === 'ADD') {
+      const list = jsonList(rest.replace(/^(--\S+\s+)+/, ''))?.map(expand);
+      stage = withCopies(stage, words, list, stages);
     } else stage = apply(stage, instruction, jsonList(rest)?.map(expand) ?? words);
-    stages.set(name, stage);
+    stages.set(name, stage).set(String(index), stage);
   }
   const chosen = target === undefined ? stage : stages.get(target.toLowerCase());
   if (chosen === undefined) throw usageError(`there is no stage ${target}`);
@@ -103,6 +127,8 @@ function apply(stage: Stage, instruction: string, words: readonly string[]): Sta
       };
     case 'STOPSIGNAL':
       return { ...stage, ...present({ stopSignal: stopSignalNamed(first) }) };
+    case 'SHELL':
+      return { ...stage, usesBash: posix.basename(first) === 'bash' };
     case 'WORKDIR':
       return { ...stage, workingFolder: posix.resolve(stage.workingFolder, words.join(' ')) };
     default:
@@ -110,7 +136,37 @@ function apply(stage: Stage, instruction: string, words: readonly string[]): Sta
   }
 }
 
-const commandOf = (rest: string): readonly string[] => jsonList(rest) ?? ['/bin/sh', '-c', rest];
+/** Far more than an image can have layers. */
+const copiesMax = 1000;
+
+/** `list` has the paths of the JSON form. The files of other images are not at hand. */
+function withCopies(
+  stage: Stage,
+  words: readonly string[],
+  list: readonly string[] | undefined,
+  stages: ReadonlyMap<string, Stage>,
+): Stage {
+  const { copies = [], workingFolder } = stage;
+  const name = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
+  const from = name === undefined ? undefined : stages.get(name.toLowerCase());
+  if ((name !== undefined && (from ?? stage) === stage) || copies.length > copiesMax) return stage;
+  const paths = list ?? words.filter((word) => !word.startsWith('--'));
+  const last = paths.at(-1) ?? '';
+  const target = posix.resolve(workingFolder, last);
+  const intoFolder = /(^|\/)\.{0,2}$/.test(last) || isWithin(workingFolder, target);
+  // With --parents, everything keeps its place relative to the root.
+  const sources = words.includes('--parents') ? ['.'] : paths.slice(0, -1);
+  const added = sources.map((path) => ({
+    from,
+    pattern: posix.resolve('/', path),
+    target,
+    intoFolder,
+  }));
+  return { ...stage, copies: [...copies, ...added] };
+}
+
+const commandOf = (rest: string, { usesBash }: Stage): readonly string[] =>
+  jsonList(rest) ?? [usesBash ? '/bin/bash' : '/bin/sh', '-c', rest];
 
 function jsonList(rest: string): readonly string[] | undefined {
   try {

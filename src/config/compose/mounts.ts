@@ -1,6 +1,7 @@
 /** The entries of a service's `volumes`, in their short and long forms. */
 import { homedir } from 'node:os';
 import { posix, resolve } from 'node:path';
+import { fields } from '../../core/data/fields.ts';
 import { asBoolean, asString, expected, isMapping, optional } from './values.ts';
 
 export interface Mount {
@@ -10,7 +11,13 @@ export interface Mount {
   readonly source: string;
   readonly target: string;
   readonly readOnly: boolean;
+  /** The folder of the volume that is mounted. */
+  readonly subpath?: string;
 }
+
+/** Equal for mounts that show the same files. */
+export const volumeOf = ({ source, subpath }: Mount): string =>
+  subpath ? posix.join(source, subpath) : source;
 
 /** `folder` is what relative paths start from. */
 export function parseMount(entry: unknown, folder: string): Mount {
@@ -22,11 +29,13 @@ export function parseMount(entry: unknown, folder: string): Mount {
         readOnly: optional(entry['read_only'], asBoolean) ?? false,
       }
     : parseShortForm(asString(entry));
+  const subpath = optional(fields(fields(entry)['volume'])['subpath'], asString);
   return {
     type,
     source: type === 'bind' ? hostPath(source, folder) : source,
     target: posix.normalize(target).replace(/(?<=.)\/$/, ''),
     readOnly,
+    ...(subpath && { subpath }),
   };
 }
 

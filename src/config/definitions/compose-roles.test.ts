@@ -94,7 +94,7 @@ describe('a service that is built here', () => {
     build: .
     deploy: { replicas: 2 }
     environment: { MODE: compose, STORE: 'file:/var/lib/api/db', URL: 'http://x/var/lib/api' }
-    volumes: [data:/var/lib/api]
+    volumes: [/var/lib/api]
     depends_on: { migrate: { condition: service_completed_successfully } }
   worker: { build: ., command: node /app/worker.js }
   migrate: { build: ., entrypoint: [node, migrate.js] }`;
@@ -233,8 +233,8 @@ describe('the host', () => {
 
 describe('outside containers', () => {
   test.each([
-    ['./data:/app/data', 'disk of ./data, shared, at ./data /app/data'],
-    ['db:/app/data', 'disk of db, shared, at ./data /app/data'],
+    ['./data:/app/data', 'disk of ./data, at ./data /app/data'],
+    ['db:/app/data', 'disk of db, at ./data /app/data'],
     ['db:/srv/named', 'disk of db, at /srv/named'],
     ['venv:/app/.venv', 'copy of ./.venv, shared, at ./.venv /app/.venv'],
     ['/app/.venv', 'copy of ./.venv, at ./.venv /app/.venv'],
@@ -250,7 +250,7 @@ describe('outside containers', () => {
       { 'data/ids': '', '.venv/python': '', 'a.db': '' },
     );
     const shown = role('a').mounts!('a')
-      .slice(2)
+      .slice(3)
       .map(
         ({ content, source, isShared, paths }) =>
           `${content} of ${source}, ${isShared ? 'shared, ' : ''}at ${paths.join(' ')}`,

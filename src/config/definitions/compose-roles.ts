@@ -2,7 +2,7 @@
  * Turns the services of a Compose project into roles. Only the keys that `src/config/compose` reads
  * can have an effect, so `privileged`, `network_mode` and the like never reach a container.
  */
-import { join } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../compose/build.ts';
 import { groupServices, type Group } from '../compose/groups.ts';
 import { listeningOf } from '../compose/listening.ts';
@@ -13,7 +13,9 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
 import { clusterRole, overridden } from './compose/combine.ts';
-import { serviceRole } from './compose/service-role.ts';
+import { type FileSettings, serviceRole } from './compose/service-role.ts';
+import { sharedVolumesOf } from './compose/shared-volumes.ts';
+import type { SharedVolumes } from './compose/storage.ts';
 import type { RoleDefinition } from './define-role.ts';
 
 export interface ComposeRoles {
@@ -29,11 +31,28 @@ export function rolesFromCompose(
   compose: ComposeSource,
   overrides: Readonly<Record<string, RoleDefinition>>,
   folder: string,
+  followsImages = true,
 ): ComposeRoles {
   const project = readProject(compose, folder);
   const { file } = project;
   const groups = groupServices(project.services);
-  const converted = groups.map((group) => groupRole(group, groups, project));
+  const volumes: SharedVolumes = followsImages
+    ? sharedVolumesOf(project, groups, overrides)
+    : new Map();
+  const converted = groups.map((group) => {
+    // The user's command is written for the build context, and has no shell of the image.
+    const { command, workingFolder } = own(overrides, group.name) ?? {};
+    const followsCopies = followsImages && !command && workingFolder === undefined;
+    const { shell, ...rest } = groupRole(group, groups, project, { volumes, followsCopies });
+    return {
+      ...rest,
+      service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
+    };
+  });
+  const shared = [...volumes]
+    .filter(([, { content }]) => content === 'image' || content === 'empty')
+    .map(([name]) => relative(project.folder, resolve(project.folder, name)));
+  const behindShell = converted.filter(({ role, service }) => service.shell && !role.job);
   const roles = new Map(
     converted.map(({ name, role }) => [name, overridden(role, own(overrides, name) ?? {})]),
   );
@@ -48,10 +67,15 @@ export function rolesFromCompose(
     items.length === 0 ? [] : [`${file}: ${start}: ${items.join(', ')}`];
   return {
     roles: Object.fromEntries(roles),
-    services: new Map(groups.map((group) => [group.name, serviceOf(group, project)])),
+    services: new Map(converted.map(({ name, service }) => [name, service])),
     notes: (runtime) => [
       ...note('not set, so empty', project.unset),
       ...note('ignored', project.ignored),
+      ...note("volumes that are shared, and so on no node's disk", shared),
+      ...note(
+        'a shell without `exec` keeps the stop signal from the program',
+        traitsOf(runtime).usesImages ? [] : behindShell.map(({ name }) => name),
+      ),
       ...converted.flatMap(({ name, ignoredIn }) => note(`ignored in ${name}`, ignoredIn(runtime))),
       ...silent.map(
         ([name]) => `${file}: no port found for ${name}; if it listens, set roles.${name}.ports`,
@@ -66,12 +90,14 @@ const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeServic
   environment: members[0].environment,
 });
 
-function groupRole(group: Group, groups: readonly Group[], project: Project) {
+function groupRole(group: Group, groups: readonly Group[], project: Project, files: FileSettings) {
   const { name, members } = group;
   const [first] = members;
   const stage = stageOf(first, project);
   const converted = members.map((member) =>
-    at(`${project.file}: services.${member.name}`, () => serviceRole(member, stage, project)),
+    at(`${project.file}: services.${member.name}`, () =>
+      serviceRole(member, stage, project, files),
+    ),
   );
   const needed = new Set(members.flatMap(({ dependsOn }) => dependsOn));
   const dependsOn = groups
@@ -97,7 +123,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project) {
     ),
     ...allAliases.filter((alias) => !aliases.includes(alias)).map((alias) => `host name ${alias}`),
   ];
-  return { name, role, ignoredIn };
+  return { name, role, shell: converted[0]!.shell, ignoredIn };
 }
 
 function unknownRole(name: string, file: string, groups: readonly Group[]): Error {

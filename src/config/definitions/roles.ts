@@ -18,10 +18,11 @@ export function rolesOf(
   place: string,
   { compose, roles: given = {} }: RolesDefinition,
   folder: string,
+  followsImages = true,
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
   if (compose === undefined) return { roles: checkedRoles(place, given) };
   for (const [name, role] of Object.entries(given)) checkRoleFields(`${place}.roles.${name}`, role);
-  const { roles, ...rest } = rolesFromCompose(compose, given, folder);
+  const { roles, ...rest } = rolesFromCompose(compose, given, folder, followsImages);
   return { roles: checkedRoles(place, roles), ...rest };
 }
 

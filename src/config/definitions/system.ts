@@ -85,10 +85,11 @@ function rolesFrom(
   definition: SystemDefinition | RolesDefinition,
   surroundings: Surroundings | undefined,
   folder: string,
-): Pick<System, 'roles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
+  followsImages = true,
+): Pick<System, 'roles' | 'legacyRoles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
   if (!hasRoles(definition))
     return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
-  const { roles: defined, notes, services } = rolesOf(place, definition, folder);
+  const { roles: defined, notes, services } = rolesOf(place, definition, folder, followsImages);
   const roles = Object.entries(defined).map(([name, given]): [string, Role] => {
     const field = `${place}.roles.${name}`;
     const role = {
@@ -101,6 +102,9 @@ function rolesFrom(
   });
   return {
     roles: Object.fromEntries(roles),
+    ...(services && {
+      legacyRoles: () => rolesFrom(place, definition, surroundings, folder, false).roles,
+    }),
     plannedRoles: plannedRoles(place, defined, definition.clients),
     ...present({ notes, keyPrefix: definition.keyPrefix }),
   };

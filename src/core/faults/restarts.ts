@@ -13,7 +13,7 @@ export const defaultGraceSeconds = 5;
 export const graceSecondsMax = 30;
 
 /** The evidence for one node. */
-export interface Shutdown extends Pick<Terminated, 'how' | 'orphans'> {
+export interface Shutdown extends Pick<Terminated, 'how' | 'orphans' | 'behindShell'> {
   readonly signal: string;
   /** When the signal was sent, by the cluster's clock: subtract the history's `originNs`. */
   readonly atNs: number;

@@ -80,7 +80,7 @@ export interface HostMount {
   readonly content: 'disk' | 'empty' | 'copy';
   /** An absolute path of this host, or the name of a volume. */
   readonly source: string;
-  /** Processes that mount the same `source` see each other's changes. */
+  /** Nodes that mount the same `source` see each other's changes. */
   readonly isShared: boolean;
 }
 
@@ -105,6 +105,11 @@ export interface ComposeService {
   readonly file: string;
   /** The absolute paths of its `env_file`s and of the project's `.env`. */
   readonly envFiles: readonly string[];
+  /**
+   * A shell of its image gets the stop signal instead of the program. As process 1 it ignores the
+   * signal. Otherwise it dies, and the container ends with it.
+   */
+  readonly shell?: 'ignores' | 'dies' | undefined;
   readonly environment: Readonly<Record<string, string>>;
 }
 
@@ -153,6 +158,8 @@ export interface ContainerSettings {
   readonly files?: Readonly<Record<string, string>>;
   /** Like `files`, but writable: a run has one copy of each, for all nodes that mount it. */
   readonly copies?: Readonly<Record<string, string>>;
+  /** Volumes of the run, by their path in the container. */
+  readonly volumes?: Readonly<Record<string, SharedVolume>>;
   /** The node's disk starts without what the image has in the data folder [false]. */
   readonly emptyDataFolder?: boolean;
   readonly user?: string;
@@ -161,6 +168,14 @@ export interface ContainerSettings {
   readonly healthCheck?: readonly string[];
   /** Added to `readyTimeoutMs`, for an image that initialises its data when it starts [0]. */
   readonly startPeriodMs?: number;
+}
+
+/** A folder that is common to all containers that use its name. */
+export interface SharedVolume {
+  readonly name: string;
+  /** It starts without what the image has at its path [false]. */
+  readonly isEmpty?: boolean;
+  readonly readOnly?: boolean;
 }
 
 export interface PrepareContext<Option extends string = string> {

@@ -227,6 +227,8 @@ export interface Terminated {
   readonly atNs: number;
   /** The processes that its main process left running, which were killed; absent for none. */
   readonly orphans?: number;
+  /** The program got no signal, because the shell of its image would not pass it on. */
+  readonly behindShell?: boolean;
 }
 
 /** `how` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */

@@ -148,6 +148,8 @@ export interface System<Opened extends Session = Session> {
   checkOptions?(options: Readonly<Record<string, string>>, nodes: number): unknown;
   /** By name. A system that declares none has one, `soleRole`. */
   readonly roles: Readonly<Record<string, Role>>;
+  /** The roles of a Compose file for simulated runs without the rules setting `followsImages`. */
+  readonly legacyRoles?: () => System['roles'];
   /** What its nodes may use outside the cluster. */
   readonly outside?: readonly OutsideAddress[];
   /** What a plan records of the roles; absent for a system that declares none. */

@@ -32,7 +32,7 @@ export interface ContainerSpec {
   readonly hosts?: readonly { readonly host: string; readonly ipAddress: string }[];
   /** Container ports that are published on loopback. */
   readonly ports?: readonly number[];
-  /** Folders of this host or volumes, by mount point. */
+  /** Folders of this host or volumes, by mount point, which may end with options: `/data:ro`. */
   readonly mounts?: Readonly<Record<string, string>>;
   /** A folder in memory, empty at each start, that every user may write to. */
   readonly temporaryFolder?: string;

@@ -3,11 +3,10 @@
  * disk: it has the disk's faults, and `kill.disk=empty` empties it.
  */
 import { usageError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/model/ids.ts';
 import { nameOfRole } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { needServedDisks } from '../disks/served/disks-of-servers.ts';
-import { launchSpec, trialPlacement } from '../launch-spec.ts';
+import { type LaunchSpec, launchSpec, trialPlacement } from '../launch-spec.ts';
 
 /** What servers get as `dataFolder`; also the folder of dsp's own nodes. */
 export const defaultDataFolder = '/data';
@@ -19,13 +18,14 @@ export const temporaryFolder = '/tmp/dsp';
  * The folder that the definition gives, or the only one that the command and environment or the
  * image's VOLUMEs leave. Throws a usage error if the run depends on the folder and it is unknown.
  */
-export function dataFolderIn(spec: ClusterSpec, role: string, volumes: readonly string[]): string {
+export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly string[]): string {
   const { module, dataFolder } = spec.system.roles[role]!;
   if (module !== undefined || dataFolder !== undefined) return dataFolder ?? defaultDataFolder;
-  const paths = pathsGivenTo(
-    spec,
-    spec.topology.roles.find(({ name }) => name === role)!.nodes[0]!,
-  );
+  const node = spec.topology.roles.find(({ name }) => name === role)!.nodes[0]!;
+  const placement = { ...trialPlacement(spec, node, 'docker', defaultDataFolder), temporaryFolder };
+  const launched = launchSpec(spec, node, placement);
+  const volumes = declared.filter((folder) => !launched.container.volumes?.[folder]);
+  const paths = pathsIn(launched);
   const named = [defaultDataFolder, ...volumes].filter((folder) =>
     paths.some((path) => `${path}/`.startsWith(`${folder}/`)),
   );
@@ -55,9 +55,7 @@ export function dataFolderIn(spec: ClusterSpec, role: string, volumes: readonly 
 }
 
 /** The absolute paths in the command and environment of a node: `/data` in `--dir=/data`. */
-function pathsGivenTo(spec: ClusterSpec, node: NodeId): readonly string[] {
-  const placement = { ...trialPlacement(spec, node, 'docker', defaultDataFolder), temporaryFolder };
-  const { command = [], environment, container } = launchSpec(spec, node, placement);
+function pathsIn({ command = [], environment, container }: LaunchSpec): readonly string[] {
   return [...command, ...(container.command ?? []), ...Object.values(environment)]
     .flatMap((text) => text.split(/[\s=:,;'"]+/))
     .map((word) => word.replace(/^-\w/, ''))

@@ -43,6 +43,7 @@ import { runHealthCheck } from './health-check.ts';
 import type { ContainerFaults } from './host-faults.ts';
 import { pathInImage, userOfNodes } from './node-image.ts';
 import type { DisksOfContainers } from './served-disks.ts';
+import { sharedVolumesFor } from './shared-volumes.ts';
 
 export interface NodeContainers {
   readonly launch: Launch;
@@ -104,7 +105,7 @@ export function nodeContainers(
   const { docker, spec } = run;
   const containers = new Map<NodeId, RunningContainer>();
   const created = new Map<NodeId, Version>();
-  const copiesOf = copiesFor(run);
+  const [copiesOf, volumesOf] = [copiesFor(run), sharedVolumesFor(run)];
   const startOnDisk = async (node: NodeId, start: () => Promise<RunningContainer>) => {
     try {
       return await start();
@@ -120,7 +121,8 @@ export function nodeContainers(
       const before = isOther ? undefined : containers.get(node);
       const settings = containerOf(run, places, node, version);
       const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...own } = settings;
-      const mounts = { ...(await copiesOf(copies, own.image)), ...own.mounts };
+      const shared = await volumesOf(own.volumes ?? {}, own.image);
+      const mounts = { ...(await copiesOf(copies, own.image)), ...shared, ...own.mounts };
       const beforeStart = async (): Promise<void> => {
         if (emptyDataFolder && !containers.has(node)) await emptyDiskOf(run, node, new Date(0));
         await disks?.show(node);
@@ -158,6 +160,7 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
   const { container } = running;
   return {
     address,
+    isContainer: true,
     state: () => stateOf(container),
     kill: () => killContainer(running),
     signal: (name) => signalContainer(container, name),
@@ -175,7 +178,10 @@ function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNo
 }
 
 type NodeContainer = ContainerSpec &
-  Pick<ContainerSettings, 'healthCheck' | 'startPeriodMs' | 'copies' | 'emptyDataFolder'>;
+  Pick<
+    ContainerSettings,
+    'healthCheck' | 'startPeriodMs' | 'copies' | 'volumes' | 'emptyDataFolder'
+  >;
 
 function containerOf(
   run: DockerRun,
@@ -246,14 +252,16 @@ function serverContainer(
     ipAddressOf: (to) => places.ipAddress({ from: node, to }),
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
-  const { command: given, copies = {}, ...settings } = container;
+  const { command: given, copies = {}, volumes = {}, ...settings } = container;
   // The configuration may replace a mount of the Compose file.
-  const copied = Object.entries(copies).filter(
-    ([to]) => to !== dataFolder && !settings.files?.[to],
-  );
+  const kept = <T>(mounts: Readonly<Record<string, T>>): Record<string, T> =>
+    Object.fromEntries(
+      Object.entries(mounts).filter(([to]) => to !== dataFolder && !settings.files?.[to]),
+    );
   return {
     ...settings,
-    copies: Object.fromEntries(copied),
+    copies: kept(copies),
+    volumes: kept(volumes),
     ...present({ command, arguments: given }),
     environment,
     mounts: { [dataFolder]: diskName(run, node) },

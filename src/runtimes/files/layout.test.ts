@@ -9,7 +9,8 @@ const mount = (content: HostMount['content'], source: string, isShared = true): 
   isShared,
   paths: ['/at'],
 });
-const [image, disk] = [mount('copy', '/p', false), mount('disk', '/p/data')];
+const [image, disk] = [mount('copy', '/p', false), mount('disk', '/p/data', false)];
+const volume = mount('empty', '/p/data');
 
 test.each([
   ['files of an image are separate', [image, image], ['/run/0', '/run/1']],
@@ -19,8 +20,8 @@ test.each([
     ['/run/0/a', '/run/0'],
   ],
   ['a data volume of one node is its disk', [disk, image], ['/disk/n0', '/run/0']],
-  ['a data volume of two nodes is common', [disk, disk], ['/run/0', '/run/0']],
-  ['a reader sees the data of the run', [disk, mount('copy', '/p/data')], ['/run/0', '/run/0']],
+  ['a data volume of two nodes is common', [volume, volume], ['/run/0', '/run/0']],
+  ['a reader sees the data of the run', [volume, mount('copy', '/p/data')], ['/run/0', '/run/0']],
 ])('%s', (_, mounts, expected) => {
   const byNode = new Map(mounts.map((each, index) => [`n${index}` as NodeId, [each]]));
   const { binds } = layoutOf(byNode, '/run', (node) => `/disk/${node}`);

@@ -37,8 +37,7 @@ export function layoutOf(
     const owner = isShared ? '' : node;
     const peers = isShared ? shared : mounts.get(node)!.filter((each) => !each.isShared);
     const users = peers.filter((each) => each.source === source);
-    // A disk fails with its node, so it cannot hold what other nodes use too.
-    if (content === 'disk' && (!isShared || users.length === 1)) return diskOf(node);
+    if (content === 'disk') return diskOf(node);
     if (users.some((each) => each.content !== 'copy')) return storeFor(`${owner} empty ${source}`);
     // `./uploads` of one service is a part of the `.` of another.
     const outermost = peers

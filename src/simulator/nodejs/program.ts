@@ -12,7 +12,7 @@ import type { HostMount } from '../../core/seams/role.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import type { Bundle } from './bundle.ts';
 import { withCpuTime } from './cpu-time.ts';
-import { mountAll } from './fs/mounts.ts';
+import { mountAll, type SharedFiles } from './fs/mounts.ts';
 import type { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
@@ -26,6 +26,7 @@ export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'en
   readonly dataFolder: string;
   readonly temporaryFolder: string;
   readonly mounts?: readonly HostMount[];
+  readonly shared?: SharedFiles | undefined;
 }
 
 /** The status of a program that ends while a top-level `await` is pending. */
@@ -42,12 +43,19 @@ export const nodeJsProgram =
     pipes?: Pipes,
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
-    const { bundle, dataFolder, temporaryFolder, mounts = [], ...command } = commandOf(env.node);
+    const {
+      bundle,
+      dataFolder,
+      temporaryFolder,
+      mounts = [],
+      shared,
+      ...command
+    } = commandOf(env.node);
     const plain = hostOf(env, process);
     const host = withHandles(plain.rules.eventLoop ? withCpuTime(plain) : plain);
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
-    if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow());
+    if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow(), shared);
     tree.provideFolder(temporaryFolder, host.wallNow(), true);
     const { uncaught, ...program } = processOf(host, {
       ...command,

@@ -7,47 +7,47 @@
  */
 import { existsSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { delimiter, join, posix } from 'node:path';
+import { delimiter, posix } from 'node:path';
 import type { Stage } from '../../compose/dockerfile.ts';
-import type { Mount } from '../../compose/mounts.ts';
-import { settingsOf, type Service } from '../../compose/service.ts';
+import { type Mount, volumeOf } from '../../compose/mounts.ts';
+import type { Service } from '../../compose/service.ts';
 import { unique } from '../../compose/values.ts';
 import { isWithin } from '../../../core/host/paths.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
-import { absolutePath } from './on-host.ts';
+import type { ImageLayout } from './image-layout.ts';
 import { looksLikeData, reachesHost, type Storage } from './storage.ts';
 
 /** `project` is the folder of the Compose file. Of two mounts at one path, the later one counts. */
 export function hostMountsOf(
   service: Service,
   stage: Stage | undefined,
-  { dataFolder }: Storage,
+  layout: ImageLayout | undefined,
+  { dataFolder, shared }: Storage,
   project: string,
 ): readonly HostMount[] {
   const context = service.build?.context ?? project;
   const pathsOf = (target: string): string[] => [
-    ...(stage && target !== stage.workingFolder && isWithin(target, stage.workingFolder)
-      ? [join(context, posix.relative(stage.workingFolder, target))]
-      : []),
+    ...(layout?.aliasesOf(target) ?? []),
     ...(isNeededOnHost(target, context) ? [] : [target]),
   ];
-  const environment = { ...stage?.environment, ...service.environment };
-  const settings = [settingsOf([{ ...service, environment }]), stage?.entrypoint, stage?.command];
-  const named = settings.flat().join(' ').match(absolutePath) ?? [];
-  const converted = ({ type, source, target, readOnly }: Mount): HostMount[] => {
+  const converted = (given: Mount): HostMount[] => {
+    const { type, source, target, readOnly } = given;
     const isBind = type === 'bind';
+    const paths = unique([...(isBind ? [source] : []), ...pathsOf(target)]);
+    const mount = { paths, source: volumeOf(given) || target, isShared: source !== '' };
+    const sharing = shared.get(given);
+    if (sharing) {
+      if (sharing.seed === undefined) return [{ ...mount, content: 'empty' }];
+      if (layout && isWithin(layout.home.target, target)) paths.push(sharing.seed);
+      return [{ ...mount, content: 'copy', source: sharing.seed }];
+    }
     if (isBind && (reachesHost(source, project) || (readOnly && !isWithin(source, project))))
       return [];
-    const paths = unique([...(isBind ? [source] : []), ...pathsOf(target)]);
-    const mount = { paths, source: source || target, isShared: source !== '' };
     // Docker fills a new volume from the image, which is how `/app/node_modules` gets its content.
     const seeds = isBind ? [source] : looksLikeData(target) ? [] : paths.slice(0, 1);
     const seed = seeds.find((path) => existsSync(path) && !reachesHost(path, project));
-    if (target === dataFolder && (isBind ? !isWithin(context, source) : seed === undefined)) {
-      // Such a setting is replaced with the path of the node's disk, so all paths must lead there.
-      const isNamed = named.some((path) => isWithin(path, target));
-      return [{ ...mount, content: 'disk', isShared: mount.isShared && !isNamed }];
-    }
+    if (target === dataFolder && (isBind ? !isWithin(context, source) : seed === undefined))
+      return [{ ...mount, content: 'disk', isShared: false }];
     if (seed !== undefined) return [{ ...mount, content: 'copy', source: seed }];
     // An empty folder in place of a missing `.env` would only make the program fail.
     const isUseless = isBind ? readOnly || posix.basename(target).includes('.') : type === 'tmpfs';
@@ -56,13 +56,26 @@ export function hostMountsOf(
   const declared = (stage?.volumes ?? [])
     .filter((target) => !service.mounts.some((mount) => mount.target === target))
     .map((target): Mount => ({ type: 'volume', source: '', target, readOnly: false }));
-  const inImage = stage ? pathsOf(stage.workingFolder) : [];
+  const moved = (layout?.moved ?? []).map(({ source, target }) => {
+    const hidesHost = !isWithin(target, layout!.home.target) && existsSync(target);
+    const isSkipped = hidesHost || /^(\/usr(\/local)?)?\/(s?bin|lib(64)?)\//.test(target);
+    return privateCopy(source, isSkipped ? [] : pathsOf(target));
+  });
   return [
-    { content: 'copy', source: project, paths: [project], isShared: false },
-    { content: 'copy', source: context, paths: [context, ...inImage], isShared: false },
+    privateCopy(project, [project]),
+    privateCopy(context, [context]),
+    ...(layout ? [privateCopy(layout.home.source, pathsOf(layout.home.target))] : []),
+    ...moved,
     ...[...declared, ...service.mounts].flatMap(converted),
   ];
 }
+
+const privateCopy = (source: string, paths: readonly string[]): HostMount => ({
+  content: 'copy',
+  source,
+  paths,
+  isShared: false,
+});
 
 /** A mount at `/tmp` or `/usr/local` would hide what the program needs of this host. */
 const isNeededOnHost = (target: string, context: string): boolean =>

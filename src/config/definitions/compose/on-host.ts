@@ -1,9 +1,10 @@
 /**
- * Runs a service that is built here without its image: the Dockerfile's command, in the build
- * context, with the programs and packages that are installed on this host.
+ * Runs a service that is built here without its image: the Dockerfile's command, in the folder
+ * that stands for its `WORKDIR`, with the programs and packages that are installed on this host.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
+import { readText } from '../../compose/document.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
 import type { Service } from '../../compose/service.ts';
 import { plainWords } from '../../../core/text/shell-words.ts';
@@ -11,30 +12,38 @@ import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { mapValues } from '../../compose/values.ts';
 import { fields } from '../../../core/data/fields.ts';
 import { isWithin } from '../../../core/host/paths.ts';
-import type { RoleNode } from '../../../core/seams/role.ts';
+import type { ComposeService, RoleNode } from '../../../core/seams/role.ts';
 import type { RoleDefinition } from '../define-role.ts';
+import type { ImageLayout } from './image-layout.ts';
+import { commandOf, isInit, shellOfImage, withShellOf } from './shell.ts';
 import type { Storage } from './storage.ts';
 
 /** Undefined if neither the service nor its Dockerfile has a command. */
 export function builtOnHost(
   service: Service,
   stage: Stage,
+  { home, moved, sourceOf }: ImageLayout,
   storage: Storage,
-): RoleDefinition | undefined {
-  const { context } = service.build!;
-  // As in Docker, a new entrypoint discards the image's command.
-  const written = [
-    ...(service.entrypoint ?? stage.entrypoint ?? []),
-    ...(service.command ?? (service.entrypoint ? [] : (stage.command ?? []))),
-  ];
+): { role: RoleDefinition; shell: ComposeService['shell'] } | undefined {
+  const { command: written, shell } = withShellOf(stage.base, commandOf(service, stage));
   if (written.length === 0) return undefined;
+  const isMoved = (path: string): boolean => moved.some(({ target }) => isWithin(path, target));
   const inContext = (path: string): string | undefined => {
-    if (stage.workingFolder === '/' && path.lastIndexOf('/') === 0 && !path.includes('.'))
-      return undefined;
-    const mapped = join(context, posix.relative(stage.workingFolder, path));
-    return isWithin(path, stage.workingFolder) && existsSync(mapped) ? mapped : undefined;
+    // In an image without a WORKDIR, `/api` is more likely the path of a URL.
+    if (home.target === '/' && /^\/[^/.]*$/.test(path)) return undefined;
+    const source = sourceOf(path);
+    return source !== undefined && existsSync(source) ? source : undefined;
   };
-  const workingFolder = inContext(service.workingFolder ?? stage.workingFolder) ?? context;
+  const cwd = service.workingFolder ?? stage.workingFolder;
+  const workingFolder = inContext(cwd) ?? home.source;
+  // dsp looks for a program, and the simulator for a module, outside the node's mounts.
+  const original = (word: string, folders: readonly string[]): string =>
+    folders
+      .map((folder) => posix.resolve(folder, word))
+      .filter(isMoved)
+      .map((path) => sourceOf(path)!)
+      .find((path) => existsSync(path)) ?? word;
+  const hasDash = shellOfImage(stage.base) === 'dash';
   const translate = (text: string, node: RoleNode): string =>
     text.replaceAll(
       absolutePath,
@@ -42,21 +51,43 @@ export function builtOnHost(
     );
   const { PATH, HOME: _, ...environment } = { ...stage.environment, ...service.environment };
   const searched = (PATH ?? '').split(':').flatMap((folder) => (folder && inContext(folder)) || []);
-  return {
+  const role: RoleDefinition = {
     workingFolder,
-    command: (node) =>
-      unwrap(written, traitsOf(node.runtime).isVirtual ? workingFolder : undefined).map((word) =>
-        translate(word, node),
-      ),
+    command(node) {
+      const { isVirtual } = traitsOf(node.runtime);
+      return unwrap(written, isVirtual ? workingFolder : undefined).map((given, index) => {
+        const word = translate(given, node);
+        if (word !== given) return word;
+        if (index === 0) return original(word, word.includes('/') ? [cwd] : programFolders);
+        return isVirtual && /\w[./]\w/.test(word) ? original(word, [cwd]) : word;
+      });
+    },
     environment: (node) => ({
+      // Unlike this host's dash, the image's shell replaces itself with a script's program.
+      ...(!hasDash &&
+        !traitsOf(node.runtime).isVirtual &&
+        existsSync('/bin/bash') && { npm_config_script_shell: '/bin/bash' }),
       ...mapValues(environment, (value) => translate(value, node)),
       ...(searched.length > 0 && { PATH: [...searched, process.env['PATH']].join(delimiter) }),
     }),
   };
+  return { role, shell: shell ?? shellOfNpm(written, stage.base, workingFolder) };
+}
+
+const programFolders = ['/usr/local/bin', '/usr/bin', '/bin'];
+
+/** npm passes a signal on to the shell of its script, and exits when that has died. */
+function shellOfNpm(command: readonly string[], image: string, folder: string): 'dies' | undefined {
+  const name = /^npm (?:run )?([\w:-]+)$/.exec(unwrap(command, undefined).join(' '))?.[1];
+  const script = name && scriptIn(folder, name);
+  const settings = join(folder, '.npmrc');
+  if (!script || (existsSync(settings) && /^script-shell/m.test(readText(settings))))
+    return undefined;
+  return withShellOf(image, ['sh', '-c', script]).shell && 'dies';
 }
 
 /** At the start of a word or value, or after `file:` or `sqlite://`, but not the path of a URL. */
-export const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?]+/g;
+const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?]+/g;
 
 /** A writable mount keeps its path, at which the node finds a copy. */
 function hostPathOf(path: string, storage: Storage, node: RoleNode): string | undefined {
@@ -71,13 +102,14 @@ function hostPathOf(path: string, storage: Storage, node: RoleNode): string | un
 }
 
 /**
- * Removes an init process, which this host may not have, and a shell that only starts a program.
+ * Removes an init process, which this host may not have, and a shell that only starts a program:
+ * what that does to a stop signal is reproduced when the node is stopped.
  * The simulator runs nothing but `node`, so there the script of `npm start` is looked up too.
  */
 function unwrap(command: readonly string[], scriptsIn: string | undefined): readonly string[] {
   const [program = '', ...rest] = command;
   const name = basename(program);
-  if (['tini', 'dumb-init'].includes(name)) {
+  if (isInit(program)) {
     const start = rest.findIndex((word) => !word.startsWith('-'));
     return start < 0 ? command : unwrap(rest.slice(start), scriptsIn);
   }

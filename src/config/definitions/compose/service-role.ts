@@ -6,20 +6,24 @@ import { existsSync } from 'node:fs';
 import { buildOf } from '../../compose/build.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
 import { knownImage, readyMadeFor } from '../../compose/images.ts';
+import { volumeOf } from '../../compose/mounts.ts';
 import type { Project } from '../../compose/project.ts';
 import type { Service } from '../../compose/service.ts';
 import { isWithin } from '../../../core/host/paths.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { present } from '../../../core/data/present.ts';
+import type { ComposeService, SharedVolume } from '../../../core/seams/role.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { valueFor } from './combine.ts';
 import { hostMountsOf } from './host-mounts.ts';
+import { imageLayoutOf } from './image-layout.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
-import { storageOf, type Storage } from './storage.ts';
+import { type SharedVolumes, storageOf, type Storage } from './storage.ts';
 
 export interface ServiceRole {
   readonly role: RoleDefinition;
+  readonly shell?: ComposeService['shell'];
   /** The keys that have no effect. */
   readonly ignored: {
     readonly inContainers: readonly string[];
@@ -27,22 +31,33 @@ export interface ServiceRole {
   };
 }
 
+export interface FileSettings {
+  readonly volumes: SharedVolumes;
+  /** Otherwise the build context stands for the `WORKDIR`. */
+  readonly followsCopies: boolean;
+}
+
 /** `stage` is that of its Dockerfile, if it is built here. */
 export function serviceRole(
   written: Service,
   stage: Stage | undefined,
   project: Project,
+  { volumes, followsCopies }: FileSettings,
 ): ServiceRole {
   const service = { ...written, build: buildOf(written, project) };
-  const storage = storageOf(service, stage?.volumes ?? [], project.folder);
+  const storage = storageOf(service, stage?.volumes ?? [], project.folder, volumes);
+  const layout = stage && imageLayoutOf(service, stage, followsCopies);
+  const built = stage && builtOnHost(service, stage, layout!, storage);
   const kind = service.build ? undefined : readyMadeFor(service.image);
   const readyMade = kind && !service.isJob ? readyMadeRole(kind, service, storage) : undefined;
   // The command of any other image is not run on this host: `chown -R 1000 /data`.
-  const onHost = readyMade?.role ?? (stage && builtOnHost(service, stage, storage));
+  const onHost = readyMade?.role ?? built?.role;
   const inContainers = [...service.ignored, ...storage.ignored];
   const { healthCheck, user, environment } = service;
   // A ready-made server writes only to its disk.
-  const mounts = readyMade ? undefined : hostMountsOf(service, stage, storage, project.folder);
+  const mounts = readyMade
+    ? undefined
+    : hostMountsOf(service, stage, layout, storage, project.folder);
   const isMounted = (key: string): boolean =>
     mounts?.some(({ paths }) => paths.some((path) => key.startsWith(`volume ${path} (`))) === true;
   return {
@@ -61,6 +76,7 @@ export function serviceRole(
           ? environment
           : valueFor(onHost?.environment ?? environment, node),
     },
+    shell: built?.shell,
     ignored: {
       inContainers,
       onHost: [
@@ -69,12 +85,28 @@ export function serviceRole(
         ),
         ...Object.keys(present({ healthcheck: healthCheck, user })),
         ...(readyMade?.ignored ?? []),
+        ...(layout?.ignored ?? []),
+        ...Object.keys(volumesOf(storage))
+          .filter((target) => !mounts?.some(({ paths }) => paths.includes(target)))
+          .map((target) => `volume ${target}`),
       ],
     },
   };
 }
 
-function asWritten(service: Service, { dataFolder, files, readOnly }: Storage): RoleDefinition {
+const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
+  Object.fromEntries(
+    [...shared]
+      .filter(([, { content }]) => content !== 'copy')
+      .map(([mount, { content }]) => [
+        mount.target,
+        { name: volumeOf(mount), isEmpty: content === 'empty', readOnly: mount.readOnly },
+      ]),
+  );
+
+function asWritten(service: Service, storage: Storage): RoleDefinition {
+  const { dataFolder, files, readOnly } = storage;
+  const volumes = volumesOf(storage);
   const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;
   const { lent = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
     readOnly.includes(target) ? 'lent' : 'copied',
@@ -87,11 +119,14 @@ function asWritten(service: Service, { dataFolder, files, readOnly }: Storage): 
   return {
     ...(build ? { build: { ...present(build), context: build.context } } : { image: image! }),
     // A node's disk is mounted in any case, by default at /data.
-    ...present({ dataFolder: dataFolder ?? ('/data' in files ? '/dsp-data' : undefined) }),
+    ...present({
+      dataFolder: dataFolder ?? ('/data' in { ...files, ...volumes } ? '/dsp-data' : undefined),
+    }),
     container: {
       command,
       files: Object.fromEntries(lent),
       ...(mayHaveData && { emptyDataFolder: true }),
+      ...(Object.keys(volumes).length > 0 && { volumes }),
       ...(copied && { copies: Object.fromEntries(copied) }),
       ...present({ entrypoint, user, workingFolder, healthCheck }),
     },

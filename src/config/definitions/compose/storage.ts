@@ -7,37 +7,67 @@ import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { knownImage, readyMadeFor } from '../../compose/images.ts';
-import type { Mount } from '../../compose/mounts.ts';
+import { type Mount, volumeOf } from '../../compose/mounts.ts';
 import type { Service } from '../../compose/service.ts';
 import { isWithin, realPath } from '../../../core/host/paths.ts';
+
+/** What becomes of a volume or bind mount that several nodes use. */
+export interface Sharing {
+  /** What it starts with. With `disks` it is not shared, because a node needs it as its disk. */
+  readonly content: 'image' | 'empty' | 'copy' | 'disks';
+  /** The files of this host that it starts with outside containers. */
+  readonly seed?: string | undefined;
+}
+
+/** By `volumeOf`. */
+export type SharedVolumes = ReadonlyMap<string, Sharing>;
 
 export interface Storage {
   /** Its path in the container. */
   readonly dataFolder: string | undefined;
   /** Paths of this host, by their path in the container. */
   readonly files: Readonly<Record<string, string>>;
-  /** The keys of `files` that the Compose file itself declares read-only. */
+  /** The keys of `files` that are read-only for all services. */
   readonly readOnly: readonly string[];
+  /** The mounts that other nodes use too. */
+  readonly shared: ReadonlyMap<Mount, Sharing>;
   /** The mounts that are left out, each with the reason. */
   readonly ignored: readonly string[];
 }
 
 /** `declared` are the image's own volumes. `project` is the folder of the Compose file. */
-export function storageOf(service: Service, declared: readonly string[], project: string): Storage {
-  const candidates = service.mounts.filter((mount) => mayBeData(mount, service, project));
-  const data = candidates.find(({ target }) => looksLikeData(target)) ?? candidates[0];
-  const dataFolder = data?.target ?? declared.find(mayHoldData) ?? defaultDataFolder(service);
-  const files: Record<string, string> = {};
+export function storageOf(
+  service: Service,
+  declared: readonly string[],
+  project: string,
+  volumes: SharedVolumes = new Map(),
+): Storage {
+  const shared = new Map<Mount, Sharing>();
   const ignored: string[] = [];
+  for (const mount of service.mounts) {
+    const sharing = volumes.get(volumeOf(mount));
+    if (sharing?.content === 'disks')
+      ignored.push(`sharing of ${mount.target} (it is a node's disk)`);
+    else if (sharing) shared.set(mount, sharing);
+  }
+  const own = service.mounts.filter((mount) => !shared.has(mount));
+  const isOwn = (path: string): boolean =>
+    ![...shared.keys()].some(({ target }) => target === path);
+  const candidates = own.filter((mount) => mayBeData(mount, service, project));
+  const data = candidates.find(({ target }) => looksLikeData(target)) ?? candidates[0];
+  const dataFolder =
+    data?.target ?? declared.filter(isOwn).find(mayHoldData) ?? defaultDataFolder(service);
+  const files: Record<string, string> = {};
   for (const mount of service.mounts.filter((each) => each !== data)) {
+    if (shared.has(mount) && shared.get(mount)!.content !== 'copy') continue;
     const reason = candidates.includes(mount)
       ? 'a node has one disk'
       : whyNotMounted(mount, service, project);
     if (reason === undefined) files[mount.target] = mount.source;
     else ignored.push(`volume ${mount.target} (${reason})`);
   }
-  const readOnly = service.mounts.filter((mount) => mount.readOnly).map(({ target }) => target);
-  return { dataFolder, files, readOnly, ignored };
+  const readOnly = own.filter((mount) => mount.readOnly).map(({ target }) => target);
+  return { dataFolder, files, readOnly, shared, ignored };
 }
 
 export const looksLikeData = (target: string): boolean =>

@@ -19,6 +19,8 @@ export class FileTree {
   #inodes = 1;
   #changes = 0;
   readonly root: FolderInode;
+  /** This host's mount points in shared folders, which the other hosts must not see. */
+  readonly #mounts = new Map<FolderInode, Map<string, Inode>>();
   readonly #journal = new NameJournal();
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
 
@@ -44,13 +46,27 @@ export class FileTree {
   }
 
   child(folder: FolderInode, name: string): Inode | undefined {
+    const mounted = this.#mounts.get(folder)?.get(name);
+    if (mounted !== undefined) return mounted;
     const { entries, real } = folder;
     if (real !== undefined && !entries.has(name)) {
       const inode = realInode(join(real, name), this.#inodes + 1);
       if (inode !== undefined) this.#inodes += 1;
       entries.set(name, inode);
     }
-    return entries.get(name);
+    const found = entries.get(name);
+    if (found !== undefined && folder.isShared) found.isShared = true;
+    return found;
+  }
+
+  mount(folder: FolderInode, name: string, inode: Inode): void {
+    if (!folder.isShared) folder.entries.set(name, inode);
+    else this.#mounts.set(folder, new Map(this.#mounts.get(folder)).set(name, inode));
+  }
+
+  /** Trees that share folders need distinct inode numbers: programs compare them before a copy. */
+  numberFrom(first: number): void {
+    this.#inodes = first;
   }
 
   /** Makes sure that there is a durable folder at this path, and that it is empty if `isNew`. */
@@ -69,7 +85,7 @@ export class FileTree {
 
   /** The names in a folder, sorted. */
   names(folder: FolderInode): string[] {
-    const names = new Set(folder.entries.keys());
+    const names = new Set([...folder.entries.keys(), ...(this.#mounts.get(folder)?.keys() ?? [])]);
     if (folder.real !== undefined) for (const name of realNames(folder.real)) names.add(name);
     return [...names].filter((name) => this.child(folder, name) !== undefined).toSorted();
   }
@@ -115,7 +131,7 @@ export class FileTree {
     return losses;
   }
 
-  /** The files that programs have opened, by path. One with several names has the first. */
+  /** The unshared files that programs have opened, by path, or by the first of several. */
   files(): ReadonlyMap<string, SimulatedFile> {
     const found = new Map<SimulatedFile, string>();
     // A folder may be mounted below itself.
@@ -123,9 +139,13 @@ export class FileTree {
     const visit = (folder: FolderInode, path: string): void => {
       if (visited.has(folder)) return;
       visited.add(folder);
-      for (const [name, inode] of folder.entries) {
+      for (const [name, inode] of [...folder.entries, ...(this.#mounts.get(folder) ?? [])]) {
         if (inode?.kind === 'folder') visit(inode, `${path}/${name}`);
-        else if (inode?.isLoaded === true && !found.has(inode.content()))
+        else if (
+          inode?.isLoaded === true &&
+          !(inode.isShared ?? folder.isShared) &&
+          !found.has(inode.content())
+        )
           found.set(inode.content(), `${path}/${name}`);
       }
     };

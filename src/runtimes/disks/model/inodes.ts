@@ -19,6 +19,8 @@ interface Numbered {
   readonly attributes: Attributes;
   /** How many names it has. */
   links: number;
+  /** It is on a volume of several hosts, which the power failure of one does not affect. */
+  isShared?: true;
   /** Where it is on the real host, without symbolic links; undefined if a program made it. */
   readonly real: string | undefined;
 }

@@ -30,6 +30,7 @@ export class NameJournal {
       inode: folder.entries.get(name),
     }));
     for (const each of changes) apply(each);
+    if (changes.some(({ folder }) => folder.isShared)) return;
     this.#unsynced.push(undo.toReversed());
     if (this.#unsynced.length > unsyncedMax) this.#unsynced.shift();
   }
@@ -71,6 +72,7 @@ function apply({ folder, name, inode }: NameChange): void {
   const before = folder.entries.get(name);
   if (before !== undefined) before.links -= 1;
   if (inode !== undefined) inode.links += 1;
+  if (inode !== undefined && folder.isShared) inode.isShared = true;
   // In a real folder, the name has to hide the real file.
   if (inode === undefined && folder.real === undefined) folder.entries.delete(name);
   else folder.entries.set(name, inode);

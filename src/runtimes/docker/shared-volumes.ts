@@ -1,0 +1,66 @@
+/** The volumes of a run that several containers mount. */
+import { Readable } from 'node:stream';
+import { environmentError } from '../../core/errors.ts';
+import type { SharedVolume } from '../../core/seams/role.ts';
+import { daemonSaid } from './daemon.ts';
+import { type DockerRun, nameOf } from './docker-run.ts';
+import { label } from './labels.ts';
+
+type ByMountPoint<T> = Readonly<Record<string, T>>;
+
+/** The result creates the volumes that a container of `image` needs, and returns its mounts. */
+export function sharedVolumesFor(
+  run: DockerRun,
+): (volumes: ByMountPoint<SharedVolume>, image: string) => Promise<ByMountPoint<string>> {
+  const names = new Map<string, string>();
+  const prepared = new Map<string, Promise<void>>();
+  // One at a time, so that no node starts on a volume that Docker is still filling for another.
+  let last = Promise.resolve();
+  return async (volumes, image) => {
+    const mounts: Record<string, string> = {};
+    for (const [target, volume] of Object.entries(volumes)) {
+      const name = names.get(volume.name) ?? nameOf(run.runId, `_shared-${names.size}`);
+      names.set(volume.name, name);
+      const key = volume.isEmpty ? name : `${name} ${image} ${target}`;
+      if (!prepared.has(key))
+        prepared.set(key, (last = last.then(() => prepare(run, volume, name, image, target))));
+      await prepared.get(key);
+      mounts[`${target}:nocopy${volume.readOnly ? ',ro' : ''}`] = name;
+    }
+    return mounts;
+  };
+}
+
+/** Creating a container gives an empty volume the files and the owner of the image's folder. */
+async function prepare(
+  { docker, labels }: DockerRun,
+  volume: SharedVolume,
+  name: string,
+  image: string,
+  target: string,
+): Promise<void> {
+  const Labels = { ...labels, [label.role]: `volume ${volume.name}` };
+  const Binds = [`${name}:${volume.isEmpty ? '/dsp-empty' : target}`];
+  try {
+    await docker.createVolume({ Name: name, Labels });
+    const settings = { name, Image: image, Entrypoint: ['true'], Labels };
+    const container = await docker.createContainer({
+      ...settings,
+      HostConfig: { Binds, NetworkMode: 'none' },
+    });
+    if (volume.isEmpty) {
+      // The containers may have different users.
+      const archive = (await import('tar-stream')).pack();
+      archive.entry({ name: 'dsp-empty', type: 'directory', mode: 0o777 });
+      archive.finalize();
+      await container.putArchive(Readable.from(archive), { path: '/' });
+    }
+    await container.remove({ v: true });
+  } catch (cause) {
+    throw environmentError(
+      `cannot create the volume ${volume.name}: ${daemonSaid(cause)}`,
+      undefined,
+      cause,
+    );
+  }
+}
