@@ -2,6 +2,7 @@
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { Deployment } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { confineInitFiles } from './user-databases/init-scripts.ts';
@@ -32,9 +33,16 @@ export async function prepareRoles(
   spec: ClusterSpec,
   context: Omit<PrepareContext, 'role'>,
 ): Promise<void> {
+  const followsImages = context.runtime !== 'sim' || rulesOf(spec).followsImages;
+  const common = { ...context, followsImages, confine: confineInitFiles(spec) };
   for (const [name, role] of Object.entries(spec.system.roles)) {
+    const notes = new Set<string>();
+    const note = (line: string): void => {
+      if (!notes.has(line)) spec.warn?.(`${name}: ${line}`);
+      notes.add(line);
+    };
     try {
-      await role.prepare?.({ ...context, role: name, confine: confineInitFiles(spec) });
+      await role.prepare?.({ ...common, role: name, note });
     } catch (thrown) {
       context.signal.throwIfAborted();
       throw thrown instanceof DspError

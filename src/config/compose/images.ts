@@ -23,16 +23,36 @@ export type ReadyMade = 'postgres' | 'mysql' | 'redis';
 export const knownImage = (image: string | undefined): KnownImage | undefined =>
   own(known, repositoryOf(image ?? '').replace(/.*\//, ''));
 
-/**
- * Only official images, also from a mirror: `bitnami/redis` has other variables, and
- * `postgis/postgis` has extensions that an installed server may lack.
- */
-export function readyMadeFor(image: string | undefined): ReadyMade | undefined {
-  const name = repositoryOf(image ?? '')
+/** Official images and those built on them, also from a mirror. Bitnami's have other variables. */
+export const readyMadeFor = (image: string | undefined): ReadyMade | undefined =>
+  extensionOf(image) ? 'postgres' : own(official, nameOf(image));
+
+export type Extension = 'vector' | 'postgis' | 'timescaledb';
+
+/** The extension that this image adds to PostgreSQL. */
+export const extensionOf = (image: string | undefined): Extension | undefined =>
+  own(extended, nameOf(image));
+
+/** From tags such as `16.2-alpine`, PostGIS's `16-3.4` and Timescale's `2.14.2-pg16`. */
+export function postgresMajorOf(image = ''): number | undefined {
+  const [, major] = /\bpg(\d+)/.exec(tagOf(image)) ?? /^(\d+)/.exec(tagOf(image)) ?? [];
+  return major === undefined ? undefined : Number(major);
+}
+
+export function postgresDataFolderOf(image: string | undefined): string {
+  if (nameOf(image) === 'timescale/timescaledb-ha') return '/home/postgres/pgdata';
+  // From version 18 on, the image has a folder for each version below this one.
+  const isOlder = nameOf(image) === 'ankane/pgvector' || (postgresMajorOf(image) ?? Infinity) < 18;
+  return `/var/lib/postgresql${isOlder ? '/data' : ''}`;
+}
+
+export const tagOf = (image: string): string =>
+  /:([^/]*)$/.exec(image.replace(/@.*/, ''))?.[1] ?? 'latest';
+
+const nameOf = (image = ''): string =>
+  repositoryOf(image)
     .replace(/^[^/]*[.:][^/]*\//, '')
     .replace(/^(.*\/)?library\//, '');
-  return own(official, name);
-}
 
 const repositoryOf = (image: string): string => image.replace(/@.*/, '').replace(/:[^/]*$/, '');
 
@@ -43,6 +63,15 @@ const official: Readonly<Record<string, ReadyMade>> = {
   redis: 'redis',
   valkey: 'redis',
   'valkey/valkey': 'redis',
+};
+
+const extended: Readonly<Record<string, Extension>> = {
+  'pgvector/pgvector': 'vector',
+  'ankane/pgvector': 'vector',
+  'postgis/postgis': 'postgis',
+  'imresamu/postgis': 'postgis',
+  'timescale/timescaledb': 'timescaledb',
+  'timescale/timescaledb-ha': 'timescaledb',
 };
 
 const postgres = { port: 5432, probe: 'postgresql' } as const;
@@ -57,6 +86,7 @@ const known: Readonly<Record<string, KnownImage>> = {
   postgis: postgres,
   pgvector: postgres,
   timescaledb: postgres,
+  'timescaledb-ha': postgres,
   mysql,
   'mysql-server': mysql,
   mariadb: mysql,

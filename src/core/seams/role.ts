@@ -117,7 +117,10 @@ export interface ComposeService {
  * Returns a command prefix that isolates these init files from the user's databases. Unless the
  * prefix is empty, they run as root in a namespace.
  */
-export type Confine = (initFiles: readonly string[]) => readonly string[];
+export type Confine = (
+  initFiles: readonly string[],
+  variables?: Readonly<Record<string, string>>,
+) => readonly string[];
 
 export type HealthRequest<Result> = (
   address: NodeAddress,
@@ -184,6 +187,10 @@ export interface PrepareContext<Option extends string = string> {
   readonly options: OptionValues<Option>;
   /** For the ready-made databases. */
   readonly confine?: Confine;
+  /** For the ready-made databases: false in the replay of a simulation with older rules [true]. */
+  readonly followsImages?: boolean;
+  /** Writes a line about the role to the terminal and to the run's log. */
+  readonly note?: (line: string) => void;
   /** Aborts when the run is interrupted. */
   readonly signal: AbortSignal;
 }

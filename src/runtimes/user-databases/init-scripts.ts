@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
+import type { Variables } from '../../core/host/database-addresses.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { envFilesIn } from './env-files.ts';
@@ -14,7 +15,7 @@ type Spec = Guarded & Pick<ClusterSpec, 'warn'>;
 /** They reach their own server through a Unix socket, so they need no network and no firewall. */
 export const confineInitFiles =
   (spec: Spec): Confine =>
-  (paths) => {
+  (paths, variables = {}) => {
     if (paths.length === 0) return [];
     const needsNetwork = spec.system.outside?.some((address) => 'host' in address) === true;
     const flags = [
@@ -25,16 +26,23 @@ export const confineInitFiles =
     const hasNamespaces = spawnSync('unshare', [...flags, 'true']).status === 0;
     if (needsNetwork || !hasNamespaces) {
       const why = hasNamespaces ? 'the system has outside addresses' : 'namespaces are unavailable';
-      for (const path of paths) if (path.endsWith('.sh')) checkScript(spec, path, why);
+      const scripts = paths.filter((path) => path.endsWith('.sh'));
+      // psql can pass a variable to `\connect`.
+      if (scripts.length === 0 && Object.keys(variables).length > 0) scripts.push(paths[0]!);
+      for (const path of scripts) checkScript(spec, path, variables, why);
     }
     return hasNamespaces ? ['unshare', ...flags, ...hidingSockets(spec)] : [];
   };
 
 /** `source .env` overrides the environment, so every value in the file counts. */
-function checkScript(spec: Spec, path: string, whyNotIsolated: string): void {
+function checkScript(spec: Spec, path: string, variables: Variables, whyNotIsolated: string): void {
   const script = `the init script ${relative('.', path)}`;
   const code = readFileSync(path, 'utf8').replaceAll(/^[ \t]*#.*/gm, '');
-  const sources = [...envFilesIn('.', {}), { name: 'its code', variables: { '': code } }];
+  const sources = [
+    ...envFilesIn('.', {}),
+    { name: 'its code', variables: { '': code } },
+    { name: 'its service', variables },
+  ];
   const [stray] = sources.flatMap((source) => strayAddresses(spec, source));
   if (stray !== undefined)
     throw usageError(

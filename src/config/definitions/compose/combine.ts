@@ -1,5 +1,5 @@
 /** Combines role definitions: the members of a cluster, and a role with the user's changes. */
-import type { RoleNode } from '../../../core/seams/role.ts';
+import type { PrepareContext, RoleNode } from '../../../core/seams/role.ts';
 import type { RoleDefinition } from '../define-role.ts';
 
 /** One role whose nodes keep the names, commands and environments of these members. */
@@ -15,6 +15,11 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
     ...(all.some(({ mounts }) => mounts) && {
       mounts: (id: string) => (members.get(id) ?? all[0]!).mounts?.(id) ?? [],
     }),
+    ...(all.some((member) => 'prepare' in member) && {
+      async prepare(context: PrepareContext) {
+        for (const member of all) await member.prepare?.(context);
+      },
+    }),
     environment: (node) => valueFor(memberOf(node).environment ?? {}, node),
     container: (node) => valueFor(memberOf(node).container ?? {}, node),
   };
@@ -28,6 +33,8 @@ export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleD
     ...(changes.image === undefined && build && { build }),
     ...(changes.build === undefined && image !== undefined && { image }),
     ...(changes.job !== true && ports && { ports }),
+    // Another command does not start the ready-made server.
+    ...(changes.command && role.stepped && { prepare() {} }),
     ...changes,
     ...(changes.environment && { environment: entriesOf(role.environment, changes.environment) }),
     ...(changes.container && { container: entriesOf(role.container, changes.container) }),

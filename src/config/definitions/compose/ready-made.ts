@@ -1,15 +1,21 @@
 /** Turns the settings of an official database image into those of the ready-made role. */
-import { basename } from 'node:path';
-import { readText } from '../../compose/document.ts';
+import { present } from '../../../core/data/present.ts';
+import { messageOf, usageError } from '../../../core/errors.ts';
+import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { ReadyMade } from '../../compose/images.ts';
 import type { Service } from '../../compose/service.ts';
-import { plainWords } from '../../../core/text/shell-words.ts';
-import { at } from '../../compose/values.ts';
-import { present } from '../../../core/data/present.ts';
+import { own } from '../../compose/values.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import { mysql } from '../stock/mysql.ts';
-import { postgres } from '../stock/postgres.ts';
+import type { ServiceVariables } from '../stock/init-files.ts';
+import { mysqlService } from '../stock/mysql.ts';
+import type { Settings } from '../stock/options.ts';
+import { postgresService } from '../stock/postgres.ts';
 import { redis } from '../stock/redis.ts';
+import { valueFor } from './combine.ts';
+import { additionsOf } from './extensions.ts';
+import { mountedFiles, type MountedFiles } from './mounted-files.ts';
+import { serverArguments } from './server-command.ts';
+import { settingsInCommand, withFiles, type Setting } from './server-settings.ts';
 import type { Storage } from './storage.ts';
 
 export interface Converted {
@@ -22,55 +28,115 @@ export interface Converted {
 export function readyMadeRole(
   kind: ReadyMade,
   service: Service,
-  { files }: Storage,
+  storage: Storage,
 ): Converted | undefined {
-  const words = serverArguments(service);
-  if (words === undefined) return undefined;
-  const unused = new Set(Object.keys(service.environment));
+  const { environment, image = '' } = service;
+  const data = service.mounts.find(
+    ({ type, target }) => type === 'bind' && target === storage.dataFolder,
+  );
+  const files = mountedFiles({ ...(data && { [data.target]: data.source }), ...storage.files });
+  const scripts = Object.keys(storage.files)
+    .filter((path) => initScript.test(path))
+    .toSorted();
+  const init = scripts.length === 0 ? undefined : scripts.map((path) => storage.files[path]!);
+  const unused = new Set(
+    Object.keys(environment).filter((name) => !init || notForScripts.test(name)),
+  );
   const variable = (...names: readonly string[]): string | undefined => {
     for (const name of names) for (const each of [name, `${name}_FILE`]) unused.delete(each);
     return names.map((name) => valueOf(name, service, files)).find((value) => value);
   };
-  const scripts = Object.keys(files).filter((path) => initScript.test(path));
-  const init = scripts.length === 0 ? undefined : scripts.toSorted().map((path) => files[path]!);
-  const { role, ignored } = converters[kind]({
-    image: service.image,
-    words,
-    variable,
-    init,
-    files,
-  });
-  const isUsed = (path: string): boolean =>
-    scripts.includes(path) ||
-    words.includes(path) ||
-    Object.values(service.environment).includes(path);
-  return {
-    role,
-    ignored: [
-      ...ignored,
-      ...[...unused].map((name) => `environment.${name}`),
-      ...Object.keys(files)
-        .filter((path) => !isUsed(path))
-        .map((path) => `volume ${path}`),
-    ],
-  };
+  const convert = (settings: readonly Setting[], variables?: ServiceVariables): RoleDefinition =>
+    converters[kind]({ image, environment, settings, variable, variables, init, scripts });
+  try {
+    const words = serverArguments(service, files.read);
+    if (words === undefined) return undefined;
+    const ignored: string[] = [];
+    const command = settingsInCommand(kind, words, ignored);
+    const settings = withFiles(kind, command, { image, files, ignored });
+    const asMounted = ([name, ...values]: Setting): Setting => [
+      name,
+      ...values.map((value) => own(storage.files, value) ?? value),
+    ];
+    const current = convert(settings, init && scriptVariables(service, files));
+    const inScript = [service.entrypoint, service.command].join(' ').matchAll(/\$\{?(\w+)/g);
+    for (const [, name] of inScript) unused.delete(name!);
+    for (const name of unused) ignored.push(`environment.${name}`);
+    for (const path of Object.keys(storage.files))
+      if (!scripts.includes(path) && !files.isUsed(path)) ignored.push(`volume ${path}`);
+    return { role: replayable(current, () => convert(command.map(asMounted))), ignored };
+  } catch (cause) {
+    return { role: inContainersOnly(convert([]), service, messageOf(cause)), ignored: [] };
+  }
 }
 
 const initScript = /^\/docker-entrypoint-initdb\.d(\/[^/]+\.(sql|sql\.gz|sh))?$/;
 
-interface Input {
-  readonly image: string | undefined;
-  /** The server's arguments. */
-  readonly words: readonly string[];
-  /** The first of these variables that has a value. */
-  readonly variable: (...names: readonly string[]) => string | undefined;
-  readonly init: string[] | undefined;
-  readonly files: Storage['files'];
+/** They describe the container, or would lead a script's client away from the new server. */
+const notForScripts =
+  /^(PATH|HOME|TZ|LANG|(LC|LD|POSTGRES_INITDB)_\w+|PG(HOST|HOSTADDR|SERVICE)|(MYSQL|MARIADB)_HOST)$/;
+
+function scriptVariables({ environment }: Service, { find }: MountedFiles): ServiceVariables {
+  const entries = Object.entries(environment).filter(([name]) => !notForScripts.test(name));
+  return {
+    values: Object.fromEntries(entries.map(([name, value]) => [name, find(value) ?? value])),
+    files: entries.flatMap(([, value]) => find(value) ?? []),
+  };
 }
 
-const converters: Readonly<Record<ReadyMade, (input: Input) => Converted>> = {
-  postgres({ image, words, variable, init, files }) {
-    const { settings, ignored } = settingsIn(words, files);
+/** `NAME_FILE` is the path of a secret with the value. */
+function valueOf(name: string, { environment }: Service, files: MountedFiles): string | undefined {
+  const path = environment[`${name}_FILE`] ?? '';
+  return environment[name] ?? (files.find(path) && files.read(path).replace(/\n+$/, ''));
+}
+
+/** A simulation with older rules gets only the settings of the command. */
+function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleDefinition {
+  let active = current;
+  return {
+    ...current,
+    prepare(context) {
+      active = context.followsImages === false ? older() : current;
+      return active.prepare!(context);
+    },
+    command: (node) => valueFor(active.command!, node),
+    stepped: { ...current.stepped!, prepared: (options) => active.stepped!.prepared(options) },
+  };
+}
+
+/** The image runs as written, so what dsp cannot translate is no error under Docker. */
+function inContainersOnly(
+  role: RoleDefinition,
+  { name, environment }: Service,
+  why: string,
+): RoleDefinition {
+  return {
+    ...role,
+    environment,
+    prepare({ runtime }) {
+      if (traitsOf(runtime).usesImages) return;
+      throw usageError(
+        `the installed server cannot stand in for ${name}: ${why}`,
+        `use --runtime docker, or set roles.${name} to a ready-made role (docs/databases.md)`,
+      );
+    },
+  };
+}
+
+interface Input extends Pick<Service, 'environment'> {
+  readonly image: string;
+  readonly settings: readonly Setting[];
+  /** The first of these variables that has a value. */
+  readonly variable: (...names: readonly string[]) => string | undefined;
+  readonly variables: ServiceVariables | undefined;
+  readonly init: string[] | undefined;
+  /** The paths of `init` in the container. */
+  readonly scripts: readonly string[];
+}
+
+const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> = {
+  postgres({ image, environment, settings, variable, variables, init, scripts }) {
+    const { defaults, ...additions } = additionsOf(image, scripts);
     const user = variable('POSTGRES_USER');
     const password = variable('POSTGRES_PASSWORD');
     const trusts = variable('POSTGRES_HOST_AUTH_METHOD') === 'trust';
@@ -80,82 +146,38 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => Converted>> = {
     const options = {
       image,
       init,
-      settings: { ...present({ port }), ...settings },
+      settings: { ...defaults, ...present({ port }), ...byName(settings) },
       user,
       database,
       password: trusts ? undefined : password,
     };
-    return { role: postgres(present(options)), ignored };
+    const role = postgresService(present(options), { ...additions, variables });
+    // Extensions have variables of their own, such as POSTGIS_GDAL_ENABLED_DRIVERS.
+    return additions.extension ? { ...role, environment } : role;
   },
-  mysql({ image, words, variable, init, files }) {
-    const { settings, ignored } = settingsIn(words, files);
+  mysql({ image, settings, variable, variables, init }) {
     const either = (name: string) => variable(`MARIADB_${name}`, `MYSQL_${name}`);
     variable('MYSQL_ALLOW_EMPTY_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD');
     const [user, password] = [either('USER'), either('PASSWORD')];
     const options = {
       image,
       init,
-      settings,
+      settings: byName(settings),
       // The images create a user only if it has a password.
       ...(user && password && { user, password }),
       rootPassword: either('ROOT_PASSWORD'),
       database: either('DATABASE'),
     };
-    return { role: mysql(present(options)), ignored };
+    return mysqlService(present(options), variables);
   },
-  redis({ image, words, files }) {
-    const starts = words.flatMap((word, index) =>
-      index === 0 || word.startsWith('--') ? [index] : [],
-    );
-    const options = starts.map((start, index) => words.slice(start, starts[index + 1]));
-    const isOwn = ([flag = '']: readonly string[]) => /^--(dir|bind)$/.test(flag);
-    const kept = options.filter((option) => !isOwn(option)).flat();
-    return {
-      role: redis({ image, arguments: kept.map((word) => files[word] ?? word) }),
-      ignored: options.filter(isOwn).map(([flag]) => `command ${flag}`),
-    };
-  },
+  redis: ({ image, settings }) =>
+    redis({
+      image,
+      arguments: settings.flatMap(([name, ...values]) =>
+        name ? [`--${name}`].concat(values) : values,
+      ),
+    }),
 };
 
-function serverArguments({
-  entrypoint = [],
-  command = [],
-}: Service): readonly string[] | undefined {
-  const all = [...entrypoint, ...command].filter((word) => !word.endsWith('docker-entrypoint.sh'));
-  const isShell = /^(ba)?sh$/.test(basename(all[0] ?? '')) && all[1] === '-c';
-  const words = isShell ? plainWords(all[2] ?? '') : all;
-  // Sentinel is another program, and writes to its configuration file.
-  if (words?.includes('--sentinel')) return undefined;
-  const first = words?.[0];
-  if (first === undefined || first.startsWith('-') || first.endsWith('.conf')) return words;
-  const isServer = /^(postgres|mysqld|mariadbd|(redis|valkey)-server)$/.test(basename(first));
-  return isServer ? words!.slice(1) : undefined;
-}
-
-/** `NAME_FILE` is the path of a secret with the value. */
-function valueOf(
-  name: string,
-  { environment }: Service,
-  files: Storage['files'],
-): string | undefined {
-  const file = files[environment[`${name}_FILE`] ?? ''];
-  return environment[name] ?? (file && at(file, () => readText(file)).replace(/\n+$/, ''));
-}
-
-/** Of `-c name=value`, `--name=value`, `--name value` and `--name`. */
-function settingsIn(words: readonly string[], files: Storage['files']) {
-  const settings: Record<string, string> = {};
-  const ignored: string[] = [];
-  const rest = [...words];
-  for (let word; (word = rest.shift()) !== undefined;) {
-    const next = (): string | undefined => (rest[0]?.startsWith('-') ? undefined : rest.shift());
-    const setting = word === '-c' ? next() : /^(?:--|-c\s*)(.+)/s.exec(word)?.[1];
-    const [name, value = next() ?? 'ON'] = setting?.split(/=(.*)/s) ?? [];
-    if (name === undefined || ownSettings.test(name)) ignored.push(`command ${name ?? word}`);
-    else settings[name] = files[value] ?? value;
-  }
-  return { settings, ignored };
-}
-
-/** dsp decides where a server listens and stores its data. */
-const ownSettings = /^(listen_addresses|data_directory|bind[-_]address|datadir|socket|user)$/;
+const byName = (settings: readonly Setting[]): Settings =>
+  Object.fromEntries(settings.map(([name, value = '']) => [name, value]));

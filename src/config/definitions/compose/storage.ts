@@ -6,8 +6,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { knownImage, readyMadeFor } from '../../compose/images.ts';
 import { type Mount, volumeOf } from '../../compose/mounts.ts';
+import { knownImage, postgresDataFolderOf, readyMadeFor } from '../../compose/images.ts';
 import type { Service } from '../../compose/service.ts';
 import { isWithin, realPath } from '../../../core/host/paths.ts';
 
@@ -121,7 +121,5 @@ const systemFolders = ['/run', '/var/run', '/proc', '/sys', '/dev', '/var/lib/do
 
 function defaultDataFolder({ image, environment }: Service): string | undefined {
   if (readyMadeFor(image) !== 'postgres') return knownImage(image)?.dataFolder;
-  // From version 18 on, the image has a folder for each version below this one.
-  const version = Number(/:(\d+)[^/]*$/.exec(image!.replace(/@.*/, ''))?.[1] ?? Infinity);
-  return environment['PGDATA'] ?? `/var/lib/postgresql${version < 18 ? '/data' : ''}`;
+  return environment['PGDATA'] ?? postgresDataFolderOf(image);
 }

@@ -4,6 +4,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { messageOf, usageError } from '../../../core/errors.ts';
+import { redactor } from '../../../core/redaction/current.ts';
+import type { Environment } from '../define-server.ts';
 import type { SqlOptions } from './options.ts';
 
 type Init = SqlOptions['init'];
@@ -34,6 +36,29 @@ export function initDigest(init: Init): string {
     }
   }
   return hash.digest('hex');
+}
+
+/**
+ * The variables of a Compose service, if an init file can read them, with a digest of the secrets'
+ * files. Otherwise every edit of a shared env file would cost a new template.
+ */
+export function initVariables(init: Init, given: ServiceVariables | undefined): InitVariables {
+  const reads = (path: string): boolean =>
+    path.endsWith('.sh') || ['\\getenv ', '\\set '].some((word) => sqlOf(path).includes(word));
+  if (given === undefined || !initFiles(init).some(reads)) return {};
+  redactor().addVariables(given.values, 'project');
+  return { variables: given.values, variableFiles: initDigest(given.files) };
+}
+
+export interface ServiceVariables {
+  readonly values: Environment;
+  /** The mounted files that they name. */
+  readonly files: readonly string[];
+}
+
+export interface InitVariables {
+  readonly variables?: Environment;
+  readonly variableFiles?: string;
 }
 
 /** For `container.files`. The images run files in the order of their names. */

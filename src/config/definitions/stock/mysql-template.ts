@@ -6,7 +6,7 @@ import { scratchFolder } from '../../../core/host/scratch-folder.ts';
 import type { Confine } from '../../../core/seams/role.ts';
 import { cachedTemplate } from '../../../core/host/template-cache.ts';
 import type { Environment } from '../define-server.ts';
-import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
+import { initDigest, initFiles, nameOf, sqlOf, type InitVariables } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
@@ -17,7 +17,7 @@ export interface Accounts {
   readonly other?: { readonly user: string; readonly password: string };
 }
 
-interface Content {
+interface Content extends InitVariables {
   readonly accounts: Accounts;
   readonly settings: Settings;
   readonly init: SqlOptions['init'];
@@ -33,7 +33,7 @@ export async function mysqlTemplate(
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version };
   return cachedTemplate('mysql', inputs, async (dataFolder) => {
-    const prefix = confine?.(initFiles(content.init)) ?? [];
+    const prefix = confine?.(initFiles(content.init), content.variables) ?? [];
     using scratch = scratchFolder();
     const command = serverCommand(server, content.settings, dataFolder, scratch.path);
     const inScratch = { signal, workingFolder: scratch.path };
@@ -101,7 +101,7 @@ function mariadbInstall(
   mkdirSync(dataFolder);
   symlinkSync(dataFolder, join(scratch, 'data'));
   // Only these cannot change once the folder exists.
-  const fixed = /^(innodb.page.size|lower.case.table.names|innodb.data.file.path)$/;
+  const fixed = /^(loose.)?(innodb.page.size|lower.case.table.names|innodb.data.file.path)$/;
   return [
     toolOf(server, ['mariadb-install-db', 'mysql_install_db']),
     '--no-defaults',
@@ -122,13 +122,19 @@ const failure = (output: string): Error =>
 /** Just before the simulator's first day, or `NOW()` in `init` would lie decades in the future. */
 const simulatedDate = '--init-command=SET timestamp = 946684740';
 
-async function populate({ accounts, init, isSimulated }: Content, setup: Setup): Promise<void> {
+async function populate(
+  { accounts, init, variables, isSimulated }: Content,
+  setup: Setup,
+): Promise<void> {
   const client = ['mysql', '--user=root', '--default-character-set=utf8mb4', '--binary-mode'];
   const created = await runTool(client, setup, accountStatements(accounts).join(';\n'));
   if (!created.ok)
     throw usageError(`cannot create the user and database: ${errorIn(created.output)}`);
   const { rootPassword, database } = accounts;
-  const asRoot = { ...setup, environment: { ...setup.environment, MYSQL_PWD: rootPassword } };
+  const asRoot = {
+    ...setup,
+    environment: { ...variables, ...setup.environment, MYSQL_PWD: rootPassword },
+  };
   const inDatabase = [...client, ...(database === undefined ? [] : [`--database=${database}`])];
   if (isSimulated) inDatabase.push(simulatedDate);
   for (const path of initFiles(init))

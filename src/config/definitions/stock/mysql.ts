@@ -3,7 +3,8 @@ import { usageError } from '../../../core/errors.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
-import { initMounts } from './init-files.ts';
+import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
+import { standInFor } from './mysql-defaults.ts';
 import { findMysql } from './mysql-programs.ts';
 import {
   flagsOf,
@@ -30,9 +31,16 @@ export interface MysqlOptions extends SqlOptions {
 
 /** The installed MySQL or MariaDB, or the official image under Docker. It is empty in each run. */
 export function mysql(given: MysqlOptions = {}): RoleDefinition {
+  return mysqlService(given, undefined);
+}
+
+export function mysqlService(
+  given: MysqlOptions,
+  variables: ServiceVariables | undefined,
+): RoleDefinition {
   const names = ['user', 'password', 'rootPassword', 'database'] as const;
   checkOptions('mysql', given, ['image', 'init', 'settings', ...names]);
-  const { init } = given;
+  const { init, image = 'mysql:8.4' } = given;
   const accounts = accountsOf(given);
   const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
   const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
@@ -42,19 +50,30 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
     environment: { DSP_MEASURES_CLOCKS: '1' },
   } as const;
   return {
-    image: given.image ?? 'mysql:8.4',
+    image,
     ports: { client: port },
     // The server sends its greeting only after crash recovery, so the probe also shows readiness.
     probe: 'mysql',
     readyMade: true,
     dataFolder: '/var/lib/mysql',
-    ...fromTemplate(given, stepped, async ({ settings: asked, isSimulated, signal, confine }) => {
+    ...fromTemplate(given, stepped, async ({ isSimulated, signal, confine, ...run }) => {
       const server = findMysql(given.image);
       if (isSimulated) refuseUnsteppable(server);
+      const version = shortVersion(await versionOf(server, signal), 'MySQL');
+      const standIn =
+        run.followsImages === false ? undefined : standInFor(image, version, run.settings);
+      run.note?.(standIn?.note ?? `${version} stands in for ${image}`);
+      const asked = standIn?.settings ?? run.settings;
       const settings = isSimulated ? { ...smallFiles, ...asked } : asked;
-      const content = { accounts, settings, init, ...(isSimulated && { isSimulated }) };
+      const content = {
+        accounts,
+        settings,
+        init,
+        ...initVariables(init, variables),
+        ...(isSimulated && { isSimulated }),
+      };
       return {
-        version: shortVersion(await versionOf(server, signal), 'MySQL'),
+        version,
         template: await mysqlTemplate(server, content, signal, confine),
         command: ({ listenHost, temporaryFolder }, dataFolder) => [
           ...serverCommand(server, settings, dataFolder, temporaryFolder),

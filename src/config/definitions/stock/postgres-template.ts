@@ -1,15 +1,14 @@
-/** Finds PostgreSQL and initialises a data folder in the way that its official image does. */
-import { appendFileSync, existsSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+/** Initialises a data folder for PostgreSQL in the way that its official image does. */
+import { appendFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../../../core/errors.ts';
-import { installedPaths } from '../../../core/host/installed.ts';
 import { asOtherUser } from '../../../core/host/other-user.ts';
 import { scratchFolder } from '../../../core/host/scratch-folder.ts';
 import type { Confine } from '../../../core/seams/role.ts';
 import { cachedTemplate } from '../../../core/host/template-cache.ts';
 import { steppingTools } from '../../../simulator/stepping/build.ts';
 import type { Environment } from '../define-server.ts';
-import { initDigest, initFiles, nameOf, sqlOf } from './init-files.ts';
+import { initDigest, initFiles, nameOf, sqlOf, type InitVariables } from './init-files.ts';
 import type { Settings, SqlOptions } from './options.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
 
@@ -19,27 +18,18 @@ export interface Account {
   readonly database: string;
 }
 
-interface Content {
+interface Content extends InitVariables {
+  readonly script?: ImageScript | undefined;
   readonly account: Account;
   readonly settings: Settings;
   readonly init: SqlOptions['init'];
   readonly isSimulated?: boolean;
 }
 
-/** The path of the server. Among several versions, the one in the image's tag is preferred. */
-export function findPostgres(image = ''): string {
-  const complete = installedPaths('postgres')
-    .map((path) => realpathSync(path))
-    .filter((path) => ['initdb', 'psql'].every((tool) => existsSync(join(dirname(path), tool))));
-  const major = /:(?:pg)?(\d+)[^/]*$/.exec(image.replace(/@.*/, ''))?.[1];
-  const server =
-    complete.find((path) => /(\d+)(\.\d+)?\/bin\/postgres$/.exec(path)?.[1] === (major ?? '')) ??
-    complete[0];
-  if (server !== undefined) return server;
-  throw environmentError(
-    'PostgreSQL is not installed',
-    'apt-get install postgresql, or conda install -c conda-forge postgresql, or --runtime docker',
-  );
+/** What an image's own init script does, and how many of the user's files run before it. */
+export interface ImageScript {
+  readonly sql: string;
+  readonly position: number;
 }
 
 let hostLocale: string | undefined;
@@ -60,7 +50,7 @@ export async function postgresTemplate(
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version, locale };
   return cachedTemplate('postgres', inputs, async (dataFolder) => {
-    const prefix = confine?.(initFiles(content.init)) ?? [];
+    const prefix = confine?.(initFiles(content.init), content.variables) ?? [];
     using scratch = scratchFolder();
     const { user, database } = content.account;
     const environment = {
@@ -134,7 +124,9 @@ async function populate(
   setup: Setup,
   variables: readonly string[],
 ): Promise<void> {
-  const { account, settings, init } = content;
+  const { account, init, script } = content;
+  // The user's rules may not admit this client.
+  const { hba_file: _, ...settings } = content.settings;
   const own = { listen_addresses: '', port: setupPort, unix_socket_directories: socketFolder };
   const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
@@ -152,12 +144,21 @@ async function populate(
       const { ok, output } = await runTool(inPostgres, setup, 'CREATE DATABASE :"name"');
       if (!ok) throw usageError(`cannot create the database: ${errorIn(output)}`);
     }
-    for (const path of initFiles(init))
-      await (path.endsWith('.sh') ? runInitScript(path, setup) : runSql(path, setup));
+    const forInit = { ...setup, environment: { ...content.variables, ...setup.environment } };
+    const steps = initFiles(init).map(
+      (path) => () => (path.endsWith('.sh') ? runInitScript : runSql)(path, forInit),
+    );
+    if (script) steps.splice(script.position, 0, () => runImageScript(script, setup));
+    for (const step of steps) await step();
   });
 }
 
 const psql = ['psql', '--no-psqlrc', '--no-password', '--quiet', '--set=ON_ERROR_STOP=1'];
+
+async function runImageScript({ sql }: ImageScript, setup: Setup): Promise<void> {
+  const { ok, output } = await runTool(psql, setup, sql);
+  if (!ok) throw environmentError(`cannot create the image's extensions: ${errorIn(output)}`);
+}
 
 async function runSql(path: string, setup: Setup): Promise<void> {
   // psql needs the path of a file to resolve `\ir` in it.

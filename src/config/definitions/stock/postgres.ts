@@ -4,17 +4,19 @@ import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { ServerNode } from '../../../core/seams/role.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
+import type { Extension } from '../../compose/images.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import type { StatusContext } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
-import { initMounts } from './init-files.ts';
+import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
+import { findPostgres } from './postgres-programs.ts';
 import {
-  findPostgres,
   flagsOf,
   postgresTemplate,
   variablesOf,
   type Account,
+  type ImageScript,
 } from './postgres-template.ts';
 import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
@@ -32,6 +34,20 @@ export interface PostgresOptions extends SqlOptions {
 
 /** The installed PostgreSQL, or the official image under Docker. It is empty in each run. */
 export function postgres(given: PostgresOptions = {}): RoleDefinition {
+  return postgresService(given, {});
+}
+
+/** What only the service of a Compose file has. */
+export interface PostgresService {
+  readonly variables?: ServiceVariables | undefined;
+  readonly extension?: Extension;
+  readonly script?: ImageScript;
+}
+
+export function postgresService(
+  given: PostgresOptions,
+  { variables, extension, script }: PostgresService,
+): RoleDefinition {
   checkOptions('postgres', given, ['image', 'init', 'settings', 'user', 'password', 'database']);
   const { user = 'postgres', password = '', database = user, init } = given;
   const account: Account = { user, password, database };
@@ -45,11 +61,19 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
     // As in the official image. After SIGTERM it would wait until all its clients have left.
     stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
-    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine }) => {
-      const server = findPostgres(given.image);
+    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine, note }) => {
+      const server = await findPostgres(given.image, extension, signal);
       if (isSimulated) refuseUnsteppable(server);
       const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
-      const content = { account, settings, init, ...(isSimulated && { isSimulated }) };
+      if (given.image !== undefined) note?.(`${version} stands in for ${given.image}`);
+      const content = {
+        account,
+        settings,
+        init,
+        script,
+        ...initVariables(init, variables),
+        ...(isSimulated && { isSimulated }),
+      };
       return {
         version,
         template: await postgresTemplate(server, content, signal, confine),

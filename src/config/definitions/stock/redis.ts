@@ -44,12 +44,12 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
       environment: oneArena,
       prepared: () => ({ version }),
     },
-    async prepare({ runtime, signal }) {
+    async prepare({ runtime, signal, note }) {
       if (traitsOf(runtime).usesImages) return;
       const server = findRedis(given.image);
-      if (!traitsOf(runtime).isVirtual) return;
-      refuseUnsteppable(server);
+      if (traitsOf(runtime).isVirtual) refuseUnsteppable(server);
       version = shortVersion(await versionOf(server, signal), 'Redis');
+      if (given.image !== undefined) note?.(`${version} stands in for ${given.image}`);
     },
     command({ runtime, options, listenHost, dataFolder }) {
       if (traitsOf(runtime).usesImages) return [];

@@ -2,7 +2,12 @@
 import { join } from 'node:path';
 import { harnessError } from '../../../core/errors.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import type { Confine, RuntimeName, ServerNode, SteppedServer } from '../../../core/seams/role.ts';
+import type {
+  PrepareContext,
+  RuntimeName,
+  ServerNode,
+  SteppedServer,
+} from '../../../core/seams/role.ts';
 import type { OptionValues } from '../../../core/seams/system.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import { initFiles } from './init-files.ts';
@@ -19,12 +24,10 @@ export interface Prepared {
 /** In a container there is no template: the image initialises an empty disk and runs `init`. */
 export const startPeriodMs = 60_000;
 
-export interface Preparation {
+export interface Preparation extends PrepareContext {
   readonly settings: Settings;
   /** The template is for the simulator, and must not contain the host's date. */
   readonly isSimulated: boolean;
-  readonly signal: AbortSignal;
-  readonly confine: Confine | undefined;
 }
 
 export function fromTemplate(
@@ -43,12 +46,13 @@ export function fromTemplate(
   };
   return {
     stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
-    async prepare({ runtime, options, signal, confine }) {
+    async prepare(context) {
+      const { runtime, options } = context;
       initFiles(given.init);
       const settings = settingsOf(given, options);
       const { usesImages, isVirtual } = traitsOf(runtime);
       if (usesImages) return;
-      const prepared = await prepare({ settings, isSimulated: isVirtual, signal, confine });
+      const prepared = await prepare({ ...context, settings, isSimulated: isVirtual });
       all.set(keyOf(runtime, options), prepared);
     },
     command(node) {

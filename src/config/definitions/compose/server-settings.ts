@@ -1,0 +1,165 @@
+/**
+ * Reads a database's settings from its arguments and configuration files. The server never gets the
+ * files themselves: their paths are those of a container, and on this host `/var/lib/mysql` is the
+ * user's own database.
+ */
+import { posix } from 'node:path';
+import type { ReadyMade } from '../../compose/images.ts';
+import type { MountedFiles } from './mounted-files.ts';
+
+export type Setting = readonly [name: string, ...values: string[]];
+
+/** Redis's configuration file has the name `''`. `ignored` gets what is left out. */
+export function settingsInCommand(
+  kind: ReadyMade,
+  words: readonly string[],
+  ignored: string[],
+): Setting[] {
+  const settings: [string, ...string[]][] = [];
+  const rest = [...words];
+  for (let word; (word = rest.shift()) !== undefined;) {
+    if (kind === 'redis') {
+      if (word.startsWith('--')) settings.push([word.slice(2)]);
+      else (settings.at(-1) ?? (settings[0] = [''])).push(word);
+      continue;
+    }
+    // `-c name=value`, `--name=value`, `--name value` or `--name`.
+    const next = (): string | undefined => (rest[0]?.startsWith('-') ? undefined : rest.shift());
+    const setting = word === '-c' ? next() : /^(?:--|-c\s*)(.+)/s.exec(word)?.[1];
+    const [name, value = next() ?? 'ON'] = setting?.split(/=(.*)/s) ?? [];
+    if (name === undefined) ignored.push(`command ${word}`);
+    else settings.push([name, value]);
+  }
+  const isOwn = ([name]: Setting): boolean => ownSettings[kind].test(name);
+  ignored.push(...settings.filter(isOwn).map(([name]) => `command ${name}`));
+  return settings.filter((setting) => !isOwn(setting));
+}
+
+/** dsp decides where a server listens and stores its data. */
+const ownSettings = {
+  postgres: /^(listen_addresses|data_directory)$/,
+  mysql: /^(bind[-_]address|datadir|socket|user)$/,
+  redis: /^(dir|bind)$/,
+};
+
+/** They depend on the image's locales and programs, or only make the template large. */
+const ignoredInFiles =
+  /^(lc_\w+|\w+_command|logging_collector|supervised|skip-networking|innodb-(log-file-size|redo-log-capacity))$/;
+
+/** The server only reads these files. Other paths might lead it to write to the user's. */
+const namesInput = /^((hba|ident|init)[-_]file|aclfile|loadmodule|(ssl|tls)[-_].*)$/;
+
+interface Source {
+  readonly image: string;
+  readonly files: MountedFiles;
+  readonly ignored: string[];
+}
+
+/** The settings of the files and then those of the command, with paths of this host. */
+export function withFiles(
+  kind: ReadyMade,
+  command: readonly Setting[],
+  { image, files, ignored }: Source,
+): Setting[] {
+  const namesFile = /^(|include|config[-_]file|defaults(-extra)?-file)$/;
+  const named = command.filter(([name]) => namesFile.test(name));
+  const isExtra = named.every(([name]) => name === 'defaults-extra-file');
+  const paths = [
+    ...(isExtra ? usualFiles(kind, files) : []),
+    ...named.map(([, path = '']) => path),
+  ];
+  const ignore = (name: string): Setting[] => (ignored.push(`setting ${name}`), []);
+  const onHost = (setting: Setting): Setting[] => {
+    const [name, value = '', ...rest] = setting;
+    if (!value.startsWith('/') || /pass$|auth$/.test(name)) return [setting];
+    if (/^log[-_]bin$/.test(name)) return [[name, posix.basename(value)]];
+    const path = namesInput.test(name) ? files.find(value) : undefined;
+    if (path !== undefined) return [[name, path, ...rest]];
+    // Without the module or the accounts, the service would be blamed for its errors.
+    if (/^(aclfile|loadmodule)$/.test(name)) files.read(value);
+    return ignore(name);
+  };
+  const inFiles = paths
+    // Redis's image works in /data.
+    .flatMap((path) => readers[kind](posix.resolve('/data', path), files, image))
+    .filter(([name]) => !ownSettings[kind].test(name))
+    .flatMap((setting) => (ignoredInFiles.test(setting[0]) ? ignore(setting[0]) : onHost(setting)));
+  return [
+    ...(kind === 'mysql' ? inFiles.map(loosely) : inFiles),
+    ...command.filter((setting) => !named.includes(setting)).flatMap(onHost),
+  ];
+}
+
+/** MariaDB then only warns of a setting that just MySQL has, and the other way round. */
+const loosely = ([name, ...values]: Setting): Setting => [
+  name === 'port' ? name : `loose-${name}`,
+  ...values,
+];
+
+function usualFiles(kind: ReadyMade, { find, list }: MountedFiles): readonly string[] {
+  if (kind === 'redis') return [];
+  if (kind === 'postgres')
+    return ['/usr', '/usr/local']
+      .map((prefix) => `${prefix}/share/postgresql/postgresql.conf.sample`)
+      .filter(find);
+  const folders = ['mariadb.conf.d', 'conf.d', 'mysql.conf.d'];
+  return [
+    ...folders.flatMap((folder) => list(`/etc/mysql/${folder}`, '.cnf')),
+    ...['/etc/my.cnf', '/etc/mysql/my.cnf'].filter(find),
+  ];
+}
+
+type Reader = (path: string, files: MountedFiles, image: string) => Setting[];
+
+const readers: Readonly<Record<ReadyMade, Reader>> = {
+  postgres: (path, files, image) =>
+    linesOf(files.read(path)).flatMap((line): Setting[] => {
+      const [, key, quoted, plain = ''] =
+        /^([\w.]+)\s*=?\s*(?:'((?:''|\\.|[^'\\])*)'|([^\s#]*))/.exec(line) ?? [];
+      if (key === undefined) return [];
+      const [name, value] = [key.toLowerCase(), quoted?.replaceAll(/['\\](.)/g, '$1') ?? plain];
+      if (!/^include(_dir|_if_exists)?$/.test(name)) return [[name, value]];
+      const other = posix.resolve(path, '..', value);
+      return (name === 'include_dir' ? files.list(other, '.conf') : [other])
+        .filter((each) => name === 'include' || files.find(each))
+        .flatMap((each) => readers.postgres(each, files, image));
+    }),
+  mysql(path, files, image) {
+    const groups = [
+      'mysqld',
+      'server',
+      ...(/mariadb/.test(image) ? ['mariadb', 'mariadbd', 'client-server'] : []),
+    ];
+    let group = '';
+    return linesOf(files.read(path)).flatMap((line): Setting[] => {
+      const [, isFolder, other] = /^!include(dir)?\s+(.*)/.exec(line) ?? [];
+      if (other !== undefined)
+        return (isFolder ? files.list(other, '.cnf') : [other].filter(files.find)).flatMap((each) =>
+          readers.mysql(each, files, image),
+        );
+      group = /^\[(.*?)\]/.exec(line)?.[1]?.toLowerCase() ?? group;
+      const [, name, , quoted, plain = 'ON'] =
+        /^(?:loose[-_])?([\w.-]+)\s*(?:=\s*(?:(["'])(.*?)\2|([^#]*)))?/.exec(line) ?? [];
+      if (name === undefined || !groups.includes(group)) return [];
+      return [[name.replaceAll('_', '-'), quoted ?? plain.trim()]];
+    });
+  },
+  redis: (path, files, image) =>
+    linesOf(files.read(path)).flatMap((line): Setting[] => {
+      const [name = '', ...values] = Array.from(
+        line.matchAll(/"((?:\\.|[^"\\])*)"|'([^']*)'|\S+/g),
+        ([plain, double, single]) => double?.replaceAll(/\\(.)/g, '$1') ?? single ?? plain,
+      );
+      if (name !== 'include') return [[name.toLowerCase(), ...values]];
+      const [other = '', ending] = posix.resolve('/data', values[0] ?? '').split('/*');
+      return (ending === undefined ? [other] : files.list(other, ending)).flatMap((each) =>
+        readers.redis(each, files, image),
+      );
+    }),
+};
+
+const linesOf = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => /^[^#;]/.test(line));

@@ -1,0 +1,65 @@
+/**
+ * Gives the installed MySQL or MariaDB the defaults of an image that decide verdicts.
+ *
+ * Two transactions read a balance of 10 under REPEATABLE READ, and each writes 11. MySQL commits
+ * both, so an update is lost. MariaDB from 11.6 on rejects the second, which would hide the bug.
+ */
+import { tagOf } from '../../compose/images.ts';
+import type { Settings } from './options.ts';
+
+export interface StandIn {
+  /** The image's defaults, followed by the given settings. */
+  readonly settings: Settings;
+  readonly note: string;
+}
+
+/** `server` is the installed one: `MariaDB 11.8.3`. */
+export function standInFor(image: string, server: string, given: Settings): StandIn {
+  const valueOf = (name: RegExp): string | undefined =>
+    Object.entries(given)
+      .findLast(([each]) => name.test(each))?.[1]
+      .toString();
+  const [isMariadb, tag] = [/mariadb/.test(image), tagOf(image)];
+  // The collation stays the character set's default. Any other would clash with that of a table
+  // that names only its character set.
+  const characterSet =
+    valueOf(/character.set.server$/) ??
+    /^(?!uca)\w+?(?=_)/.exec(valueOf(/collation.server$/) ?? '')?.[0] ??
+    (isAtLeast(tag, isMariadb ? [10, 5] : [8]) ? 'utf8mb4' : 'latin1');
+  const snapshots =
+    valueOf(/innodb.snapshot.isolation$/) ?? (isMariadb && isAtLeast(tag, [11, 6]) ? 'ON' : 'OFF');
+  const canIsolate = hasSnapshotIsolation(server);
+  const defaults = {
+    character_set_server: characterSet,
+    ...(canIsolate && { innodb_snapshot_isolation: snapshots }),
+  };
+  const shown = Object.entries(defaults).map((entry) => entry.join('='));
+  const caveat =
+    !canIsolate && /^(on|1|true)$/i.test(snapshots)
+      ? '; it has no innodb_snapshot_isolation, so it allows lost updates that the image rejects'
+      : '';
+  // Few versions of MariaDB know MySQL's default collation by name, and their own is similar.
+  const known = Object.entries(given).filter(
+    ([, value]) => !(server.startsWith('MariaDB') && value === 'utf8mb4_0900_ai_ci'),
+  );
+  return {
+    settings: { ...defaults, ...Object.fromEntries(known) },
+    note: `${server} stands in for ${image}, with ${shown.join(' and ')}${caveat}`,
+  };
+}
+
+/** The setting was added to several release series at once. */
+function hasSnapshotIsolation(server: string): boolean {
+  const [name, version = ''] = server.split(' ');
+  const first = ['10.6.18', '10.11.8', '11.0.6', '11.1.5', '11.2.4'].find((each) =>
+    version.startsWith(each.replace(/\d+$/, '')),
+  );
+  return name === 'MariaDB' && isAtLeast(version, (first ?? '11.4.2').split('.').map(Number));
+}
+
+/** A missing part is the newest, as in the tags `11` and `latest`. */
+function isAtLeast(version: string, least: readonly number[]): boolean {
+  const parts = /^\d+(\.\d+)*/.exec(version)?.[0].split('.') ?? [];
+  const differences = least.map((part, index) => Number(parts[index] ?? Infinity) - part);
+  return (differences.find((difference) => difference !== 0) ?? 0) >= 0;
+}
