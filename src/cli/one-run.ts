@@ -14,6 +14,7 @@ export interface OneRunOptions {
   readonly definitions: Definitions;
   readonly outFolder: string;
   readonly keep: boolean;
+  readonly snapshots?: string | undefined;
   readonly stopOnViolation: boolean;
   readonly policy?: Policy | undefined;
   /** Shown above the progress. */
@@ -48,6 +49,7 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
       definitions: options.definitions,
       outFolder: options.outFolder,
       keep: options.keep,
+      snapshots: options.snapshots,
       checkDeterminism: options.checkDeterminism,
       onProgress: (snapshot) => view.update(snapshot),
       stopOnViolation: options.stopOnViolation,

@@ -22,6 +22,7 @@ import type { Definitions } from '../run/plan/definitions.ts';
 import { shrinkCommand } from '../run/plan/replay.ts';
 import { refuseFileForResults } from '../store/run-folder.ts';
 import type { RunResult } from '../run/run.ts';
+import { snapshotFolder } from '../runtimes/leftovers/snapshot-folder.ts';
 import { gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
@@ -60,6 +61,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   let interruption: number | undefined;
   let toShrink: FailedTest | undefined;
   let ordinal = 0;
+  using snapshots = runs > 1 ? snapshotFolder() : undefined;
   for (const plan of plans) {
     const title = titleOf(plan, ++ordinal, runs);
     if (ordinal === 1) announce([plan], options.definitions);
@@ -67,6 +69,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     const { result, stoppedBy, interruptedBy } = await runWithProgress(plan, {
       ...options,
       outFolder: options.out,
+      snapshots: snapshots?.pathFor(plan),
       title,
     });
     let hasFailed = true;

@@ -35,6 +35,7 @@ export interface LiveRun {
   /** See `ClusterSpec`. */
   readonly runFolder: string;
   readonly keepDisks: boolean;
+  readonly snapshots?: string | undefined;
   readonly coverage?: boolean | undefined;
   readonly record: (entry: Entry) => void;
   /** Writes one line to the run's log. */
@@ -86,6 +87,7 @@ export async function liveRun(
     needs,
     warn: rest.warn,
     ...timeoutsOf(plan, resolved),
+    snapshots: rest.snapshots,
   };
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));

@@ -43,6 +43,8 @@ export interface RunOptions extends LoadWatchOptions {
   readonly outFolder: string;
   /** Keep the nodes' disks in the run's folder. */
   readonly keep: boolean;
+  /** See `ClusterSpec`. */
+  readonly snapshots?: string | undefined;
   /** Make the Node.js processes of real nodes record V8's coverage in the run's folder. */
   readonly coverage?: boolean;
   /** Execute a simulated run twice; any difference is a harness error. */
@@ -150,6 +152,7 @@ async function executeAndRecord(
     originNs: header.originNs,
     runFolder: folder,
     keepDisks: options.keep,
+    snapshots: options.snapshots,
     coverage: options.coverage,
     record(entry) {
       writer.append(redacted(entry));

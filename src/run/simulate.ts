@@ -48,6 +48,7 @@ export interface SimulatedRun extends StoryInput {
 export interface SimulateOptions extends Pick<SimRuntimeOptions, 'onDelivery' | 'system'> {
   /** Aborts to end the run early. */
   readonly signal?: AbortSignal;
+  readonly warn?: ((line: string) => void) | undefined;
   /** Gets the clock of the run before anything starts. */
   readonly useClock?: (nowNs: () => number) => void;
 }
@@ -56,7 +57,7 @@ export interface SimulateOptions extends Pick<SimRuntimeOptions, 'onDelivery' | 
 export async function simulate(
   plan: Plan,
   definitions: Definitions,
-  { signal = new AbortController().signal, useClock, ...options }: SimulateOptions = {},
+  { signal = new AbortController().signal, useClock, warn, ...options }: SimulateOptions = {},
 ): Promise<SimulatedRun> {
   using _ = interceptUncaughtErrors();
   using _redaction = beginRedaction(plan, definitions);
@@ -74,6 +75,7 @@ export async function simulate(
       keepDisks: false,
       record: (entry) => void entries.push(asStored(redacted(entry))),
       log: () => {},
+      warn,
       onStart: () => {},
       signal,
       stopNow: signal,

@@ -48,9 +48,9 @@ interface Performed {
 async function simulated(
   task: Task,
   definitions: Definitions,
-  { signal }: Stops,
+  { signal, onWarning }: Stops,
 ): Promise<Performed> {
-  const run = await simulate(task.plan, definitions, { signal });
+  const run = await simulate(task.plan, definitions, { signal, warn: onWarning });
   const verdict = await judgeSimulated(task.plan, run, definitions);
   return { verdict, coverage: await coverageOf(task, definitions) };
 }
@@ -61,6 +61,7 @@ async function runIn(task: Task, definitions: Definitions, stops: Stops): Promis
       definitions,
       outFolder,
       keep: false,
+      snapshots: task.snapshots,
       coverage: task.coverage === true,
       stopOnViolation: task.stopOnViolation === true,
       ...stops,

@@ -16,6 +16,8 @@ export interface Task {
    * used and removed after the run is judged.
    */
   readonly outFolder?: string;
+  /** Set by the worker; see `ClusterSpec`. */
+  readonly snapshots?: string | undefined;
   /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
   readonly coverage?: boolean;
   /** Only with `run`: end the load at the first violation. */

@@ -8,6 +8,7 @@
  */
 import { harnessError } from '../../core/errors.ts';
 import { type Child, startChild, timerMsMax } from '../../judge/child.ts';
+import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import type { FromWorker, Judged, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
 import { toStderr, type Warn, warnOnce } from './warnings.ts';
 
@@ -34,6 +35,7 @@ export interface WorkerOptions {
 export function openWorker(options: WorkerOptions): Worker {
   let started: WorkerProcess | undefined;
   let disposed = false;
+  const folder = snapshotFolder();
   let busy: { readonly task: Task; readonly outcome: Promise<TaskOutcome> } | undefined;
   const end = async () => {
     const ending = started;
@@ -49,7 +51,8 @@ export function openWorker(options: WorkerOptions): Worker {
     // A process that ended between two tasks has not affected any run.
     if (started?.process.connected === false) await end();
     started ??= startProcess(options);
-    const answer = await converse(started, task, signal, warn);
+    const snapshots = folder.pathFor(task.plan);
+    const answer = await converse(started, { ...task, snapshots }, signal, warn);
     if (answer.how !== 'judged' && answer.how !== 'failed') await end();
     return { ...answer, wallSeconds: (performance.now() - beganMs) / 1000 };
   };
@@ -68,6 +71,7 @@ export function openWorker(options: WorkerOptions): Worker {
       disposed = true;
       if (busy?.task.mode === 'run') await started?.stopNow(busy.outcome);
       await end();
+      folder[Symbol.dispose]();
     },
   };
 }

@@ -26,6 +26,7 @@ export function listeningOf(
   { members }: Group,
   services: readonly Service[],
   stage: Stage | undefined,
+  readyMadePort?: number,
 ): Listening {
   const [first] = members;
   if (first.isJob) return {};
@@ -42,7 +43,7 @@ export function listeningOf(
     (first.command === undefined && first.entrypoint === undefined) ||
     services.some(({ dependsOn }) => dependsOn.includes(first.name)) ||
     (known !== undefined && /^-|server|d$|^(postgres|redis)$/.test(first.command?.[0] ?? ''));
-  const usual = [configured ?? known?.port ?? []].flat();
+  const usual = [configured ?? readyMadePort ?? known?.port ?? []].flat();
   const implied = isServer ? [...usual, ...(stage?.ports ?? [])] : [];
   const explicit = unique([...declared, ...addressed]);
   // A known image serves its usual port beside a declared one, such as that of a web console.

@@ -110,7 +110,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
     ...(members.length === 1
       ? { ...converted[0]!.role, count: first.replicas }
       : clusterRole(new Map(members.map((each, index) => [each.name, converted[index]!.role])))),
-    ...listeningOf(group, project.services, stage),
+    ...listeningOf(group, project.services, stage, converted[0]!.role.ports?.client),
     ...(first.isJob && { job: true }),
     dependsOn,
     aliases,

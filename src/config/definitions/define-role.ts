@@ -41,6 +41,11 @@ export interface RoleDefinition<
   /** It runs once, to its end, before the load: a migration. It must exit with 0 [false]. */
   readonly job?: boolean;
   /**
+   * Later runs of one command may start from a copy of the SQL databases in place of this job
+   * [true for a job of a Compose file in an isolated run].
+   */
+  readonly snapshot?: boolean;
+  /**
    * False keeps nemeses away from its nodes and their links [true]. With `'links'` its nodes are
    * left alone and calls to them can still fail: for the mock of an outside service.
    */

@@ -216,6 +216,7 @@ const roleSchema = z.strictObject(
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),
     privateFiles: flag,
+    snapshot: flag,
     mounts: func('left as a Compose file sets it').optional(),
     container: is(
       'an object, or a function that returns one',

@@ -130,6 +130,7 @@ function roleFrom(
     stopGraceSeconds: definition.stopGraceSeconds,
     startPeriodSeconds: definition.startPeriodSeconds,
     readyMade: definition.readyMade,
+    snapshot: definition.snapshot,
     // A ready-made role's command is a function, so an array means that the user has replaced it.
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
     url: definition.url?.bind(definition),

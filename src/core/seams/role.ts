@@ -50,6 +50,8 @@ export interface Role extends Program {
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
   readonly stepped?: SteppedServer;
+  /** Whether a snapshot of its databases may replace this job; by default dsp decides. */
+  readonly snapshot?: boolean;
   /** Present if the role comes from a Compose file. */
   readonly service?: ComposeService;
   /** More host names for its nodes. */
@@ -95,6 +97,11 @@ export interface SteppedServer {
   readonly refusesRoot?: boolean;
   /** Variables that it needs for its runs to repeat. */
   readonly environment?: Readonly<Record<string, string>>;
+  /**
+   * For snapshots of a process: makes the files in `db` on its disk complete, or throws the reason.
+   * The result describes the server's settings. It starts from the copy that `DSP_SNAPSHOT` names.
+   */
+  flush?(address: Address): Promise<string>;
   /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
   prepared(options: OptionValues): { readonly version: string; readonly template?: string };
 }

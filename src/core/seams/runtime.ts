@@ -54,6 +54,8 @@ export interface ClusterSpec {
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
   readonly keepDisks: boolean;
+  /** A folder for migrated databases, which consecutive runs of one command share. */
+  readonly snapshots?: string | undefined;
   /** Writes a line to the terminal and to the run's log. */
   readonly warn?: ((line: string) => void) | undefined;
   /** Present if the system has external roles. */

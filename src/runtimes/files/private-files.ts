@@ -8,7 +8,7 @@ import type { HostMount } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { resultsAround } from './copy.ts';
-import { layoutOf } from './layout.ts';
+import { type Layout, layoutOf } from './layout.ts';
 import { nodeRoot } from './node-root.ts';
 import { createStores } from './stores.ts';
 
@@ -18,6 +18,7 @@ export interface PrivateFiles {
   readonly namespace: readonly string[];
   /** Changes to the node's root and working folder, within a private mount namespace. */
   readonly roots: ReadonlyMap<NodeId, readonly string[]>;
+  readonly layout?: Layout;
 }
 
 export async function privateFilesOf(
@@ -44,7 +45,7 @@ export async function privateFilesOf(
     return [node, nodeRoot(home, [...own, ...kept], workingFolderOf(spec, node))];
   });
   const namespace = await createStores(stores, excluded, supervisor, networkPrefix);
-  return { namespace, roots: new Map(roots) };
+  return { namespace, roots: new Map(roots), layout: { stores, binds } };
 }
 
 const workingFolderOf = (spec: ClusterSpec, node: NodeId): string =>

@@ -38,6 +38,7 @@ import { refuseFewFiles } from './file-limit.ts';
 import { noHostsFile } from './hosts-file.ts';
 import { startNode, type NodeProcess } from './node-process.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
+import { withSnapshots } from './snapshots.ts';
 import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
 import { loopbackPerNode, type Places, portsOfOneHost } from '../network/places.ts';
@@ -112,21 +113,23 @@ async function openBackend(
   const { files, disks } = await openStorage(spec, supervisor, places, resources, signal);
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
+  const isolated = network !== undefined;
   const launchExternal = externalLauncher(spec);
   return {
-    async launch(node) {
+    launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
       if (roleAt(spec, node).external) return launchExternal(node);
       const version = versions.of(node);
       const command = commandOf(spec, places, node, supervisor.temporaryFolder, version, files);
       if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
-      const started = startNode(mounted, supervisor, clocks?.launcher);
+      const environment = { ...mounted.environment, ...variables };
+      const started = startNode({ ...mounted, environment }, supervisor, clocks?.launcher);
       processes.set(node, started);
       clocks?.started(node, started.pid);
       return started;
-    },
-    isolated: network !== undefined,
+    }),
+    isolated,
     health: atTheirAddresses(spec),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
     clocks: clocks ?? host?.clocks,

@@ -104,9 +104,10 @@ function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleD
   };
 }
 
-/** The image runs as written, so what dsp cannot translate is no error under Docker. */
+/** The image runs as written, so what dsp cannot translate still works under Docker. */
 function inContainersOnly(
-  role: RoleDefinition,
+  // The server may use TLS, so readiness is left to the probe.
+  { ready: _, ...role }: RoleDefinition,
   { name, environment }: Service,
   why: string,
 ): RoleDefinition {

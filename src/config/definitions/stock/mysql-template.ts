@@ -80,7 +80,11 @@ export const serverCommand = (
 ];
 
 export const flagsOf = (settings: Settings): readonly string[] =>
-  Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
+  Object.entries(settings).map(([name, value]) =>
+    takesNoValue.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value}`,
+  );
+
+const takesNoValue = /^(loose.)?(skip.(host.cache|new|stack.trace)|ansi|core.file)$/;
 
 /** The variables that configure both official images, and that init scripts read. */
 export const variablesOf = ({ rootPassword, database, other }: Accounts): Environment => ({

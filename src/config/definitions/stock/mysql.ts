@@ -1,8 +1,10 @@
 /** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
 import { usageError } from '../../../core/errors.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
+import type { Address } from '../../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
 import type { RoleDefinition } from '../define-role.ts';
+import { flushMysql } from './flush.ts';
 import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
 import { standInFor } from './mysql-defaults.ts';
 import { findMysql } from './mysql-programs.ts';
@@ -48,6 +50,7 @@ export function mysqlService(
     protocol: 'mysql',
     secrets: [rootPassword, other.password ?? ''],
     environment: { DSP_MEASURES_CLOCKS: '1' },
+    flush: (address: Address) => flushMysql(address, rootPassword),
   } as const;
   return {
     image,

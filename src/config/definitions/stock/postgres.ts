@@ -8,6 +8,7 @@ import type { Extension } from '../../compose/images.ts';
 import type { RoleDefinition } from '../define-role.ts';
 import type { StatusContext } from '../define-server.ts';
 import { firstReply } from './first-reply.ts';
+import { flushPostgres } from './flush.ts';
 import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
 import { findPostgres } from './postgres-programs.ts';
@@ -52,7 +53,13 @@ export function postgresService(
   const { user = 'postgres', password = '', database = user, init } = given;
   const account: Account = { user, password, database };
   const port = portOf('postgres', settingsOf(given, {})['port'] ?? 5432);
-  const stepped = { protocol: 'postgresql', secrets: [password], refusesRoot: true } as const;
+  const flush = (address: Address) => flushPostgres(address, account);
+  const stepped = {
+    protocol: 'postgresql',
+    secrets: [password],
+    refusesRoot: true,
+    flush,
+  } as const;
   return {
     image: given.image ?? 'postgres:17',
     ports: { client: port },

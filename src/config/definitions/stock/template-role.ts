@@ -71,7 +71,7 @@ export function fromTemplate(
  * through FUSE and drops what was not synced; on other disks a thousand fsyncs only cost time.
  */
 const copyOnce = `set -e
-template=$1 copy=$2
+template=\${DSP_SNAPSHOT:-$1} copy=$2
 shift 2
 if [ ! -d "$copy" ]; then
   case $(stat -f -c %T "\${copy%/*}") in fuse*) flush=sync ;; *) flush=true ;; esac

@@ -1,0 +1,42 @@
+/** Finds the jobs that a snapshot of their databases might replace. */
+import type { NodeId } from '../../core/model/ids.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+
+export interface Migration {
+  readonly jobs: readonly NodeId[];
+  readonly databases: readonly NodeId[];
+  /** The databases that are ready when a job starts. */
+  readonly databasesOf: ReadonlyMap<NodeId, readonly NodeId[]>;
+}
+
+/** Undefined if there are none. They wait only for ready-made servers and for each other. */
+export function migrationOf(
+  { system, topology }: ClusterSpec,
+  isolated: boolean,
+): Migration | undefined {
+  const planned = new Map(topology.roles.map((role) => [role.name, role]));
+  const maySkip = (name: string): boolean => {
+    const { snapshot, service, mounts } = system.roles[name]!;
+    // A container's effects are limited to its connections and mounts, which dsp can observe.
+    const isObserved = isolated && !system.outside?.length && !!service && !!mounts;
+    return planned.get(name)!.job && (snapshot ?? isObserved);
+  };
+  const databasesOf = new Map<NodeId, readonly NodeId[]>();
+  for (const { name, nodes } of topology.roles.filter((role) => maySkip(role.name))) {
+    const needed = new Set(system.roles[name]!.dependsOn);
+    for (const each of needed)
+      for (const next of system.roles[each]!.dependsOn ?? []) needed.add(next);
+    const databases = [...needed]
+      .filter((each) => system.roles[each]!.stepped?.flush !== undefined)
+      .flatMap((each) => planned.get(each)!.nodes);
+    if (
+      databases.length > 0 &&
+      [...needed].every((each) => system.roles[each]!.readyMade || maySkip(each))
+    )
+      for (const node of nodes) databasesOf.set(node, databases);
+  }
+  const databases = [...new Set([...databasesOf.values()].flat())];
+  return databases.length === 0
+    ? undefined
+    : { jobs: [...databasesOf.keys()], databases, databasesOf };
+}
