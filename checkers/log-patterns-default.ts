@@ -42,6 +42,10 @@ export const isAssertionError = (line: string): boolean =>
     (each) => each === assertionError || each === assertionFailed || !each.test(line),
   );
 
+/** Whether the line reports a crash, but no broken state. `PANIC:  ` is PostgreSQL's. */
+export const isPlainCrash = (line: string): boolean =>
+  ![assertionFailed, assertionError, brokenState, /PANIC: {2}/].some((each) => each.test(line));
+
 /** Of the Go runtime and of the JVM. */
 const runtimeCrash = /^fatal error: (?!.*out of memory)|A fatal error has been detected/;
 

@@ -237,3 +237,14 @@ describe('a logged AssertionError', () => {
     });
   });
 });
+
+test.each([
+  ['panic: the broker is gone', 'restarted', 'valid'],
+  ['panic: the broker is gone', undefined, 'invalid'],
+  ['panic: checksum mismatch', 'restarted', 'invalid'],
+  ['AssertionError: negative balance', 'restarted', 'invalid'],
+])('"%s" before an exit with the outcome %s is %s', (line, outcome, verdict) => {
+  const roles = [{ name: 'api', nodes: ['n2'], servesClients: true }];
+  const marks = [mark('load', { roles }), mark('node-exited', { node: 'n2', outcome })];
+  expect(checked(wrote(line), {}, marks)).toMatchObject({ verdict: { verdict }, findings: [{}] });
+});

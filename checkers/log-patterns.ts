@@ -13,7 +13,8 @@
  * Between roles, a node logs the errors of those that it depends on, and may give up while they are
  * down. So there a `FATAL` line counts only for a replicated role; exits are judged anyway.
  *
- * An `AssertionError` that a service caught to refuse a request is only a warning.
+ * An `AssertionError` that a service caught to refuse a request is only a warning. So is the
+ * panic of a service that its restart policy has restarted, unless it reports broken state.
  *
  * Lines logged before the load are ignored: a server that cannot start because of a wrong option
  * proves nothing about its behaviour.
@@ -44,8 +45,14 @@ import { rolesIn } from './availability/roles.ts';
 import { asCaught, mayHaveRefused, reportsUncaught } from './caught-assertions.ts';
 import { type GivenOptions, type OptionReader, readOptions } from './claims/options.ts';
 import { counted } from './claims/shown.ts';
-import { defaultPatterns, isAssertionError, kindOfLine } from './log-patterns-default.ts';
+import {
+  defaultPatterns,
+  isAssertionError,
+  isPlainCrash,
+  kindOfLine,
+} from './log-patterns-default.ts';
 import type { NamedChecker } from './spec.ts';
+import { isCoveredExit } from './unexpected-exits.ts';
 
 /** `patterns`: case-insensitive regular expressions that replace the default ones. */
 export function logPatternsFrom(given: GivenOptions): NamedChecker {
@@ -74,6 +81,7 @@ export function logPatternsFrom(given: GivenOptions): NamedChecker {
             (log) => linesBefore(load, log),
             (node) => mayGiveUp(marks, node),
             (node) => mayHaveRefused(input, all, node),
+            (node) => marks.some((mark) => isCoveredExit(mark) && fieldOf(mark, 'node') === node),
           );
     },
   };
@@ -136,12 +144,14 @@ function resultOf(
   skippedIn: (log: NodeLog) => number,
   isGivingUpAllowed: (node: string) => boolean,
   mayHaveCaught: (node: string) => boolean,
+  wasRestarted: (node: string) => boolean,
 ): CheckResult {
   const figures = { lines: 0, linesMatched: 0 };
-  const [violations, warnings] = [findingList(), findingList()];
+  const [violations, warnings, crashes] = [findingList(), findingList(), findingList()];
   for (const log of logs) {
     const isStackTrace = stackTraceFilter();
     const mayEnd = isGivingUpAllowed(log.node);
+    const mayCrash = mayEnd && patterns === defaultPatterns && wasRestarted(log.node);
     const [own, assertions] = [findingList(), findingList()];
     let [hasMatched, hasUncaught] = [false, false];
     for (const line of messagesIn(log, skippedIn(log))) {
@@ -155,7 +165,8 @@ function resultOf(
       hasMatched = true;
       figures.linesMatched += 1;
       const isCatchable = patterns === defaultPatterns && isAssertionError(line.text);
-      (isCatchable ? assertions : own).add(findingOf(log, line, kind));
+      if (mayCrash && isPlainCrash(line.text)) crashes.add(findingOf(log, line, kind));
+      else (isCatchable ? assertions : own).add(findingOf(log, line, kind));
     }
     const isCaught = assertions.kept.length > 0 && !hasUncaught && mayHaveCaught(log.node);
     for (const finding of assertions.kept) (isCaught ? warnings : own).add(finding);
@@ -167,18 +178,23 @@ function resultOf(
     findingsMax,
   );
   const [first] = findings;
-  const caught = sampleFindings(warnings.kept, 0).map(asCaught);
+  const caught = [
+    ...sampleFindings(warnings.kept, 0).map(asCaught),
+    ...sampleFindings(crashes.kept, 0).map(asCovered),
+  ];
   return {
     checker: 'log-patterns',
     verdict: first === undefined ? valid : invalid(first.kind as InvalidKind),
     summary:
       first?.summary ??
-      `none of ${counted(figures.lines, 'line')} of nodes' logs ${caught.length === 0 ? 'matches' : 'reports a crash'}`,
+      `none of ${counted(figures.lines, 'line')} of nodes' logs ${caught.length === 0 ? 'matches' : crashes.kept.length === 0 ? 'reports a crash' : 'is a violation'}`,
     findings: [...findings, ...caught],
     judged: figures.lines,
     figures,
   };
 }
+
+const asCovered = (finding: Finding): Finding => ({ ...asCaught(finding), type: 'logged-crash' });
 
 /** Keeps the first findings, and one for each further message up to a limit. */
 function findingList(): { readonly kept: readonly Finding[]; add(found: Finding): void } {

@@ -10,7 +10,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { firedNames } from '../../src/core/model/assertions.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { aimOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
-import { nodeExited } from '../unexpected-exits.ts';
+import { isCoveredExit, nodeExited, nodeRecovered } from '../unexpected-exits.ts';
 import { fieldOf } from './marks.ts';
 
 export interface Disturbance {
@@ -41,13 +41,14 @@ export function disturbancesIn(
   marks: readonly Entry[],
   nodes: readonly string[],
 ): readonly Disturbance[] {
+  const recoveredNs = recoveryTimes(marks);
   const exits = marks
     .filter(({ process, f }) => process === phaseProcess && f === nodeExited)
     .map((mark) => ({
       index: mark.index,
       what: 'exit',
       fromNs: mark.timeNs,
-      toNs: Number.POSITIVE_INFINITY,
+      toNs: recoveredNs.get(mark) ?? Number.POSITIVE_INFINITY,
       touched: new Set([String(fieldOf(mark, 'node'))]),
     }));
   // Of faults that start at the same instant, the one that completed last is listed first.
@@ -57,6 +58,17 @@ export function disturbancesIn(
     .toSorted((a, b) => completed(a) - completed(b))
     .map((fault) => disturbanceOf(fault, nodes));
   return [...exits, ...faults.toReversed()].toSorted((a, b) => a.fromNs - b.fromNs);
+}
+
+/** For each exit that a restart policy covered, when its node was ready again. */
+function recoveryTimes(marks: readonly Entry[]): ReadonlyMap<Entry, number | undefined> {
+  const next = new Map<unknown, number>();
+  const times = new Map<Entry, number | undefined>();
+  for (const mark of marks.toReversed()) {
+    if (mark.f === nodeRecovered) next.set(fieldOf(mark, 'node'), mark.timeNs);
+    if (isCoveredExit(mark)) times.set(mark, next.get(fieldOf(mark, 'node')));
+  }
+  return times;
 }
 
 function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {

@@ -123,7 +123,7 @@ export function kindOfFinding(
   run?: Pick<Judged, 'checks'>,
 ): FailureKind {
   const hasCrash = ({ findings = [] }: BriefCheck) =>
-    findings.some(({ type }) => type === 'unexpected-exit');
+    findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
   const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
   return named(finding.summary, 'invalid', checker, finding.type, titleOf(finding), cause);
 }

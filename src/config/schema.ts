@@ -4,8 +4,7 @@
  * whether a system or nemesis of that name exists, and whether they are compatible.
  */
 import { z } from 'zod';
-import { defaultReadyTimeoutMs } from '../core/model/plan.ts';
-import { networkChoices } from '../core/model/plan.ts';
+import { defaultReadyTimeoutMs, networkChoices } from '../core/model/plan.ts';
 
 const name = z.string().min(1);
 const names = z.array(name);

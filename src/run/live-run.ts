@@ -4,7 +4,7 @@
  */
 import type { CalmBounds } from '../core/model/calm.ts';
 import { environmentError } from '../core/errors.ts';
-import type { Entry, HistoryHeader } from '../core/history/entry.ts';
+import { type Entry, type HistoryHeader, isNemesis } from '../core/history/entry.ts';
 import { hasDefaultReadyTimeout, type Plan } from '../core/model/plan.ts';
 import { hasExternalRoles, usesEnv } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
@@ -117,7 +117,10 @@ export async function liveRun(
     loadWatch,
     program,
     originNs,
-    record,
+    record(entry) {
+      if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();
+      record(entry);
+    },
     signal: untilLost,
     stopNow: AbortSignal.any([stopNow, cluster.lost]),
     onStart: (interpreter) => onStart(interpreter, cluster),
@@ -150,14 +153,18 @@ async function setUp(
 ): Promise<Unsettled | undefined> {
   const { system, runFolder, readyTimeoutMs } = spec;
   const died = new AbortController();
-  cluster.nodes.onUnexpectedExit((node, how) => {
+  let lastExit: Error | undefined;
+  cluster.nodes.onUnexpectedExit((node, how, _error, outcome) => {
+    if (outcome === 'finished') return;
     const folder = nodeFolder(runFolder, node);
     const line = errorLine(folder, { stderr: 0, stdout: 0 });
-    died.abort(diedAtStart({ node, system, folder }, how, line));
+    lastExit = diedAtStart({ node, system, folder }, how, line);
+    if (outcome !== 'restarted') died.abort(lastExit);
   });
   const signal = AbortSignal.any([untilLost, died.signal]);
   await setUpSystem(cluster, spec, signal);
   const unsettled = await settle(cluster, system, boundSeconds, signal);
+  if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
   if (unsettled !== undefined && hasExternalRoles(system)) throw unhealthy(system.name, unsettled);
   await verifyLinks(cluster, readyTimeoutMs, signal);
   return unsettled;

@@ -5,6 +5,7 @@
  */
 import { clientsHost, type HostId } from '../core/model/ids.ts';
 import { present } from '../core/data/present.ts';
+import { withServices } from '../core/model/topology.ts';
 import type { Clocks } from '../core/seams/host-faults.ts';
 import type { Cluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { HealthChecks } from './health.ts';
@@ -59,7 +60,7 @@ export async function startCluster<Started extends Cluster>(
     afterSetUp: disks?.settle?.bind(disks),
   });
   const common: Pick<Cluster, Common> = {
-    topology: spec.topology,
+    topology: withServices(spec.topology, nodes.ids),
     nodes,
     ...injectors,
     async [Symbol.asyncDispose]() {

@@ -9,15 +9,23 @@ import { type Deployment, roleAt } from '../core/model/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import type { RunningNode, Launch } from './running-node.ts';
 
-const relaunchDelayMs = 500;
+export const relaunchDelayMs = 500;
+
+interface ByPolicy {
+  /** The process that has just exited. The first launch then comes after the delay. */
+  readonly crashed: RunningNode | undefined;
+  readonly delayMs: number;
+  readonly onExit: (failed: RunningNode, how: string) => void;
+}
 
 /** The node, launched again whenever it exits while `isStartingUp`. It looks like one process. */
 export async function relaunching(
   launch: () => Promise<RunningNode>,
   isStartingUp: (node: RunningNode) => boolean,
   clock: Clock,
+  policy?: ByPolicy,
 ): Promise<RunningNode> {
-  let current = await launch();
+  let current = policy?.crashed ?? (await launch());
   let launching: Promise<unknown> = Promise.resolve();
   let wanted: 'running' | 'paused' | 'dead' = 'running';
   let isWaiting = false;
@@ -26,9 +34,11 @@ export async function relaunching(
   const supervise = async (): Promise<string> => {
     for (;;) {
       const how = await current.ended;
-      isWaiting = wanted !== 'dead' && isStartingUp(node);
+      isWaiting = wanted !== 'dead' && (current === policy?.crashed || isStartingUp(node));
       if (!isWaiting) return how;
-      do await Promise.race([sleep(clock, relaunchDelayMs * nsPerMs), killed.promise]);
+      if (current !== policy?.crashed) policy?.onExit(current, how);
+      const delayMs = policy?.delayMs ?? relaunchDelayMs;
+      do await Promise.race([sleep(clock, delayMs * nsPerMs), killed.promise]);
       while (isPaused());
       launching = wanted === 'dead' ? launching : launch().then((next) => (current = next));
       const isLaunched = await launching.then(Boolean, () => false);
@@ -56,7 +66,10 @@ export async function relaunching(
     orphans: () => current.orphans?.() ?? 0,
     pause: () => change('paused', () => current.pause()),
     resume: () => change('running', () => current.resume()),
-    checkHealth: async () => current.checkHealth?.(),
+    async checkHealth() {
+      if (policy && isWaiting) throw new Error('it has exited');
+      return current.checkHealth?.();
+    },
     ...(current.output && { output: () => current.output!() }),
   };
   return node;

@@ -12,13 +12,14 @@ import type { NodeId } from '../core/model/ids.ts';
 import { areSettled, roleAt, usesEnv } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { Disks } from '../core/seams/host-faults.ts';
-import type { ClusterSpec, ExitListener, Nodes } from '../core/seams/runtime.ts';
+import type { ClusterSpec, Nodes } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
-import { serviceNodes } from '../core/model/topology.ts';
 import { createMutex } from '../network/links/mutex.ts';
 import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
 import { outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
+import { Exits } from './exits.ts';
+import { diedAtStart } from './failed-start.ts';
 import {
   allowingSlowStart,
   type Question,
@@ -27,7 +28,7 @@ import {
   untilReady,
   untilReadyOrLater,
 } from './readiness.ts';
-import { type HealthChecks, nodeHealth } from './health.ts';
+import { type HealthChecks, type NodeHealth, nodeHealth } from './health.ts';
 import type { RunningNode, Launch } from './running-node.ts';
 import { startInOrder } from './start-order.ts';
 import { startupTimesOf } from './startup-times.ts';
@@ -65,22 +66,21 @@ export function launchedNodes(
   checks: HealthChecks,
   { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
 ): LaunchedNodes {
-  const ids = serviceNodes(spec.topology);
   const running = new Map<NodeId, RunningNode>();
-  const outputAtStart = new Map<NodeId, OutputSizes>();
-  const readyAt = new Map<NodeId, Date>();
+  const [outputAtStart, readyAt] = [new Map<NodeId, OutputSizes>(), new Map<NodeId, Date>()];
   let closed = false;
   /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
   const [startingUp, killed] = [new WeakSet<RunningNode>(), new WeakSet<RunningNode>()];
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
-  const exits = exitLog();
+  const exits = new Exits(spec, checks.clock);
   const inTurn = mutexPerNode(spec.topology.nodes);
   const times = startupTimesOf(spec, checks.clock);
   const health = nodeHealth(spec, checks, running, (node, asked) => {
     if (!startingUp.delete(asked)) return;
     readyAt.set(node, hostDate());
     times?.ready(asked);
+    exits.ready(node);
     onRestarted?.(node);
   });
   const launchOnce = withWorkers(spec, launch, checks.clock);
@@ -103,7 +103,7 @@ export function launchedNodes(
     const folder = nodeFolder(spec.runFolder, node);
     const before = outputSizes(folder);
     outputAtStart.set(node, before);
-    if (ids.includes(node)) expectedEnds.delete(node);
+    if (exits.services.includes(node)) expectedEnds.delete(node);
     else expectedEnds.add(node);
     const started = await launchIt(node);
     if (expectedEnds.has(node)) expectedEnds.add(started);
@@ -111,20 +111,30 @@ export function launchedNodes(
     void started.ended.then((how) => {
       if (expectedEnds.has(started) || hasFaultyDisk(node)) return;
       const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), how);
-      exits.report(node, how, error);
+      if (exits.exited(node, how, error)) void exits.tryRestart(node, restart(node, started));
     });
     return started;
   };
 
-  const restart = async (node: NodeId): Promise<void> => {
+  /** `crashed` is the process that the node's policy replaces, unless a nemesis comes first. */
+  const restart = async (node: NodeId, crashed?: RunningNode): Promise<void> => {
     const { clock } = checks;
-    const hasDependencies = (roleAt(spec, node).dependsOn ?? []).length > 0;
+    const { dependsOn = [], readyMade } = roleAt(spec, node);
+    const retries =
+      dependsOn.length > 0 ||
+      (exits.policyOf(node) !== undefined && (!readyMade || crashed !== undefined));
     const isStartingUp = (started: RunningNode) => startingUp.has(started);
-    const launchUntilReady = () => relaunching(() => launchOnce(node), isStartingUp, clock);
+    const onExit = (failed: RunningNode, how: string): void => {
+      if (expectedEnds.has(node) || hasFaultyDisk(node)) return;
+      exits.relaunched(node, how, crashLineIn(startupOf(node, failed).output(), how));
+    };
+    const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node), onExit };
+    const launchUntilReady = () => relaunching(() => launchOnce(node), isStartingUp, clock, policy);
     const started = await inTurn(node, async () => {
       const present = running.get(node);
-      if (present !== undefined && restarting.has(present)) return present;
-      const fresh = await start(node, hasDependencies ? launchUntilReady : launchOnce);
+      if (crashed && (closed || killed.has(crashed))) return undefined;
+      if (present !== undefined && present !== crashed && restarting.has(present)) return present;
+      const fresh = await start(node, retries ? launchUntilReady : launchOnce);
       restarting.add(fresh);
       startingUp.add(fresh);
       times?.restarted(node, fresh);
@@ -132,13 +142,14 @@ export function launchedNodes(
       void fresh.ended.then(() => restarting.delete(fresh));
       return fresh;
     });
+    if (started === undefined) return;
     const isWaiting = async () =>
       isStartingUp(started) &&
       !expectedEnds.has(started) &&
       (await health.status(node)) === undefined;
     // A nemesis cannot wait as long as a slow start takes.
     const isSlow = spec.awaitsSlowStarts && times!.firstStartMs(node) > spec.readyTimeoutMs / 2;
-    const mayBeLate = hasDependencies || isSlow === true;
+    const mayBeLate = retries || isSlow === true;
     const waiting = mayBeLate
       ? untilReadyOrLater(isWaiting, clock)
       : ready(startupOf(node, started), health.status);
@@ -173,7 +184,9 @@ export function launchedNodes(
   };
 
   return {
-    ids,
+    get ids() {
+      return exits.services;
+    },
     kill,
     async terminate(node, graceSeconds) {
       const victim = running.get(node);
@@ -199,21 +212,15 @@ export function launchedNodes(
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
     resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
-    restart,
+    restart: (node) => restart(node),
     ...(times && { restarts: () => times.restarts() }),
     whileDead,
     mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
-    async areSettled() {
-      const answers = await Promise.all(ids.map(health.status));
-      return areSettled(
-        spec,
-        ids,
-        answers.filter((each) => each !== undefined),
-      );
-    },
+    areSettled: () => haveSettled(spec, exits.services, health),
+    supervision: exits.supervision((node) => running.get(node)!.state(), restart),
     onUnexpectedExit: exits.listen,
     startAll(signal) {
-      return startInOrder(spec, async (node, isJob) => {
+      const startOnce = async (node: NodeId, isJob: boolean): Promise<void> => {
         signal.throwIfAborted();
         const started = await inTurn(node, () => start(node));
         const startup = allowingSlowStart(startupOf(node, started), spec, running);
@@ -221,7 +228,23 @@ export function launchedNodes(
         const starting = ready(startup, health.firstRequest, signal);
         times?.measureFirst(node, starting);
         return starting;
-      });
+      };
+      if (!exits.isSupervised) return startInOrder(spec, startOnce);
+      return startInOrder(spec, (node, isJob) =>
+        exits.firstStart(node, async () => {
+          const earlier = running.get(node);
+          const failure = await startOnce(node, isJob).catch((error: unknown) => ({ error }));
+          const started = running.get(node);
+          const how = started === earlier ? undefined : await exitStatusOf(started!);
+          if (failure && (how === undefined || closed)) throw failure.error;
+          if (how === undefined || (isJob && !failure)) return undefined;
+          // A node can exit while its first response is on the way.
+          return {
+            how,
+            error: failure?.error ?? diedAtStart(startupOf(node, started!), how, undefined),
+          };
+        }),
+      );
     },
     [Symbol.asyncDispose]() {
       closed = true;
@@ -230,22 +253,20 @@ export function launchedNodes(
   };
 }
 
+/** Undefined while it runs. */
+const exitStatusOf = ({ ended }: RunningNode): Promise<string | undefined> =>
+  Promise.race([ended, Promise.resolve(undefined)]);
+
 const isOwn = (spec: ClusterSpec, node: NodeId): boolean => !roleAt(spec, node).external;
 
-/** A listener also learns of the exits before it. */
-function exitLog(): Readonly<{ report: ExitListener; listen: Nodes['onUnexpectedExit'] }> {
-  const exits: Parameters<ExitListener>[] = [];
-  const listeners: ExitListener[] = [];
-  return {
-    report(...exit) {
-      exits.push(exit);
-      for (const listener of listeners) listener(...exit);
-    },
-    listen(listener) {
-      for (const exit of exits) listener(...exit);
-      listeners.push(listener);
-    },
-  };
+async function haveSettled(
+  spec: ClusterSpec,
+  ids: readonly NodeId[],
+  { status }: NodeHealth,
+): Promise<boolean> {
+  const responses = await Promise.all(ids.map(status));
+  const statuses = responses.filter((each) => each !== undefined);
+  return areSettled(spec, ids, statuses);
 }
 
 function mutexPerNode(nodes: readonly NodeId[]) {

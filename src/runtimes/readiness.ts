@@ -53,7 +53,7 @@ export function allowingSlowStart(
     cpuSeconds: async () =>
       (await Promise.all([node, ...needed].map(cpuOf))).reduce((a, b) => a + b),
     onProgress(seconds) {
-      // Nobody waits for virtual seconds.
+      // A wait in virtual time needs no progress line.
       if (started.cpuSeconds)
         spec.warn?.(`still waiting for ${node} after ${seconds} s; its logs are in nodes/${node}`);
     },

@@ -30,7 +30,7 @@ afterAll(() => project[Symbol.dispose]());
 test.runIf(canRun)('it runs as processes, and the keys without effect are named', async () => {
   const flags = '--nemesis kill --option kill.target=db --calm-seconds 1 --time-limit 6 --json';
   const { stdout, stderr } = await project.dsp('test', ...flags.split(' '));
-  expect(stderr).toContain('compose.yaml: ignored in api: restart\n');
+  expect(stderr).toContain('compose.yaml: ignored in api: mem_limit\n');
   // On a slow host the kill may come too late, which makes only availability unknown.
   const { checks, verdict, summary } = JSON.parse(stdout) as VerdictFile;
   expect(verdict, summary).toMatch(/^(valid|unknown)$/);

@@ -69,6 +69,7 @@ const readers = {
   hostname: asString,
   container_name: asString,
   profiles: asStrings,
+  restart: (value: unknown) => value,
   stop_grace_period: asString,
   stop_signal: asString,
   user: asString,

@@ -1,11 +1,22 @@
-/** Reads how a service starts. An unusable value is listed as ignored. */
+/** Reads a service's start period and restart policy. An unusable value is listed as ignored. */
 import { fields } from '../../core/data/fields.ts';
+import { present } from '../../core/data/present.ts';
+import type { RestartPolicy } from '../../core/seams/role.ts';
 import type { ServiceFields } from './fields.ts';
 import { secondsOf } from './shutdown.ts';
 
 export interface Lifecycle {
   readonly startPeriodSeconds: number | undefined;
+  readonly restart: RestartPolicy | undefined;
 }
+
+const conditions = new Map<unknown, RestartPolicy['condition'] | undefined>([
+  ['always', 'always'],
+  ['unless-stopped', 'always'],
+  ['any', 'always'],
+  ['on-failure', 'on-failure'],
+  ...['no', 'none', '', false].map((never) => [never, undefined] as const),
+]);
 
 export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: string[] } {
   const ignored: string[] = [];
@@ -14,6 +25,27 @@ export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: stri
     if (value !== undefined && seconds === undefined) ignored.push(key);
     return seconds;
   };
+  const [key, { condition: name = 'any', max_attempts = 0, delay, ...rest }] = policyIn(service);
+  const attempts = typeof max_attempts === 'object' ? Number.NaN : Number(max_attempts);
+  const isUsable = conditions.has(name) && Number.isSafeInteger(attempts) && attempts >= 0;
+  ignored.push(...(isUsable ? Object.keys(rest).map((other) => `${key}.${other}`) : [key]));
+  const condition = isUsable ? conditions.get(name) : undefined;
+  const limits = {
+    attemptsMax: attempts || undefined,
+    delaySeconds: duration(`${key}.delay`, delay),
+  };
   const period = fields(service.healthcheck)['start_period'];
-  return { startPeriodSeconds: duration('healthcheck.start_period', period), ignored };
+  return {
+    startPeriodSeconds: duration('healthcheck.start_period', period),
+    restart: condition && { condition, ...present(limits) },
+    ignored,
+  };
+}
+
+/** The key that applies, and its value in the form of `restart_policy`. */
+function policyIn({ deploy, restart = 'no' }: ServiceFields): [string, Record<string, unknown>] {
+  const policy = fields(deploy)['restart_policy'];
+  if (policy !== undefined && policy !== null) return ['deploy.restart_policy', fields(policy)];
+  const [condition, max_attempts] = typeof restart === 'string' ? restart.split(':') : [restart];
+  return ['restart', { condition, max_attempts }];
 }

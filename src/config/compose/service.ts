@@ -38,7 +38,7 @@ export interface Service {
   readonly stopSignal: string | undefined;
   readonly stopGraceSeconds: number | undefined;
   readonly lifecycle: Lifecycle;
-  /** The keys that dsp does not read, such as `restart` or `deploy.resources`. */
+  /** The keys that dsp does not read, such as `privileged` or `deploy.resources`. */
   readonly ignored: readonly string[];
 }
 
@@ -173,7 +173,7 @@ function ignoredKeys(service: ServiceFields): string[] {
   return [
     ...unread('', service, Object.keys(service).filter(isKnownKey)),
     ...unread('build.', service.build, ['context', 'dockerfile', 'args', 'target']),
-    ...unread('deploy.', service.deploy, ['replicas']),
+    ...unread('deploy.', service.deploy, ['replicas', 'restart_policy']),
     ...unread('healthcheck.', service.healthcheck, ['test', 'disable', 'start_period']),
     ...Object.entries(service.depends_on ?? {}).flatMap(([name, dependency]) =>
       unread(`depends_on.${name}.`, dependency, ['condition', 'required']),

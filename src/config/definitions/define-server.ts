@@ -1,5 +1,5 @@
 /** The settings of one server program, which a system and a role have in common. */
-import type { RoleNode } from '../../core/seams/role.ts';
+import type { RestartPolicy, RoleNode } from '../../core/seams/role.ts';
 import type { NodeStatus, OptionValues, NodeAddress } from '../../core/seams/system.ts';
 import type { ProbeName } from '../../network/links/probes-by-name.ts';
 
@@ -66,6 +66,8 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly stopGraceSeconds?: number;
   /** Extra time for its first start, even if it is idle. `readyTimeoutMs` overrides it [0]. */
   readonly startPeriodSeconds?: number;
+  /** Restarts a node that exits, which is then a warning instead of a violation ['no']. */
+  readonly restart?: 'no' | RestartPolicy['condition'] | RestartPolicy;
   /**
    * The node is ready unless this returns false or throws. By default a node is ready when it
    * answers `clientProbe`.

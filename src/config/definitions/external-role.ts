@@ -26,6 +26,7 @@ const ofStartedRoles = [
   'stopSignal',
   'stopGraceSeconds',
   'startPeriodSeconds',
+  'restart',
   'count',
   'dependsOn',
   'job',

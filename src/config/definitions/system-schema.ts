@@ -87,6 +87,12 @@ const seconds = is(
   (value) => typeof value === 'number' && value >= 0,
 ).optional();
 
+const restartPolicy = z.strictObject({
+  condition: z.enum(['always', 'on-failure']),
+  attemptsMax: z.int().min(1).optional(),
+  delaySeconds: seconds,
+});
+
 const server = {
   ...version,
   next: z
@@ -99,6 +105,12 @@ const server = {
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
   stopGraceSeconds: seconds,
   startPeriodSeconds: seconds,
+  restart: is(
+    "'no', 'always', 'on-failure', or { condition, attemptsMax, delaySeconds }",
+    (value) =>
+      value === 'no' ||
+      restartPolicy.safeParse(isText(value) ? { condition: value } : value).success,
+  ).optional(),
   ready: func('a function').optional(),
   status: func('a function that says who leads').optional(),
   settled: func('a function that returns true or false').optional(),

@@ -129,6 +129,7 @@ function roleFrom(
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     startPeriodSeconds: definition.startPeriodSeconds,
+    restart: restartPolicyOf(definition),
     readyMade: definition.readyMade,
     snapshot: definition.snapshot,
     // A ready-made role's command is a function, so an array means that the user has replaced it.
@@ -150,6 +151,11 @@ function roleFrom(
     canBeSetUp: statusOf({ ...definition, status: undefined }, firstProbe, surroundings),
     settled: settledOf(definition),
   };
+}
+
+function restartPolicyOf({ restart }: RoleDefinition): Role['restart'] {
+  if (restart === 'no') return undefined;
+  return typeof restart === 'string' ? { condition: restart } : restart;
 }
 
 function versionFrom(place: string, { image, command, environment }: NextVersion): Program {

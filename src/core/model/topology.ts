@@ -104,6 +104,14 @@ const nodesWhere = ({ roles }: Topology, test: (role: RoleNodes) => boolean): re
 export const serviceNodes = (topology: Topology): readonly NodeId[] =>
   nodesWhere(topology, ({ job }) => !job);
 
+/** A role with none of its nodes among `services` has turned out to be a job. */
+export const withServices = (topology: Topology, services: readonly NodeId[]): Topology => ({
+  ...topology,
+  roles: topology.roles.map((role) =>
+    role.nodes.some((node) => services.includes(node)) ? role : { ...role, job: true },
+  ),
+});
+
 /** The nodes that clients open sessions with. */
 export const clientNodes = (topology: Topology): readonly NodeId[] =>
   nodesWhere(topology, ({ servesClients }) => servesClients);

@@ -43,6 +43,7 @@ export interface Role extends Program {
   readonly dependsOn?: readonly string[];
   /** Added to the default timeout of its first start. */
   readonly startPeriodSeconds?: number;
+  readonly restart?: RestartPolicy;
   /** The signal for a graceful shutdown [SIGTERM, or the STOPSIGNAL of its image]. */
   readonly stopSignal?: string;
   /** How long a graceful shutdown may take. */
@@ -72,6 +73,16 @@ export interface Role extends Program {
    * example, whether all know a leader.
    */
   readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
+}
+
+/** When a node that has exited without a fault is started again. */
+export interface RestartPolicy {
+  /** `on-failure` leaves out exits with 0. */
+  readonly condition: 'always' | 'on-failure';
+  /** How many exits of one node it covers in a run [all]. */
+  readonly attemptsMax?: number;
+  /** The time until the restart, kept within 0.5 and 5 [0.5]. */
+  readonly delaySeconds?: number;
 }
 
 /** Storage of the run that a node finds instead of this host's files. */

@@ -208,6 +208,17 @@ export interface Nodes {
    * exits before this call.
    */
   onUnexpectedExit(listener: ExitListener): void;
+  /** Absent for dsp's own programs, and in runs of rules before 7. */
+  readonly supervision?: Supervision | undefined;
+}
+
+export interface Supervision {
+  /** A fault has begun, so an exit with 0 no longer shows that a service is a job. */
+  endStartup(): void;
+  /** Starts the services that are down after a crash. */
+  restartCrashed(): Promise<void>;
+  /** Reports every node that is ready again after an unexpected exit. */
+  onRecovered(listener: (node: NodeId) => void): void;
 }
 
 /** A node that has been sent its stop signal. */
@@ -234,7 +245,18 @@ export interface Terminated {
 }
 
 /** `how` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */
-export type ExitListener = (node: NodeId, how: string, error?: string) => void;
+export type ExitListener = (
+  node: NodeId,
+  how: string,
+  error?: string,
+  outcome?: ExitOutcome,
+) => void;
+
+/**
+ * `restarted`: its restart policy covers the exit. `finished`: it is a job. `maybe-job`: a crash
+ * that would have counted as `finished` during startup.
+ */
+export type ExitOutcome = 'restarted' | 'finished' | 'maybe-job';
 
 /**
  * A fault of the traffic from one host to another. `src/network/links` translates it into

@@ -60,6 +60,7 @@ function statesAfter({ value }: Entry): [node: string, state: unknown][] {
 }
 
 const showsRunning = (entry: Entry, node: string): boolean =>
+  (entry.f === 'node-recovered' && fields(entry.value)['node'] === node) ||
   statesAfter(entry).some(([name, state]) => name === node && state === 'running');
 
 const healsWhat = (struck: Entry, later: Entry): boolean =>

@@ -10,7 +10,7 @@ import { readyMadeRoles } from '../../core/model/roles.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import type { Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
 import type { WorkloadContext } from '../../core/seams/workload.ts';
-import { topologyOf, faultNodes } from '../../core/model/topology.ts';
+import { type Topology, topologyOf, faultNodes } from '../../core/model/topology.ts';
 import { any } from '../../core/generator/any.ts';
 import { onClients, onNemesis, onThreads } from '../../core/generator/on-threads.ts';
 import { once } from '../../core/generator/operations.ts';
@@ -40,17 +40,23 @@ export function loadGenerator(
   plan: Plan,
   resolved: ResolvedPlan,
   paceFaults: Pace = (faults) => faults,
+  topology = topologyOf(plan),
 ): Generator {
   const load =
     plan.schedule === undefined
-      ? randomLoad(plan, resolved, paceFaults)
+      ? randomLoad(plan, resolved, paceFaults, topology)
       : scheduled(plan.schedule.operations);
   return timeLimit(plan.timeLimitSeconds, load);
 }
 
 type Pace = (faults: Generator) => Generator;
 
-function randomLoad(plan: Plan, resolved: ResolvedPlan, paceFaults: Pace): Generator {
+function randomLoad(
+  plan: Plan,
+  resolved: ResolvedPlan,
+  paceFaults: Pace,
+  topology: Topology,
+): Generator {
   const random = seededRandom(plan.seed);
   const all = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
   const operations =
@@ -66,7 +72,7 @@ function randomLoad(plan: Plan, resolved: ResolvedPlan, paceFaults: Pace): Gener
       nemesis.family,
       paceFaults(
         nemesis.generator({
-          ...faultTargets(plan),
+          ...faultTargets(plan, topology),
           readyMade: readyMadeRoles(resolved.system),
           random: random.fork(`nemesis/${nemesis.family}`),
           stability: plan.stability,
@@ -80,8 +86,10 @@ function randomLoad(plan: Plan, resolved: ResolvedPlan, paceFaults: Pace): Gener
 }
 
 /** What the generator of a nemesis knows about the cluster. */
-export function faultTargets(plan: Plan): Pick<NemesisContext, 'nodes' | 'topology'> {
-  const topology = topologyOf(plan);
+export function faultTargets(
+  plan: Plan,
+  topology = topologyOf(plan),
+): Pick<NemesisContext, 'nodes' | 'topology'> {
   return { nodes: faultNodes(topology), ...(plan.roles && { topology }) };
 }
 

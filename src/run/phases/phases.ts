@@ -10,7 +10,7 @@
 import { undeclaredPort } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../../checkers/leaks.ts';
-import { nodeExited } from '../../../checkers/unexpected-exits.ts';
+import { jobFinished, nodeExited, nodeRecovered } from '../../../checkers/unexpected-exits.ts';
 import { callsBlocked } from '../../core/model/blocked-calls.ts';
 import { present } from '../../core/data/present.ts';
 import { usesEnv } from '../../core/model/roles.ts';
@@ -83,6 +83,7 @@ async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<
   // The recovery bound starts only after the user's commands have undone their faults.
   await cluster.ledger?.undoAll();
   if (signal.aborted || plan.schedule?.calm === false) return;
+  if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
   if (cluster.nodes.restarts) await untilRestarted(cluster.nodes, cluster.clock, signal);
 
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
@@ -107,10 +108,19 @@ function beginSetUp(run: ActiveRun): readonly NodeExit[] {
   run.onStart(interpreter);
   interpreter.markPhase('set-up', setUpMark(cluster));
   const exits: NodeExit[] = [];
-  cluster.nodes.onUnexpectedExit((node, how, error) => {
-    exits.push({ node, how, error });
-    interpreter.note(nodeExited, { node, how, ...(rules.exitErrors && present({ error })) });
+  let isEarlier = true;
+  cluster.nodes.onUnexpectedExit((node, how, error, outcome) => {
+    if (outcome === 'finished') return interpreter.note(jobFinished, { node });
+    // A restart before the cluster settled explains no failed operation.
+    if (!isEarlier || outcome !== 'restarted') exits.push({ node, how, error });
+    interpreter.note(nodeExited, {
+      node,
+      how,
+      ...(rules.exitErrors && present({ error, outcome })),
+    });
   });
+  isEarlier = false;
+  cluster.nodes.supervision?.onRecovered((node) => interpreter.note(nodeRecovered, { node }));
   run.userCode?.errors.attach(interpreter);
   run.host?.attach(interpreter);
   run.program?.admission.attach(interpreter, cluster.clock, run.originNs);
@@ -146,8 +156,11 @@ async function load(run: ActiveRun): Promise<void> {
   const until = ending === undefined ? signal : AbortSignal.any([signal, ending]);
   const warmedUp = rules.trials && { okInWarmUp: interpreter.progress().ok };
   const mark = { ...loadSettings(run), logLines: run.logLines, ...warmedUp };
-  const plain = loadGenerator(plan, resolved, (faults) =>
-    cluster.nodes.restarts ? calmAfter(() => slowStartEndNs(run), faults) : faults,
+  const plain = loadGenerator(
+    plan,
+    resolved,
+    (faults) => (cluster.nodes.restarts ? calmAfter(() => slowStartEndNs(run), faults) : faults),
+    cluster.topology,
   );
   const generator = rules.endingFaults || !run.isVirtual ? endingFaults(plain) : plain;
   const loading = runPhase(run, 'load', generator, until, mark);

@@ -74,7 +74,7 @@ export async function waitForQuiet(
   /** What the previous poll found, if the cluster was not settled or a node was silent. */
   let problem: Unsettled | undefined;
   while (!signal.aborted) {
-    // A node that exited unexpectedly stays dead, so it is not waited for.
+    // A node that has crashed and was not restarted is not waited for.
     const running = await runningNodes(cluster.nodes);
     const attempts = clock.now() < retryFromNs ? 1 : attemptsMax;
     const { isSettled, statuses } = await pollStatuses(cluster, system, running, attempts);

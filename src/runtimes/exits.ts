@@ -1,0 +1,180 @@
+/** Decides what an exit that no fault asked for means, and reports it. */
+import { messageOf } from '../core/errors.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { roleAt, usesEnv } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
+import { roleOf, serviceNodes } from '../core/model/topology.ts';
+import type { RestartPolicy } from '../core/seams/role.ts';
+import type {
+  ClusterSpec,
+  ExitListener,
+  ExitOutcome,
+  Nodes,
+  Supervision,
+} from '../core/seams/runtime.ts';
+import { type Clock, nsPerMs, sleep } from '../core/time.ts';
+import { relaunchDelayMs } from './dependent-node.ts';
+
+const success = 'exit code 0';
+/** A longer delay would use up the recovery bound. */
+const delayMsMax = 5000;
+const firstStartRetriesMax = 2;
+
+/** An attempt at a node's first start that ended with its exit. */
+export interface EarlyExit {
+  readonly how: string;
+  readonly error: unknown;
+}
+
+export class Exits {
+  /** The nodes that are not jobs, as far as is known. */
+  services: readonly NodeId[];
+  readonly isSupervised: boolean;
+  readonly #spec: ClusterSpec;
+  readonly #clock: Clock;
+  readonly #exits = eventLog<Parameters<ExitListener>>();
+  readonly #recoveries = eventLog<[NodeId]>();
+  readonly #restartCounts = new Map<NodeId, number>();
+  /** Nodes that have not been ready since their exit. */
+  readonly #down = new Set<NodeId>();
+  readonly #starting = new Map<NodeId, 'first-attempt' | 'retry'>();
+  #startupEndNs = Infinity;
+
+  constructor(spec: ClusterSpec, clock: Clock) {
+    this.#spec = spec;
+    this.#clock = clock;
+    this.services = serviceNodes(spec.topology);
+    this.isSupervised = rulesOf(spec).restartsCrashed && !usesEnv(spec.system);
+  }
+
+  readonly listen = this.#exits.listen;
+
+  policyOf(node: NodeId): RestartPolicy | undefined {
+    return this.isSupervised ? roleAt(this.#spec, node).restart : undefined;
+  }
+
+  delayMsOf(node: NodeId): number {
+    const delayMs = (this.policyOf(node)?.delaySeconds ?? 0) * 1000;
+    return Math.min(delayMsMax, Math.max(relaunchDelayMs, delayMs));
+  }
+
+  /**
+   * Repeats `attempt` as the policy allows. A service without `depends_on` may fail until its
+   * database is up, so retries count only when no other node is at its first attempt.
+   */
+  async firstStart(node: NodeId, attempt: () => Promise<EarlyExit | undefined>): Promise<void> {
+    this.#starting.set(node, 'first-attempt');
+    for (let retries = 0; ;) {
+      const exit = await attempt();
+      if (exit === undefined) break;
+      if (this.#mayBeJob(node, exit.how)) {
+        this.#record(node, exit.how, undefined, 'finished');
+        break;
+      }
+      this.#starting.set(node, 'retry');
+      if (![...this.#starting.values()].includes('first-attempt')) retries += 1;
+      if (!this.#covers(node, exit.how) || retries > firstStartRetriesMax) throw exit.error;
+      await sleep(this.#clock, this.delayMsOf(node) * nsPerMs);
+    }
+    this.#starting.delete(node);
+    this.ready(node);
+    this.#startupEndNs = this.#clock.now() + this.#spec.readyTimeoutMs * nsPerMs;
+  }
+
+  /** Returns whether the node is to be restarted now. */
+  exited(node: NodeId, how: string, error: string | undefined): boolean {
+    if (this.#starting.has(node)) {
+      this.relaunched(node, how, error);
+      return false;
+    }
+    if (this.#covers(node, how)) {
+      this.#restartCounts.set(node, (this.#restartCounts.get(node) ?? 0) + 1);
+      this.#record(node, how, error, 'restarted');
+      return true;
+    }
+    // A node without ports counts as ready after a second, when a migration has hardly begun.
+    const isEarly = this.#starting.size > 0 || this.#clock.now() < this.#startupEndNs;
+    if (!this.#mayBeJob(node, how) || roleAt(this.#spec, node).ports)
+      this.#record(node, how, error);
+    else this.#record(node, how, error, isEarly ? 'finished' : 'maybe-job');
+    return false;
+  }
+
+  /** The node has exited before it was ready. A loop of such exits is reported once. */
+  relaunched(node: NodeId, how: string, error: string | undefined): void {
+    if (this.#covers(node, how) && !this.#down.has(node))
+      this.#record(node, how, error, 'restarted');
+  }
+
+  ready(node: NodeId): void {
+    if (this.#down.delete(node)) this.#recoveries.report(node);
+  }
+
+  /** A failure leaves the node down, which the check of recovery reports. */
+  tryRestart(node: NodeId, restarting: Promise<void>): Promise<void> {
+    return restarting.catch((error: unknown) =>
+      this.#spec.warn?.(`cannot restart ${node}: ${messageOf(error)}`),
+    );
+  }
+
+  supervision(stateOf: Nodes['state'], restart: Nodes['restart']): Supervision | undefined {
+    if (!this.isSupervised) return undefined;
+    const restartIfDead = async (node: NodeId): Promise<void> => {
+      if ((await stateOf(node)) === 'dead') await this.tryRestart(node, restart(node));
+    };
+    return {
+      endStartup: () => void (this.#startupEndNs = -Infinity),
+      onRecovered: this.#recoveries.listen,
+      restartCrashed: async () => {
+        const crashed = [...this.#down].filter((node) => this.#isService(node));
+        await Promise.all(crashed.map(restartIfDead));
+      },
+    };
+  }
+
+  #record(node: NodeId, how: string, error: string | undefined, outcome?: ExitOutcome): void {
+    if (outcome === 'finished') {
+      this.services = this.services.filter((each) => each !== node);
+      this.#spec.warn?.(`${node} exited with 0 during startup, so it counts as a job`);
+    } else this.#down.add(node);
+    if (outcome === undefined) this.#exits.report(node, how, error);
+    else this.#exits.report(node, how, error, outcome);
+  }
+
+  #covers(node: NodeId, how: string): boolean {
+    const policy = this.policyOf(node);
+    if (policy === undefined || (policy.condition === 'on-failure' && how === success))
+      return false;
+    return (this.#restartCounts.get(node) ?? 0) < (policy.attemptsMax ?? Infinity);
+  }
+
+  /** A Compose file marks a job only if another service waits for it. Other roles have `job`. */
+  #mayBeJob(node: NodeId, how: string): boolean {
+    if (!this.isSupervised || how !== success || !this.#isService(node)) return false;
+    const { service, restart } = roleAt(this.#spec, node);
+    if (restart?.condition === 'always') return false;
+    return service !== undefined && !roleOf(this.#spec.topology, node)!.servesClients;
+  }
+
+  /** A replicated group has to recover without a member that crashed. */
+  #isService(node: NodeId): boolean {
+    const { external, replicated, nodes } = roleOf(this.#spec.topology, node)!;
+    return !external && !(replicated && nodes.length > 1);
+  }
+}
+
+/** A listener also gets the events before it. */
+function eventLog<Event extends unknown[]>() {
+  const events: Event[] = [];
+  const listeners: ((...event: Event) => void)[] = [];
+  return {
+    report: (...event: Event): void => {
+      events.push(event);
+      for (const listener of listeners) listener(...event);
+    },
+    listen: (listener: (...event: Event) => void): void => {
+      for (const event of events) listener(...event);
+      listeners.push(listener);
+    },
+  };
+}
