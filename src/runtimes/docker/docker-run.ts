@@ -1,7 +1,7 @@
 /** Names, ports and settings that all parts of a run in Docker share. */
 import { resolve, join } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
-import { addressAt, hostNamesOf } from '../../core/model/roles.ts';
+import { addressAt } from '../../core/model/roles.ts';
 import type { ServerPorts } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
@@ -70,13 +70,3 @@ export const publishedAt = (
   const named = Object.entries(others).map(([name, port]) => [name, at(port)]);
   return { ...at(client), others: Object.fromEntries(named) as NodeAddress['others'] };
 };
-
-/** The entries of a hosts file for all names of these nodes. */
-export const hostEntries = (
-  spec: ClusterSpec,
-  nodes: readonly NodeId[],
-  ipAddressOf: (node: NodeId) => string,
-): NonNullable<ContainerSpec['hosts']> =>
-  nodes.flatMap((node) =>
-    hostNamesOf(spec, node).map((host) => ({ host, ipAddress: ipAddressOf(node) })),
-  );

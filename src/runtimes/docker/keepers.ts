@@ -4,7 +4,8 @@
  */
 import { PassThrough } from 'node:stream';
 import { environmentError } from '../../core/errors.ts';
-import type { NodeId } from '../../core/model/ids.ts';
+import type { Link, NodeId } from '../../core/model/ids.ts';
+import { receiversOf } from '../../core/model/topology.ts';
 import { closeEgress, type Egress } from '../network/egress/egress.ts';
 import { type GuardProcess, guardProgram } from '../network/egress/guard.ts';
 import { nodeFlags } from '../node-flags.ts';
@@ -50,7 +51,11 @@ export async function closeBridge(run: NetworkedRun, open: ContainerPlaces): Pro
   const { NetworkSettings } = await [...keepers.values()][0]!.container.inspect();
   const { name, subnet } = run.network;
   const boundary = { subnet, hostAddress: NetworkSettings.Networks[name]!.Gateway };
-  const egress = await closeEgress(run.spec, boundary, (node, argument) =>
+  const ipAddressOf = ({ from, to }: Link): string | undefined =>
+    from === to || receiversOf(run.spec.topology, from).includes(to)
+      ? open.ipAddress({ from, to })
+      : undefined;
+  const egress = await closeEgress(run.spec, boundary, ipAddressOf, (node, argument) =>
     execGuard(keepers.get(node)!, argument).catch((cause: unknown) => {
       throw environmentError(`cannot start the guard of ${node}: ${daemonSaid(cause)}`);
     }),

@@ -13,6 +13,7 @@ import { receiversOf } from '../../core/model/topology.ts';
 import type { Version, Versions } from '../../core/seams/runtime.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';
+import { hostEntries } from '../network/host-entries.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
 import type { Launch, RunningNode } from '../running-node.ts';
@@ -35,7 +36,6 @@ import {
   nameOf,
   publishedAt,
   runFile,
-  hostEntries,
   imageAt,
 } from './docker-run.ts';
 import type { ProxyContainer } from './proxy-container.ts';

@@ -3,6 +3,7 @@
  * host.
  */
 import type { NodeId } from '../../core/model/ids.ts';
+import { hostEntries } from '../network/host-entries.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
 import { inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
@@ -10,7 +11,7 @@ import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { Connected } from './connected.ts';
 import type { RunningContainer } from './container.ts';
-import { type DockerRun, hostEntries } from './docker-run.ts';
+import type { DockerRun } from './docker-run.ts';
 import { startKeeper } from './keepers.ts';
 import { pidOf } from './pid.ts';
 

@@ -15,7 +15,7 @@ import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
 import { refuseMissingProgram } from './find-program.ts';
-import { underHostsFile } from './hosts-file.ts';
+import { underHostsFile, withGuardAsResolver } from './hosts-file.ts';
 import type { NodeCommand } from './node-process.ts';
 import type { Places } from '../network/places.ts';
 
@@ -103,6 +103,7 @@ function serverCommand(
   writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
   const root = files?.roots.get(node);
   const [file, ...args] = underHostsFile(hostsFile, [
+    ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
     ...hidingSockets(spec),
     ...(root ?? []),
     ...command,

@@ -4,6 +4,7 @@
  * namespaces.
  */
 import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
 import { namespaceFailure } from '../network/namespace-failure.ts';
 
 /** `$0` is the hosts file, the rest the command. */
@@ -12,6 +13,17 @@ const script = 'mount --bind "$0" /etc/hosts && exec "$@"';
 export function underHostsFile(hostsFile: string, command: readonly string[]): readonly string[] {
   const asRoot = process.getuid?.() === 0 ? [] : ['--map-root-user'];
   return ['unshare', '--mount', ...asRoot, 'sh', '-c', script, hostsFile, ...command];
+}
+
+/**
+ * A prefix for a command under `underHostsFile`, in a network whose guard answers DNS queries. The
+ * host's settings could name an IPv6 server, which has no route there, or add search domains.
+ */
+export function withGuardAsResolver(file: string): readonly string[] {
+  // Without the file, resolvers ask localhost, where the guard answers too.
+  if (!existsSync('/etc/resolv.conf')) return [];
+  writeFileSync(file, 'nameserver 127.0.0.11\nsearch .\n');
+  return ['sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', file];
 }
 
 /** Why this does not work on this host, found out by trying it; undefined if it works. */

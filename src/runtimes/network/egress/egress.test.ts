@@ -15,9 +15,16 @@ const query = Buffer.from(
 );
 
 test('a DNS query gets the address of a known name, and NXDOMAIN for another', () => {
-  const response = dnsResponse(query, (name) => (name === 'pay.test' ? '240.0.7.1' : undefined));
+  const response = dnsResponse(query, (name) => (name === 'pay.test' ? ['240.0.7.1'] : []));
   expect([...response!.subarray(-4)]).toEqual([240, 0, 7, 1]);
-  expect(dnsResponse(query, () => undefined)![3]! & 15).toBe(3);
+  expect(dnsResponse(query, () => [])![3]! & 15).toBe(3);
+});
+
+test('a name of many nodes gets as many addresses as fit in a datagram', () => {
+  const responseFor = (length: number): Buffer =>
+    dnsResponse(query, () => Array.from({ length }, (_, i) => `198.18.0.${i}`))!;
+  expect(responseFor(3).readUInt16BE(6)).toBe(3);
+  expect([responseFor(99).readUInt16BE(6), responseFor(99).length]).toEqual([30, 506]);
 });
 
 test('a damaged DNS query neither throws nor yields an unprintable name', () => {
@@ -27,19 +34,18 @@ test('a damaged DNS query neither throws nor yields an unprintable name', () => 
     for (const [index, byte] of changes) damaged[index] = byte;
     dnsResponse(damaged.subarray(0, length), (name) => {
       expect(name).toMatch(/^[\w.-]+$/);
-      return '240.0.0.1';
+      return ['240.0.0.1'];
     });
   });
   fc.assert(property, { numRuns: 2000 });
 });
 
-test('names are recorded as the program wrote them, without search domains', () => {
-  const names = new OutsideNames(['pay.test'], 'search corp.test\n', 'laptop');
-  const missing = ['db.corp.test', 'db', 'x.corp.test', 'x.corp.test.corp.test', 'laptop'];
-  for (const name of missing) expect(names.resolve(name)).toBeUndefined();
+test('unknown names are recorded, and only those with a dot get a placeholder', () => {
+  const names = new OutsideNames(['pay.test'], 'laptop');
+  for (const name of ['db', 'laptop']) expect(names.resolve(name)).toBeUndefined();
   for (const name of ['pay.test', 'mail.test'])
     expect(names.nameOf(names.resolve(name)!)).toBe(name);
-  expect([...names.unknown]).toEqual(['db', 'x.corp.test', 'mail.test']);
+  expect([...names.unknown]).toEqual(['db', 'mail.test']);
 });
 
 test('localhost leads to the host, except at a port of the node itself', () => {

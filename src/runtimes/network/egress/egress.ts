@@ -1,12 +1,13 @@
 /** Closes the networks of all nodes to the outside, except for `outside` of their system. */
 import { type BlockedCall, describeBlocked } from '../../../core/model/blocked-calls.ts';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
-import type { NodeId } from '../../../core/model/ids.ts';
+import type { Link, NodeId } from '../../../core/model/ids.ts';
 import { clientPortsOf, roleAt } from '../../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { hostNetworkHint } from '../exposure.ts';
-import { attachGuard, type Guard, type GuardProcess } from './guard.ts';
+import { hostEntries } from '../host-entries.ts';
+import { attachGuard, type Guard, type GuardConfig, type GuardProcess } from './guard.ts';
 import { type Boundary, egressPolicy } from './policy.ts';
 
 export type EgressSpec = Pick<ClusterSpec, 'system' | 'topology' | 'warn'>;
@@ -22,6 +23,7 @@ type StartGuard = (node: NodeId, argument: string) => Promise<GuardProcess>;
 export async function closeEgress(
   spec: EgressSpec,
   boundary: Boundary,
+  ipAddressOf: (link: Link) => string | undefined,
   start: StartGuard,
 ): Promise<Egress> {
   const warned = new Set<string>();
@@ -35,7 +37,8 @@ export async function closeEgress(
     const { ports } = roleAt(spec, node);
     const ownPorts = [...clientPortsOf(ports), ...(ports?.peers ?? [])];
     const policy = egressPolicy(spec.system.outside ?? [], boundary, ownPorts);
-    const running = await start(node, JSON.stringify(policy));
+    const hosts = hostEntries(spec, spec.topology.nodes, (to) => ipAddressOf({ from: node, to }));
+    const running = await start(node, JSON.stringify({ ...policy, hosts } satisfies GuardConfig));
     guards.set(node, starting.use(attachGuard(running, policy.routes, warn)));
   }
   await callsOf(guards, (node, why) => {

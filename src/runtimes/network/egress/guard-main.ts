@@ -6,15 +6,14 @@
 import { execFileSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
 import { type AddressInfo, createServer, isIPv6 } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
 import { attemptsIn } from './attempts.ts';
 import { dnsResponse } from './dns.ts';
-import type { FromGuard, ToGuard } from './guard.ts';
+import type { FromGuard, GuardConfig, ToGuard } from './guard.ts';
 import { OutsideNames } from './names.ts';
-import { type EgressPolicy, isLoopback, type Route } from './policy.ts';
+import { isLoopback, type Route } from './policy.ts';
 import { egressRules, egressTable, type Redirect } from './rules.ts';
 import { Tunnel } from './tunnel.ts';
 
@@ -28,14 +27,14 @@ process.on('uncaughtException', (error: NodeJS.ErrnoException & { stderr?: strin
   process.stderr.write(why || error.message, () => process.exit(1));
 });
 
-const policy = JSON.parse(process.argv[2]!) as EgressPolicy;
-const resolvConf = existsSync('/etc/resolv.conf') ? readFileSync('/etc/resolv.conf', 'utf8') : '';
-const names = new OutsideNames(policy.names, resolvConf, hostname());
+const policy = JSON.parse(process.argv[2]!) as GuardConfig;
+const hosts = Map.groupBy(policy.hosts, ({ host }) => host.toLowerCase());
+const names = new OutsideNames(policy.names, hostname());
 const tunnel = new Tunnel(send);
 let connections = 0;
 
 const resolver = createSocket('udp4', (query, { address, port }) => {
-  const response = dnsResponse(query, (name) => names.resolve(name));
+  const response = dnsResponse(query, addressesOf);
   if (response !== undefined) resolver.send(response, port, address, () => {});
 });
 await once(resolver.bind(0, '127.0.0.1'), 'listening');
@@ -50,6 +49,10 @@ for await (const line of createInterface(process.stdin)) {
   } else tunnel.receive(message);
 }
 process.exit();
+
+function addressesOf(name: string): readonly string[] {
+  return hosts.get(name)?.map(({ ipAddress }) => ipAddress) ?? [names.resolve(name) ?? []].flat();
+}
 
 async function listenFor(route: Route, index: number): Promise<readonly Redirect[]> {
   const { address } = route;

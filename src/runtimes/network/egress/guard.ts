@@ -6,10 +6,16 @@ import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
 import { formatOutside } from '../../../core/model/outside.ts';
-import type { Route } from './policy.ts';
+import type { HostEntry } from '../host-entries.ts';
+import type { EgressPolicy, Route } from './policy.ts';
 import { Tunnel, type TunnelMessage } from './tunnel.ts';
 
 export const guardProgram = new URL(`./guard-main${extname(import.meta.url)}`, import.meta.url);
+
+export interface GuardConfig extends EgressPolicy {
+  /** The cluster's names, for programs that query DNS and skip the hosts file. */
+  readonly hosts: readonly HostEntry[];
+}
 
 export type ToGuard = TunnelMessage | { readonly kind: 'report' };
 

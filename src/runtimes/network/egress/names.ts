@@ -15,31 +15,20 @@ export class OutsideNames {
   readonly unknown = new Set<string>();
   readonly #addresses = new Map<string, string>();
   readonly #names = new Map<string, string>();
-  readonly #suffixes: readonly string[];
   readonly #ownName: string;
 
-  /** `allowed` get the first placeholders, in order. `resolvConf` is the content of that file. */
-  constructor(allowed: readonly string[], resolvConf: string, ownName: string) {
+  /** `allowed` get the first placeholders, in order. */
+  constructor(allowed: readonly string[], ownName: string) {
     for (const name of allowed) this.#assign(name);
-    this.#suffixes = [...resolvConf.toLowerCase().matchAll(/^(?:search|domain)[ \t]+(.*)/gm)]
-      .flatMap(([, domains]) => domains!.trim().split(/\s+/))
-      .map((domain) => `.${domain.replace(/\.$/, '')}`)
-      .toSorted((a, b) => b.length - a.length);
     this.#ownName = ownName.toLowerCase();
   }
 
   resolve(name: string): string | undefined {
     const known = this.#addresses.get(name);
     if (known !== undefined) return known;
-    if (name.endsWith('.localhost')) return '127.0.0.1';
+    if (/(^|\.)localhost$/.test(name)) return '127.0.0.1';
     if (name.endsWith('.arpa') || name === this.#ownName || this.unknown.size >= namesMax)
       return undefined;
-    const stem = this.#withoutSearchDomain(name);
-    if (stem !== undefined) {
-      // `db.corp` may be a search for `db`. Only `db.corp.corp` proves that it was asked for.
-      if (this.#withoutSearchDomain(stem) !== undefined) this.unknown.add(stem);
-      return undefined;
-    }
     this.unknown.add(name);
     // A single label is usually a missing role, for which "unknown host" is the clearer error.
     return name.includes('.') ? this.#assign(name) : undefined;
@@ -54,10 +43,5 @@ export class OutsideNames {
     this.#addresses.set(name, address);
     this.#names.set(address, name);
     return address;
-  }
-
-  #withoutSearchDomain(name: string): string | undefined {
-    const suffix = this.#suffixes.find((each) => name.endsWith(each));
-    return suffix === undefined ? undefined : name.slice(0, -suffix.length);
   }
 }

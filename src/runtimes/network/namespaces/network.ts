@@ -62,8 +62,9 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     ),
   );
   const boundary = { subnet: addresses.subnet, hostAddress: addresses.clients };
+  const ipAddressOf = ({ to }: Link): string => addresses.of(to);
   const egress = starting.use(
-    await closeEgress(spec, boundary, (node, argument) =>
+    await closeEgress(spec, boundary, ipAddressOf, (node, argument) =>
       spawnGuard(namespaces.nodes.get(node)!, argument, (pid) => onSpawn(pid, `guard of ${node}`)),
     ),
   );

@@ -1,0 +1,19 @@
+/** The names of a cluster's nodes, for hosts files and DNS. */
+import type { NodeId } from '../../core/model/ids.ts';
+import { type Deployment, hostNamesOf } from '../../core/model/roles.ts';
+
+export interface HostEntry {
+  readonly host: string;
+  readonly ipAddress: string;
+}
+
+/** A node without an address has no entry. */
+export const hostEntries = (
+  deployment: Deployment,
+  nodes: readonly NodeId[],
+  ipAddressOf: (node: NodeId) => string | undefined,
+): readonly HostEntry[] =>
+  nodes.flatMap((node) => {
+    const ipAddress = ipAddressOf(node);
+    return ipAddress ? hostNamesOf(deployment, node).map((host) => ({ host, ipAddress })) : [];
+  });
