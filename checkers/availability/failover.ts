@@ -18,6 +18,9 @@ import { rolesIn } from './roles.ts';
 /** The `f` of the mark, whose value is `{ from, to, port }`. */
 export const undeclaredPort = 'undeclared-port';
 
+/** The mark of a role that listens and has no links, with `role` and `ports`. */
+export const unlinkedRole = 'unlinked-role';
+
 /** `marks` are the entries of nemeses and phases. */
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
   const faults = disturbancesIn(marks, nodes);
@@ -29,6 +32,7 @@ export function failoverNotes(marks: readonly Entry[], nodes: readonly string[])
   return [
     ...groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes)),
     ...portsSought(marks),
+    ...marks.filter(({ process, f }) => process === phaseProcess && f === unlinkedRole).map(unlinkedWarning),
   ];
 }
 
@@ -85,5 +89,18 @@ const portsSought = (marks: readonly Entry[]): Finding[] =>
         details: mark.value,
       };
     });
+
+function unlinkedWarning(mark: Entry): Finding {
+  const [role, ports] = ['role', 'ports'].map((field) => String(fieldOf(mark, field)));
+  return {
+    type: unlinkedRole,
+    kind: 'note',
+    warning: true,
+    title: `${role} listens at an undeclared port`,
+    summary: `${role} listens at ${ports} without links, so faults miss the calls to it: add expose: [${ports}] to its service, and a probe if it does not speak HTTP`,
+    entries: [mark.index],
+    details: mark.value,
+  };
+}
 
 const entriesMax = 50;

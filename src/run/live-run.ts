@@ -44,6 +44,7 @@ export interface LiveRun {
   /** See `RunContext`. */
   readonly loadWatch?: RunContext['loadWatch'];
   readonly program?: RunContext['program'];
+  readonly onPorts?: RunContext['onPorts'];
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
   /** Aborts to heal and end the run. */
   readonly signal: AbortSignal;
@@ -123,6 +124,7 @@ export async function liveRun(
     },
     signal: untilLost,
     stopNow: AbortSignal.any([stopNow, cluster.lost]),
+    onPorts: rest.onPorts,
     onStart: (interpreter) => onStart(interpreter, cluster),
   });
   cluster.lost.throwIfAborted();

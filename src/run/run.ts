@@ -25,6 +25,7 @@ import { startClientProgram } from './clients/client-program.ts';
 import { differences } from './recording/determinism.ts';
 import { judgeRun } from './verdict/judge.ts';
 import { budgetOf } from './verdict/checker-specs.ts';
+import { type OnPorts, PortsFound, withFoundPorts } from './found-ports.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './plan/definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './phases/load-watch.ts';
@@ -72,7 +73,11 @@ export interface RunResult {
  * Runs the plan. Rejects only when the folder cannot be created or `stopNow` aborts: any other
  * failure is in the verdict.
  */
-export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+export function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+  return withFoundPorts(plan, options, (each, onPorts) => runOnce(each, options, onPorts));
+}
+
+async function runOnce(plan: Plan, options: RunOptions, onPorts?: OnPorts): Promise<RunResult> {
   using _redaction = beginRedaction(plan, options.definitions);
   const folder = createRunFolder(options.outFolder, plan, new Date());
   options.onFolder?.(folder);
@@ -82,11 +87,12 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   await removeLeftovers((line) => runLog.write(line));
   const deliveries = bufferDeliveries(traitsOf(plan.runtime).isVirtual);
   await using judge = openJudge(budgetOf(plan));
-  const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
+  const hooks = { onDelivery: deliveries.keep, onSettle: () => judge.prepare(), onPorts };
   const failure = await executeAndRecord(plan, folder, options, runLog, hooks).then(
     () => undefined,
     firstFailure,
   );
+  if (failure instanceof PortsFound) throw failure;
   const hasFailed = failure !== undefined && failure !== options.signal.reason;
   const { definitions } = options;
   const warn = (line: string): void => {
@@ -125,6 +131,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
 }
 
 interface Hooks {
+  readonly onPorts: OnPorts | undefined;
   readonly onDelivery: (delivery: Delivery) => void;
   /** Called when the clients have recovered: the host is idle until the final reads. */
   readonly onSettle: () => void;
@@ -165,6 +172,7 @@ async function executeAndRecord(
     },
     program,
     loadWatch,
+    onPorts: hooks.onPorts && ((ports) => hooks.onPorts!(ports, folder)),
     onStart: (interpreter, cluster) => watch.follow(interpreter, cluster),
     signal: options.signal,
     stopNow: options.stopNow,

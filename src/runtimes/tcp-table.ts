@@ -1,4 +1,5 @@
 /** Parses Linux's tables of TCP connections, `/proc/net/tcp` and `/proc/net/tcp6`; see proc(5). */
+import { existsSync, readFileSync } from 'node:fs';
 
 export interface TcpConnection {
   /** The remote IPv4 address. */
@@ -14,6 +15,12 @@ export interface TcpListener {
 
 const established = '01';
 const listening = '0A';
+
+/** The tables of the network that this process is in. A host may have no IPv6. */
+export const tcpTablesOf = (pid: number): string =>
+  [`/proc/${pid}/net/tcp`, `/proc/${pid}/net/tcp6`]
+    .map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : ''))
+    .join('\n');
 
 /** The established connections in the text of one or several concatenated tables. */
 export const readTcpTable = (text: string): readonly TcpConnection[] =>

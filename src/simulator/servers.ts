@@ -93,6 +93,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
+    members: { listeningPorts: async (node) => simulation.network.listeningPorts(node) },
     links: linksOf(spec, place),
   };
 }

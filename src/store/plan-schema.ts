@@ -35,6 +35,7 @@ const role = object({
     'a number from 1 to 100, "nodes" or a list of names',
   ),
   listens: flag,
+  foundPorts: z.array(z.int().min(1).max(65_535), 'a list of ports').min(1).exactOptional(),
   hasPeers: flag,
   replicated: z.literal(true, 'true').exactOptional(),
   external: z.literal(true, 'true').exactOptional(),

@@ -96,6 +96,12 @@ function rolesFrom(
       ...roleFrom(field, given, surroundings),
       ...present({ service: services?.get(name) }),
     };
+    const withPorts = ([client, ...more]: readonly number[]): Role => {
+      const others = Object.fromEntries(more.map((port) => [`port${port}`, port]));
+      const ports = { client: client!, others };
+      return { ...role, ...roleFrom(field, { ...given, ports }, surroundings) };
+    };
+    if (role.service && !given.ports && !given.job) return [name, { ...role, withPorts }];
     if (given.addresses === undefined) return [name, role];
     const external = externalNodes(field, name, given);
     return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];

@@ -124,6 +124,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
    * cannot happen or cannot be observed.
    */
   undeclaredPorts?(): Promise<readonly UndeclaredPort[]>;
+  /** The TCP ports at which other nodes could connect to this one. */
+  readonly listeningPorts?: (node: NodeId) => Promise<readonly number[]>;
   messageCounts?(): MessageCounts;
   /** The addresses of the clients' links to the nodes; absent in a simulation. */
   readonly clientAddresses?: NodeAddresses;

@@ -7,7 +7,7 @@
  *
  * One `await` more or less can reorder a simulated run, and so break the replay of recorded ones.
  */
-import { undeclaredPort } from '../../../checkers/availability/failover.ts';
+import { undeclaredPort, unlinkedRole } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { nodesHold } from '../../../checkers/leaks.ts';
 import { jobFinished, nodeExited, nodeRecovered } from '../../../checkers/unexpected-exits.ts';
@@ -31,6 +31,7 @@ import {
 import { healGenerator, loadGenerator, recoveryGenerator } from './generators.ts';
 import { pollHeldResources } from './held.ts';
 import type { Interpretation } from '../interpreter/interpreter.ts';
+import { listeningRoles } from './listening-roles.ts';
 import { throwIfMisconfigured } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { openRun, type ActiveRun } from './active-run.ts';
@@ -61,6 +62,9 @@ export async function runPhases(context: RunContext): Promise<void> {
       await throwIfMisconfigured(run, neverSettled, userCode.statusErrors);
     interpreter.note(notSettled, neverSettled);
   }
+  const unlinked = run.rules.followsImages ? listeningRoles(run) : undefined;
+  for (const [role, ports] of unlinked ? await unlinked : [])
+    interpreter.note(unlinkedRole, { role, ports });
   const calls = cluster.blockedCalls && !cluster.lost.aborted ? await cluster.blockedCalls() : [];
   if (calls.length > 0) interpreter.note(callsBlocked, { calls });
   done(run, assertions);
@@ -68,7 +72,10 @@ export async function runPhases(context: RunContext): Promise<void> {
 
 async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
   const { plan, rules, cluster, interpreter, actions, signal } = run;
-  await setUp(run, exits);
+  const reportPorts = async () => run.onPorts!((await listeningRoles(run)) ?? new Map());
+  if (run.onPorts) await reportPorts();
+  // A slow service may begin to listen only while the first operations wait for it.
+  await (run.onPorts ? setUp(run, exits).finally(reportPorts) : setUp(run, exits));
   if (actions?.hasProblem() === true) return;
   if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
 

@@ -7,6 +7,7 @@ import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
+import type { FoundPorts } from './listening-roles.ts';
 import type { LoadWatch } from './load-watch.ts';
 import type { NeverSettled } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
@@ -38,6 +39,8 @@ export interface RunContext {
   readonly loadWatch?: LoadWatch | undefined;
   /** Serves the sessions, where `connect` is a program. */
   readonly program?: RunningProgram | undefined;
+  /** Called before the load with the ports that have no links. It may throw to end the run. */
+  readonly onPorts?: ((ports: FoundPorts) => void) | undefined;
   /** Receives the interpreter as soon as it exists, to read its progress. */
   readonly onStart: (interpreter: Interpreter) => void;
 }

@@ -28,6 +28,7 @@ import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
+import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 
@@ -73,11 +74,11 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   return resolved;
 }
 
-type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime'>;
+type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'roles'>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
-  const system = lookUp('--system', plan.system, definitions.systems);
+  const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
   return {
     system,
     workload: lookUp('--workload', plan.workload, definitions.workloads),

@@ -7,7 +7,7 @@ import { openLinks, type OpenLinks } from '../../network/links/links.ts';
 import { needsRelay } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import type { Agent } from './agent.ts';
-import { hostedNodes } from './connections.ts';
+import { hostedNodes, listeningPortsOf } from './connections.ts';
 import { type DockerRun, nameOf } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
 import { closeBridge, keeperName } from './keepers.ts';
@@ -25,7 +25,7 @@ export interface Connected extends AsyncDisposable {
   /** Members of the cluster that depend on the network. */
   members(
     containers: NodeContainers,
-  ): Pick<Cluster, 'directlyConnected' | 'network' | 'explain' | 'blockedCalls'>;
+  ): Pick<Cluster, 'directlyConnected' | 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>;
 }
 
 /** A Toxiproxy container has an address for each link, and names lead there. */
@@ -62,6 +62,7 @@ export async function connectByProxyContainer(
     agent: proxy.agent,
     members: ({ all }) => ({
       ...closed?.members,
+      listeningPorts: (node) => listeningPortsOf((closed?.keepers ?? all).get(node)!, network),
       async directlyConnected() {
         const owners = closed?.keepers ?? all;
         const running = serviceNodes(spec.topology).map(

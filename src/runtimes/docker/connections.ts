@@ -2,7 +2,7 @@
 import { text } from 'node:stream/consumers';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostedNode } from '../direct-connections.ts';
-import { readTcpTable } from '../tcp-table.ts';
+import { listenersAt, readTcpTable } from '../tcp-table.ts';
 import type { RunningContainer } from './container.ts';
 import type { RunNetwork } from './network.ts';
 
@@ -27,15 +27,19 @@ async function hostedContainer(
   const { NetworkSettings } = await container.inspect();
   return {
     host: NetworkSettings.Networks[network]!.IPAddress,
-    async connectedHosts() {
-      // In an image without `cat` the output is an error message, which has no connections.
-      const reading = await container.exec({
-        Cmd: ['cat', '/proc/net/tcp', '/proc/net/tcp6'],
-        AttachStdout: true,
-        Tty: true,
-      });
-      const table = await text(await reading.start({ Tty: true }));
-      return readTcpTable(table).map(({ remoteHost }) => remoteHost);
-    },
+    connectedHosts: async () =>
+      readTcpTable(await tablesIn(container)).map(({ remoteHost }) => remoteHost),
   };
+}
+
+export async function listeningPortsOf(running: RunningContainer, { name }: RunNetwork): Promise<readonly number[]> {
+  const { host } = await hostedContainer(running, name);
+  return listenersAt(await tablesIn(running.container), host);
+}
+
+/** In an image without `cat` the output is an error message, which has no connections. */
+async function tablesIn(container: RunningContainer['container']): Promise<string> {
+  const Cmd = ['cat', '/proc/net/tcp', '/proc/net/tcp6'];
+  const reading = await container.exec({ Cmd, AttachStdout: true, Tty: true });
+  return text(await reading.start({ Tty: true }));
 }

@@ -4,6 +4,7 @@ import { isBetweenPeers, usesEnv } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
+import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';
 import type { Places } from '../network/places.ts';
@@ -14,7 +15,7 @@ export function besideLinks(
   { system, topology }: ClusterSpec,
   places: Places,
   processes: ReadonlyMap<NodeId, NodeProcess>,
-): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts'> {
+): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts' | 'listeningPorts'> {
   if (usesEnv(system)) return {};
   const ofRole = ({ name, nodes }: RoleNodes) =>
     undeclaredPorts({
@@ -29,6 +30,11 @@ export function besideLinks(
   );
   return {
     directlyConnected: () => directlyConnected(hostedNodes(processes)),
+    async listeningPorts(node) {
+      const { pid, address } = processes.get(node)!;
+      const reachable = listenersAt(tcpTablesOf(pid), address.host);
+      return listeningPorts(pid).filter((port) => reachable.includes(port));
+    },
     undeclaredPorts: async () => (await Promise.all(listening.map(ofRole))).flat(),
   };
 }

@@ -1,6 +1,6 @@
 /** Looks up the TCP sockets of a process group in /proc. Linux only. */
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { readTcpListeners, readTcpTable } from '../tcp-table.ts';
+import { readdirSync, readlinkSync } from 'node:fs';
+import { readTcpListeners, readTcpTable, tcpTablesOf } from '../tcp-table.ts';
 import { membersOf } from '../supervisor/group.ts';
 
 /** The remote hosts of the group's established connections. */
@@ -15,10 +15,7 @@ function ofGroup<Socket extends { readonly inode: string }>(
   read: (table: string) => readonly Socket[],
 ): readonly Socket[] {
   const sockets = new Set(membersOf(leader).flatMap(socketsOf));
-  const tables = ['tcp', 'tcp6'].map((name) =>
-    unlessGone(() => readFileSync(`/proc/net/${name}`, 'utf8'), ''),
-  );
-  return read(tables.join('\n')).filter(({ inode }) => sockets.has(inode));
+  return read(tcpTablesOf(process.pid)).filter(({ inode }) => sockets.has(inode));
 }
 
 /** The inodes of a process's open sockets. */

@@ -92,6 +92,10 @@ export class SimulatedNetwork {
     this.#listeners.get(process.host)?.delete(port);
   }
 
+  listeningPorts(host: SimulatedHostId): readonly number[] {
+    return [...(this.#listeners.get(host)?.keys() ?? [])];
+  }
+
   isListening(host: SimulatedHostId, port: number): boolean {
     return this.#listeners.get(host)?.has(port) === true;
   }

@@ -8,6 +8,7 @@ import { hasExternalRoles, startsNoNode, usesEnv } from '../../../core/model/rol
 import type { AddressedCluster, Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { Backend } from '../../cluster.ts';
 import { isAddressProblem } from '../../error-line.ts';
+import { listenersAt, tcpTablesOf } from '../../tcp-table.ts';
 import { exposure } from '../exposure.ts';
 import { noNetworks, requirements } from './available.ts';
 import type { Network } from './network.ts';
@@ -73,7 +74,10 @@ function withRemedy(error: unknown, cause: string): unknown {
 /** The members of a cluster that say what its own network means for it. */
 export const inOwnNetwork = ({
   egress,
-}: Network): Required<Pick<Cluster, 'network' | 'explain' | 'blockedCalls'>> => ({
+  addresses,
+  namespaces,
+}: Network): Required<Pick<Cluster, 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>> => ({
   network: 'each node has a separate network',
+  listeningPorts: async (node) => listenersAt(tcpTablesOf(namespaces.nodes.get(node)!), addresses.of(node)),
   ...egress.members,
 });

@@ -1,0 +1,21 @@
+/** Finds the Compose services that listen although they have no ports, and so no links. */
+import type { RunContext } from './run-context.ts';
+
+/** In ascending order, by role. */
+export type FoundPorts = ReadonlyMap<string, readonly number[]>;
+
+/** Undefined if no role could have any, which spares a simulation the `await`. */
+export function listeningRoles({ cluster, resolved }: RunContext): Promise<FoundPorts> | undefined {
+  const { topology, listeningPorts } = cluster;
+  const roles = topology.roles.filter(({ name }) => resolved.system.roles[name]!.withPorts);
+  if (roles.length === 0 || listeningPorts === undefined) return undefined;
+  const found = roles.map(async ({ name, nodes }) => {
+    // A node that has exited has no table of sockets.
+    const ports = await Promise.all(nodes.map((node) => listeningPorts(node).catch(() => [])));
+    return [name, [...new Set(ports.flat())].filter(isFixed).toSorted((a, b) => a - b)] as const;
+  });
+  return Promise.all(found).then((all) => new Map(all.filter(([, ports]) => ports.length > 0)));
+}
+
+/** Linux picks random ports from 32768 on, which differ at each start. gRPC's usual ones are there. */
+const isFixed = (port: number): boolean => port < 32_768 || (port >= 50_051 && port <= 50_059);
