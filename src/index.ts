@@ -31,6 +31,9 @@ export type {
   ReportedStatus,
   Probe,
 } from './config/definitions/define-server.ts';
+export { mail } from './config/definitions/stock/mail.ts';
+export type { MailOptions } from './config/definitions/stock/mail.ts';
+export type { MailMessage } from './config/definitions/stock/mail-messages.ts';
 export { mysql } from './config/definitions/stock/mysql.ts';
 export type { MysqlOptions } from './config/definitions/stock/mysql.ts';
 export { postgres } from './config/definitions/stock/postgres.ts';

@@ -6,6 +6,7 @@ import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../compose/build.ts';
 import { groupServices, type Group } from '../compose/groups.ts';
 import { listeningOf } from '../compose/listening.ts';
+import { mailCatcherPort } from '../compose/mail-catchers.ts';
 import { readProject, type ComposeSource, type Project } from '../compose/project.ts';
 import { at, own, unique } from '../compose/values.ts';
 import { usageError } from '../../core/errors.ts';
@@ -17,6 +18,7 @@ import { type FileSettings, serviceRole } from './compose/service-role.ts';
 import { sharedVolumesOf } from './compose/shared-volumes.ts';
 import type { SharedVolumes } from './compose/storage.ts';
 import type { RoleDefinition } from './define-role.ts';
+import { mail } from './stock/mail.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
@@ -43,7 +45,9 @@ export function rolesFromCompose(
     // The user's command is written for the build context, and has no shell of the image.
     const { command, workingFolder } = own(overrides, group.name) ?? {};
     const followsCopies = followsImages && !command && workingFolder === undefined;
-    const { shell, ...rest } = groupRole(group, groups, project, { volumes, followsCopies });
+    const sink = followsImages ? sinkRole(group, overrides) : undefined;
+    const { shell, ...rest } =
+      sink ?? groupRole(group, groups, project, { volumes, followsCopies });
     return {
       ...rest,
       service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
@@ -124,6 +128,19 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
     ...allAliases.filter((alias) => !aliases.includes(alias)).map((alias) => `host name ${alias}`),
   ];
   return { name, role, shell: converted[0]!.shell, ignoredIn };
+}
+
+/** A catcher runs as written if the configuration says what starts it. */
+function sinkRole(
+  { name, members }: Group,
+  overrides: ComposeRoles['roles'],
+): ReturnType<typeof groupRole> | undefined {
+  const { command, image, build, mailSink } = own(overrides, name) ?? {};
+  const port = mailCatcherPort(members[0]);
+  if (!mailSink && (port === undefined || members.length > 1 || (command ?? image ?? build)))
+    return undefined;
+  const role = { ...mail({ port }), aliases: members[0].aliases.filter((each) => each !== name) };
+  return { name, role, shell: undefined, ignoredIn: () => ["image (dsp's mail sink stands in)"] };
 }
 
 function unknownRole(name: string, file: string, groups: readonly Group[]): Error {

@@ -54,6 +54,8 @@ export interface RoleDefinition<
   readonly readyMade?: boolean;
   /** Set by `postgres()`, `redis()` and `mysql()`, whose servers `--runtime sim` can run. */
   readonly stepped?: SteppedServer;
+  /** Set by `mail()`, which needs no image and is not a role for clients. */
+  readonly mailSink?: boolean;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   /** The working folder of its command outside containers [that of dsp]. */

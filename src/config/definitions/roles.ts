@@ -116,10 +116,10 @@ function clientRoles(
   const unneededBy = (others: readonly string[]): string[] => {
     const needed = new Set(others.flatMap((other) => roles[other]!.dependsOn ?? []));
     for (const name of needed) for (const next of roles[name]!.dependsOn ?? []) needed.add(next);
-    return listening.filter((name) => !needed.has(name));
+    return listening.filter((name) => !needed.has(name) && !roles[name]!.mailSink);
   };
   const unneeded = unneededBy(Object.keys(roles));
-  return unneeded.length > 0 ? unneeded : unneededBy(listening);
+  return [unneeded, unneededBy(listening)].find(({ length }) => length > 0) ?? listening;
 }
 
 const reservedNames: readonly string[] = [clientsHost, 'controller', 'localhost'];

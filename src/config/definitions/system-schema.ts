@@ -227,6 +227,7 @@ const roleSchema = z.strictObject(
     ).optional(),
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: text('the path of a folder'),
+    mailSink: flag,
     privateFiles: flag,
     snapshot: flag,
     mounts: func('left as a Compose file sets it').optional(),

@@ -140,6 +140,7 @@ function roleFrom(
     snapshot: definition.snapshot,
     // A ready-made role's command is a function, so an array means that the user has replaced it.
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
+    mailSink: definition.mailSink,
     url: definition.url?.bind(definition),
   });
   const firstProbe = ports && (clientProbe ?? probe);

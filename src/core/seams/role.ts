@@ -57,6 +57,8 @@ export interface Role extends Program {
   readonly snapshot?: boolean;
   /** Present if the role comes from a Compose file. */
   readonly service?: ComposeService;
+  /** dsp's SMTP server, which runs in the base image. */
+  readonly mailSink?: boolean;
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   url?(address: Address): string;

@@ -66,6 +66,7 @@ const rules = {
   init: ['a path or a list of paths', (value) => [value].flat().every(isText)],
   settings: [settingsShape, (value) => isSettings(value) || typeof value === 'function'],
   arguments: ['a list of strings', (value) => Array.isArray(value) && value.every(isString)],
+  port: ['a number', Number.isFinite],
   user: ['a non-empty string', isText],
   database: ['a non-empty string', isText],
   password: ['a string', isString],

@@ -1,0 +1,27 @@
+/** Recognises Mailpit, MailHog and MailDev, for which the ready-made mail sink stands in. */
+import type { Service } from './service.ts';
+
+/** Undefined for any other service, and for a catcher with TLS, which the sink does not offer. */
+export function mailCatcherPort({
+  image = '',
+  build,
+  entrypoint = [],
+  command = [],
+  environment,
+  ports,
+}: Service): number | undefined {
+  if (build || !/(^|\/)(mailpit|mailhog|maildev)([:@][^/]*)?$/.test(image)) return undefined;
+  const line = [...entrypoint, ...command].join(' ');
+  const settings = `${line} ${Object.keys(environment).join(' ')}`;
+  if (/(smtp.tls|incoming).cert/i.test(settings)) return undefined;
+  const configured = [
+    /(?:^| )(?:-s|--smtp|--?smtp-bind-addr)[= ](\S+)/.exec(line)?.[1],
+    ...variables.map((name) => environment[name]),
+  ];
+  const port = configured.map((value) => /(?:^|:)(\d+)$/.exec(value ?? '')?.[1]).find(Boolean);
+  // Older and unofficial images listen at 25, with their web page at 80.
+  const isAt25 = !ports.includes(1025) && (ports.includes(25) || ports.includes(80));
+  return Number(port ?? (isAt25 ? 25 : 1025));
+}
+
+const variables = ['MP_SMTP_BIND_ADDR', 'MH_SMTP_BIND_ADDR', 'MAILDEV_SMTP_PORT'];
