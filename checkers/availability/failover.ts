@@ -32,7 +32,9 @@ export function failoverNotes(marks: readonly Entry[], nodes: readonly string[])
   return [
     ...groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes)),
     ...portsSought(marks),
-    ...marks.filter(({ process, f }) => process === phaseProcess && f === unlinkedRole).map(unlinkedWarning),
+    ...marks
+      .filter(({ process, f }) => process === phaseProcess && f === unlinkedRole)
+      .map(unlinkedWarning),
   ];
 }
 

@@ -58,7 +58,9 @@ export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clie
   readonly program: SimulatedProgram;
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
   readonly links?: Partial<Links>;
-  readonly members?: Partial<Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy' | 'listeningPorts'>>;
+  readonly members?: Partial<
+    Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy' | 'listeningPorts'>
+  >;
   readonly databases?: Databases;
   /** Called once, before any node starts. */
   join(simulation: Simulation, resources: AsyncDisposableStack): void;

@@ -32,7 +32,10 @@ async function hostedContainer(
   };
 }
 
-export async function listeningPortsOf(running: RunningContainer, { name }: RunNetwork): Promise<readonly number[]> {
+export async function listeningPortsOf(
+  running: RunningContainer,
+  { name }: RunNetwork,
+): Promise<readonly number[]> {
   const { host } = await hostedContainer(running, name);
   return listenersAt(await tablesIn(running.container), host);
 }

@@ -50,7 +50,8 @@ export function notAContainer(system: System, plan: Plan): string | undefined {
     return `--toxiproxy ${plan.toxiproxy} is for nodes of this host; in containers, --image toxiproxy=IMAGE says which`;
   const [missing] = Object.entries(system.roles)
     .filter(
-      ([role, { module, build, mailSink }]) => !(module ?? build ?? mailSink ?? namedImageOf(system, role, plan.images)),
+      ([role, { module, build, mailSink }]) =>
+        !(module ?? build ?? mailSink ?? namedImageOf(system, role, plan.images)),
     )
     .map(([role]) => nameOfRole(system, role));
   return missing && `${missing} has no image; --image ${missing}=IMAGE names one`;

@@ -32,7 +32,10 @@ smtp.on('error', (error: Error) => {
 
 createServer((socket) => {
   const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  socket.on('error', () => {}).resume().end(`[${lines.join(',')}]\n`);
+  socket
+    .on('error', () => {})
+    .resume()
+    .end(`[${lines.join(',')}]\n`);
 }).listen(Number(messagesPort), host, () => smtp.listen(Number(smtpPort), host));
 
 async function store(raw: Buffer, { mailFrom, rcptTo }: SMTPServerEnvelope): Promise<void> {

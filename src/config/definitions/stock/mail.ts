@@ -45,7 +45,9 @@ export function mail(given: MailOptions = {}): RoleDefinition {
 function packageMounts(names: readonly string[], importer: string): [string, string][] {
   return names.flatMap((name): [string, string][] => {
     const manifest = realpathSync(findPackageJSON(name, importer)!);
-    const { dependencies = {} } = JSON.parse(readFileSync(manifest, 'utf8')) as { dependencies?: object };
+    const { dependencies = {} } = JSON.parse(readFileSync(manifest, 'utf8')) as {
+      dependencies?: object;
+    };
     return [
       [`/dsp-mail/node_modules/${name}`, dirname(manifest)],
       ...packageMounts(Object.keys(dependencies), manifest),

@@ -76,8 +76,11 @@ export const inOwnNetwork = ({
   egress,
   addresses,
   namespaces,
-}: Network): Required<Pick<Cluster, 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>> => ({
+}: Network): Required<
+  Pick<Cluster, 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>
+> => ({
   network: 'each node has a separate network',
-  listeningPorts: async (node) => listenersAt(tcpTablesOf(namespaces.nodes.get(node)!), addresses.of(node)),
+  listeningPorts: async (node) =>
+    listenersAt(tcpTablesOf(namespaces.nodes.get(node)!), addresses.of(node)),
   ...egress.members,
 });
