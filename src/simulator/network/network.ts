@@ -93,7 +93,9 @@ export class SimulatedNetwork {
   }
 
   listeningPorts(host: SimulatedHostId): readonly number[] {
-    return [...(this.#listeners.get(host)?.keys() ?? [])];
+    return [...(this.#listeners.get(host) ?? [])].flatMap(([port, { isLocal }]) =>
+      isLocal ? [] : port,
+    );
   }
 
   isListening(host: SimulatedHostId, port: number): boolean {

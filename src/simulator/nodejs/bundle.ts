@@ -94,7 +94,7 @@ async function bundled(entry: Entry): Promise<Bundled> {
       plugins: [
         modulesOfNode,
         replacedPackages,
-        sharedWithDsp(modulesOfDsp),
+        sharedWithDsp(modulesOfDsp, file),
         program(entry),
         missing,
         places(file),

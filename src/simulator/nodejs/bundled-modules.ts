@@ -109,8 +109,11 @@ export const missing: Plugin = {
 
 const sharedPrefix = '\0dsp:shared:';
 
-/** dsp's own modules are not bundled, so that the program and dsp have the same classes. */
-export const sharedWithDsp = (found: Set<string>): Plugin => ({
+/**
+ * dsp's own modules are not bundled, so that the program and dsp have the same classes. `entry` is
+ * always bundled: the mail sink is a program of dsp.
+ */
+export const sharedWithDsp = (found: Set<string>, entry: string): Plugin => ({
   name: 'shared-with-dsp',
   resolveId: {
     order: 'pre',
@@ -118,6 +121,7 @@ export const sharedWithDsp = (found: Set<string>): Plugin => ({
     async handler(id, importer, options) {
       const resolved = await this.resolve(id, importer, { ...options, skipSelf: true });
       if (resolved === null || !(id === 'dsp-harness' || isDspFile(resolved.id))) return resolved;
+      if (id === entry) return resolved;
       const path = inRunningCopy(resolved.id);
       found.add(path);
       return sharedPrefix + path;

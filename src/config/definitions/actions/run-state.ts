@@ -35,7 +35,7 @@ export class RunState {
     this.definition = definition;
     this.surroundings = surroundings;
     this.databases = new Databases(run, surroundings);
-    const nodes = serviceNodes(run.nodes, (name) => this.databases.sql(name));
+    const nodes = serviceNodes(run.nodes, (name) => this.databases.sql(name), surroundings);
     this.common = { nodes, sql: this.databases.sql(), options: run.plan.options, data: undefined };
     this.#run = run;
     this.#hooks = new Hooks(definition, run, surroundings);
