@@ -6,6 +6,7 @@ import { rmSync } from 'node:fs';
 import type { Plan } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { FoundPorts } from './phases/listening-roles.ts';
+import { listeningAt } from './plan/planned-ports.ts';
 
 /** Ends an attempt before its load, without a verdict. */
 export class PortsFound extends Error {
@@ -38,14 +39,11 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
     onWarning?.(
       `${role} listens at ${ports.join(', ')}: starting again with links to it; expose in the Compose file avoids that`,
     );
-  const roles = plan.roles!.map((role) => {
-    const foundPorts = found.ports.get(role.name);
-    return foundPorts ? { ...role, listens: true, foundPorts } : role;
-  });
+  const roles = plan.roles!.map((role) => listeningAt(role, found.ports.get(role.name)));
   let hasStarted = false;
   const result = await attempt({ ...plan, roles }, () => void (hasStarted = true));
   if (hasStarted || signal.aborted) return result;
-  // The protocol is unknown, so the port may ignore the probe. That is no reason to fail the run.
+  // The protocol is unknown, so the port may ignore the probe. That must not fail the run.
   rmSync(result.folder, { recursive: true });
   onWarning?.('the cluster did not become ready with these links: starting again without them');
   return attempt(plan);

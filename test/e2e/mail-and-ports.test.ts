@@ -1,4 +1,4 @@
-/** Services that find each other by DNS, send mail, and listen at ports that nobody declared. */
+/** Services that find each other by DNS, send mail, and listen at undeclared ports. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readPlan } from '../../src/store/read-run.ts';

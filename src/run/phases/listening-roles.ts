@@ -17,5 +17,5 @@ export function listeningRoles({ cluster, resolved }: RunContext): Promise<Found
   return Promise.all(found).then((all) => new Map(all.filter(([, ports]) => ports.length > 0)));
 }
 
-/** Linux picks random ports from 32768 on, which differ at each start. gRPC's usual ones are there. */
+/** Linux picks random ports from 32768 on, where gRPC's usual ones are too. */
 const isFixed = (port: number): boolean => port < 32_768 || (port >= 50_051 && port <= 50_059);

@@ -74,8 +74,12 @@ async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<
   const { plan, rules, cluster, interpreter, actions, signal } = run;
   const reportPorts = async () => run.onPorts!((await listeningRoles(run)) ?? new Map());
   if (run.onPorts) await reportPorts();
-  // A slow service may begin to listen only while the first operations wait for it.
-  await (run.onPorts ? setUp(run, exits).finally(reportPorts) : setUp(run, exits));
+  try {
+    await setUp(run, exits);
+  } finally {
+    // A slow service may begin to listen only while the first operations wait for it.
+    if (run.onPorts) await reportPorts();
+  }
   if (actions?.hasProblem() === true) return;
   if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
 

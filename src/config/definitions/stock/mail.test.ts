@@ -37,7 +37,7 @@ test('clients do not use a sink, even if no role depends on it', () => {
   expect(roles.map(({ servesClients }) => servesClients)).toEqual([true, false]);
 });
 
-test('a wrong port and a node that is no sink are named', async () => {
+test('a wrong port and a node that is not a sink are named', async () => {
   expect(() => mail({ port: 0 })).toThrow('mail(): the port must be from 1 to 65535');
   const reading = messagesAt('api', addressAt('127.0.0.1', undefined), realSurroundings);
   await expect(reading).rejects.toThrow('nodes.api has no messages');
