@@ -1,11 +1,17 @@
 /** Finds the Compose services that listen although they have no ports, and so no links. */
-import type { RunContext } from './run-context.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
 /** In ascending order, by role. */
 export type FoundPorts = ReadonlyMap<string, readonly number[]>;
 
+interface Run {
+  readonly cluster: Cluster;
+  readonly resolved: ResolvedPlan;
+}
+
 /** Undefined if no role could have any, which spares a simulation the `await`. */
-export function listeningRoles({ cluster, resolved }: RunContext): Promise<FoundPorts> | undefined {
+export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> | undefined {
   const { topology, listeningPorts } = cluster;
   const roles = topology.roles.filter(({ name }) => resolved.system.roles[name]!.withPorts);
   if (roles.length === 0 || listeningPorts === undefined) return undefined;

@@ -19,10 +19,10 @@ const smtp = new SMTPServer({
   disabledCommands: ['STARTTLS'],
   disableReverseLookup: true,
   onAuth: (_login, _session, done) => done(null, { user: 'anyone' }),
-  onData(stream, { envelope }, done) {
+  onData(stream, { envelope }, reply) {
     const chunks: Buffer[] = [];
     stream.on('data', (chunk: Buffer) => chunks.push(chunk));
-    stream.on('end', () => void store(Buffer.concat(chunks), envelope).then(() => done(), done));
+    stream.on('end', () => void store(Buffer.concat(chunks), envelope).then(() => reply(), reply));
   },
 });
 // Faults and probes reset connections, which the library reports as errors of the server.
