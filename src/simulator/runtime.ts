@@ -168,7 +168,9 @@ function openBackend(
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
       lost: programs.lost,
       ...programs.members,
-      ...(databases?.byNode.size && withDatabases(databases, simulation.network)),
+      ...(databases?.byNode.size
+        ? withDatabases(databases, simulation.network)
+        : { allowResets: (isAllowed: boolean) => simulation.network.allowLosses(isAllowed) }),
     },
     beforeStop: turnOfEventLoop,
   };

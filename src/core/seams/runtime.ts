@@ -126,6 +126,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   undeclaredPorts?(): Promise<readonly UndeclaredPort[]>;
   /** The TCP ports at which other nodes could connect to this one. */
   readonly listeningPorts?: (node: NodeId) => Promise<readonly number[]>;
+  /** Switches the random connection resets of a simulation that has them in every phase. */
+  allowResets?(isAllowed: boolean): void;
   messageCounts?(): MessageCounts;
   /** The addresses of the clients' links to the nodes; absent in a simulation. */
   readonly clientAddresses?: NodeAddresses;

@@ -145,7 +145,10 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
   const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
   if (isBuiltInSimulation && !rules.trials) return;
   if (actions?.setUp !== undefined) {
+    // A reset in the middle of `setUp` or `prepare` would look like an error in the workload.
+    cluster.allowResets?.(false);
     await actions.setUp();
+    cluster.allowResets?.(true);
     if (actions.hasProblem() && exits[0]) throw exitedBeforeLoad(exits[0]);
     if (actions.hasProblem()) return;
   }
