@@ -28,9 +28,10 @@ const definitions = [
   'Config',
 ].map((type) => `import('dsp-harness').${type}`);
 
+/** Without queries, or any misspelt member with a string would pass as an invariant. */
 const freelyNamed = ['actions', 'invariants'].map(
   (field) =>
-    `NonNullable<import('dsp-harness').ActionsDefinition<any, string, number>['${field}']>`,
+    `Record<string, Exclude<NonNullable<import('dsp-harness').ActionsDefinition<any, string, number>['${field}']>[string], string>>`,
 );
 
 const main = exportsOf(new URL('../../src/index.ts', import.meta.url));

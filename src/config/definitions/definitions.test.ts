@@ -97,7 +97,7 @@ describe('a definition becomes a system', () => {
     const nodes = { n1: { host: '127.0.0.1', port: 80, others: {} } };
     const context = { options: { topic: 't' }, signal: new AbortController().signal };
     await system.setUp?.(nodes, context);
-    expect(calls).toEqual([[nodes, context]]);
+    expect(calls).toEqual([[{ n1: { ...nodes.n1, url: 'http://127.0.0.1:80' } }, context]]);
     expect(made()).not.toHaveProperty('setUp');
   });
 
