@@ -187,3 +187,10 @@ test.each([
 ])('%s on %s with %j has %s', (image, server, given, end) => {
   expect(standInFor(image, server, given).note.slice(-end.length)).toBe(end);
 });
+
+test('MariaDB does not get the authentication settings of MySQL', () => {
+  const on = (server: string) =>
+    standInFor('mysql', server, { 'mysql-native-password': 'ON' }).settings;
+  expect(on('MariaDB 11.8.3')).not.toHaveProperty('mysql-native-password');
+  expect(on('MySQL 8.4.2')).toHaveProperty('mysql-native-password');
+});

@@ -38,15 +38,18 @@ export function standInFor(image: string, server: string, given: Settings): Stan
     !canIsolate && /^(on|1|true)$/i.test(snapshots)
       ? '; it has no innodb_snapshot_isolation, so it allows lost updates that the image rejects'
       : '';
-  // Few versions of MariaDB know MySQL's default collation by name, and their own is similar.
   const known = Object.entries(given).filter(
-    ([, value]) => !(server.startsWith('MariaDB') && value === 'utf8mb4_0900_ai_ci'),
+    (entry) => !(server.startsWith('MariaDB') && onlyInMysql.test(entry.join('='))),
   );
   return {
     settings: { ...defaults, ...Object.fromEntries(known) },
     note: `${server} stands in for ${image}, with ${shown.join(' and ')}${caveat}`,
   };
 }
+
+/** MariaDB refuses these, and its defaults are equivalent or close. */
+const onlyInMysql =
+  /^(mysql.native.password|authentication.policy|(skip.)?mysqlx)|=utf8mb4_0900_ai_ci$/;
 
 /** The setting was added to several release series at once. */
 function hasSnapshotIsolation(server: string): boolean {
