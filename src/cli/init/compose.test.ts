@@ -189,6 +189,17 @@ test.each<[Partial<Host>, string, boolean, RegExp]>([
   expect(rows.join('\n')).toMatch(row);
 });
 
+test.each([
+  ['pgvector/pgvector:pg17', true],
+  ['postgres:17', false],
+  ['axllent/mailpit', false],
+])('a Node.js service beside %s uses Docker: %s', (image, usesDocker) => {
+  const { text } = initialized(`  other: { image: "${image}" }\n  api: { build: . }\n`, {
+    Dockerfile,
+  });
+  expect(text.includes("runtime: 'docker'")).toBe(usesDocker);
+});
+
 test('samples stand in for the env files that a fresh checkout lacks', () => {
   const samples = { '.env.example': 'SHOP_PORT=81', 'api.env.example': '' };
   const api = '  api: { image: a, ports: ["${SHOP_PORT}"], env_file: [api.env, keys.env] }\n';

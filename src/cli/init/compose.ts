@@ -2,8 +2,9 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { buildOf, stageOf } from '../../config/compose/build.ts';
 import { type Group, groupServices } from '../../config/compose/groups.ts';
-import { readyMadeFor } from '../../config/compose/images.ts';
+import { extensionOf, readyMadeFor } from '../../config/compose/images.ts';
 import { listeningOf } from '../../config/compose/listening.ts';
+import { mailCatcherPort } from '../../config/compose/mail-catchers.ts';
 import { pathsOf, type Project } from '../../config/compose/project.ts';
 import { type Service, settingsOf } from '../../config/compose/service.ts';
 import { DspError } from '../../core/errors.ts';
@@ -133,7 +134,6 @@ function roleOf(group: Group, { project, root, projectName, stores, text }: Cont
   const readyMade = kind === 'stock' ? readyMadeFor(base) : undefined;
   // A job cannot extend a service that only an included or an override file has.
   const isInFile = text.includes(` ${service.name}:`);
-  const builtNeed = imageName(base) === 'node' ? 'node' : 'toolchain';
   return {
     name,
     services: members.map((member) => member.name),
@@ -145,7 +145,7 @@ function roleOf(group: Group, { project, root, projectName, stores, text }: Cont
     ports,
     port,
     kind,
-    need: stage ? (kind === 'own' || kind === 'job' ? builtNeed : 'image') : (readyMade ?? 'image'),
+    need: needOf(service, base, stage !== undefined, kind),
     database: readyMade && port ? { ...databaseOf(readyMade, service, text), port } : undefined,
     jobs: source && isInFile ? missingJobs(service, stage, source, project) : [],
     score: scoreOf({ service, source, port, nodes, hasProjectName, usesDatabase }),
@@ -157,6 +157,15 @@ function kindOf({ name, isJob }: Service, base: string): ComposeRole['kind'] {
   if (isJob) return 'job';
   if (serverOfImage(base) || isTool(base)) return 'stock';
   return isInfrastructure(base) || isInfrastructure(name) ? 'infrastructure' : 'own';
+}
+
+function needOf(service: Service, base: string, isBuilt: boolean, kind: ComposeRole['kind']): Need {
+  if (isBuilt && (kind === 'own' || kind === 'job'))
+    return imageName(base) === 'node' ? 'node' : 'toolchain';
+  if (isBuilt || service.isJob) return 'image';
+  if (mailCatcherPort(service) !== undefined) return 'node';
+  // The installed PostgreSQL may lack the extension.
+  return extensionOf(base) ? 'toolchain' : (readyMadeFor(base) ?? 'image');
 }
 
 /** For development, the code is often mounted into the image of its language. */

@@ -19,7 +19,7 @@ export const stockServers: readonly StockServer[] = [
   {
     title: 'PostgreSQL',
     example: 'postgresql',
-    images: ['postgres', 'postgresql', 'postgis', 'pgvector', 'timescaledb'],
+    images: ['postgres', 'postgresql', 'postgis', 'pgvector', 'timescaledb', 'timescaledb-ha'],
     drivers: ['pg', 'postgres', 'pg-promise'],
     install: 'apt-get install postgresql',
   },
