@@ -111,7 +111,8 @@ function saving(observed: Observed, folder: string, launch: Launch): Launch {
         ...paths,
       ];
       await running.get(node)!.pause();
-      await execa(file!, args, { stdin: 'ignore' }).finally(() => running.get(node)!.resume());
+      await using _ = { [Symbol.asyncDispose]: () => running.get(node)!.resume() };
+      await execa(file!, args, { stdin: 'ignore' });
     }
     await refuseOtherEffects(observed);
     fs.renameSync(`${folder}.new`, folder);

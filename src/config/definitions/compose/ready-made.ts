@@ -106,14 +106,15 @@ function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleD
 
 /** The image runs as written, so what dsp cannot translate still works under Docker. */
 function inContainersOnly(
-  // The server may use TLS, so readiness is left to the probe.
-  { ready: _, ...role }: RoleDefinition,
+  stock: RoleDefinition,
   { name, environment }: Service,
   why: string,
 ): RoleDefinition {
+  const role = { ...stock, environment };
+  // The server may use TLS, so readiness is left to the probe.
+  delete role.ready;
   return {
     ...role,
-    environment,
     prepare({ runtime }) {
       if (traitsOf(runtime).usesImages) return;
       throw usageError(

@@ -125,11 +125,11 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
         .flatMap((each) => readers.postgres(each, files, image));
     }),
   mysql(path, files, image) {
-    const groups = [
+    const groups = new Set([
       'mysqld',
       'server',
       ...(/mariadb/.test(image) ? ['mariadb', 'mariadbd', 'client-server'] : []),
-    ];
+    ]);
     let group = '';
     return linesOf(files.read(path)).flatMap((line): Setting[] => {
       const [, isFolder, other] = /^!include(dir)?\s+(.*)/.exec(line) ?? [];
@@ -140,7 +140,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
       group = /^\[(.*?)\]/.exec(line)?.[1]?.toLowerCase() ?? group;
       const [, name, , quoted, plain = 'ON'] =
         /^(?:loose[-_])?([\w.-]+)\s*(?:=\s*(?:(["'])(.*?)\2|([^#]*)))?/.exec(line) ?? [];
-      if (name === undefined || !groups.includes(group)) return [];
+      if (name === undefined || !groups.has(group)) return [];
       return [[name.replaceAll('_', '-'), quoted ?? plain.trim()]];
     });
   },
