@@ -1,0 +1,56 @@
+/** Runs the services of `examples/services`, each under the fault that exposes its bug. */
+import { cpSync } from 'node:fs';
+import { basename } from 'node:path';
+import { execa } from 'execa';
+import { expect } from 'vitest';
+import { galleryFolder } from '../../scripts/examples/gallery.ts';
+import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { builtPackage } from './built.ts';
+import { launcher } from './dsp.ts';
+import { installLocked } from './locked-packages.ts';
+
+/** `seconds` is the time limit under a fault. A race needs less. */
+export function flagsByService(seconds: number): Readonly<Record<string, string>> {
+  const race = `--nemesis none --time-limit ${Math.floor(seconds / 2)}`;
+  const under = (nemesis: string): string =>
+    `--nemesis ${nemesis} --calm-seconds 0.3 --fault-seconds 1.5 --time-limit ${seconds} --rate 50`;
+  return {
+    'check-then-insert': race,
+    'dropped-at-sigterm': under('restart'),
+    'expiring-lock': under('pause'),
+    'job-not-idempotent': under('lost-reply'),
+    'lost-update': race,
+    'no-idempotency-key': under('lost-reply'),
+    'no-outbox': under('lost-reply'),
+    'retried-commit': under('lost-reply'),
+    'stale-cache': under('lost-reply'),
+    'write-skew': race,
+  };
+}
+
+export async function installGallery(): Promise<Disposable & { readonly path: string }> {
+  const folder = temporaryFolder();
+  const filter = (path: string): boolean => !['node_modules', 'results'].includes(basename(path));
+  cpSync(galleryFolder, folder.path, { recursive: true, filter });
+  await installLocked('examples/services', folder.path, builtPackage);
+  return folder;
+}
+
+export async function expectBugAndFix(folder: string, flags: string): Promise<void> {
+  // A seed repeats only in a simulation with the same database versions, so a miss tries the next.
+  let seed = 0;
+  let bug: VerdictFile;
+  do bug = await verdictOf(folder, `${flags} --seed ${++seed}`);
+  while (bug.verdict !== 'invalid' && seed < 5);
+  expect(bug, bug.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+  const fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
+  expect(fix, fix.summary).toMatchObject({ verdict: 'valid' });
+}
+
+async function verdictOf(cwd: string, flags: string): Promise<VerdictFile> {
+  const args = [launcher, ...`test --recovery-bound-seconds 15 --quiet --json ${flags}`.split(' ')];
+  const { stdout, stderr } = await execa(process.execPath, args, { cwd, reject: false });
+  expect(stdout, stderr).not.toBe('');
+  return JSON.parse(stdout) as VerdictFile;
+}
