@@ -57,8 +57,11 @@ export function hostMountsOf(
     .filter((target) => !service.mounts.some((mount) => mount.target === target))
     .map((target): Mount => ({ type: 'volume', source: '', target, readOnly: false }));
   const moved = (layout?.moved ?? []).map(({ source, target }) => {
-    const hidesHost = !isWithin(target, layout!.home.target) && existsSync(target);
-    const isSkipped = hidesHost || /^(\/usr(\/local)?)?\/(s?bin|lib(64)?)\//.test(target);
+    // This host's files stay visible, and a new mount point in a large folder is slow.
+    const isOfHost =
+      existsSync(target) || /^(\/usr(\/local)?)?\/(s?bin|lib(64)?|tmp)\//.test(target);
+    const { target: home } = layout!.home;
+    const isSkipped = isOfHost && (home === '/' || !isWithin(target, home));
     return privateCopy(source, isSkipped ? [] : pathsOf(target));
   });
   return [

@@ -46,6 +46,7 @@ describe('COPY', () => {
     ['COPY api/package*.json ./; COPY api/src src', './api', ''],
     ['COPY lib .; COPY api .', './api', 'copy ./lib/b.js: ./api/b.js /w/b.js'],
     ['COPY api .; COPY lib /common', './api', 'copy ./lib: ./common /common'],
+    ['COPY lib/b.js /tmp/build/', '.', 'copy ./lib/b.js: '],
     ['COPY lib/b.js main.js; COPY api .', './api', ''],
     ['ADD target/*.jar app.jar', '.', 'copy ./target/shop-1.jar: ./app.jar /w/app.jar'],
     ['COPY api/src src; FROM node; COPY --from=0 /w/dist .; CMD node out.js', './api/dist', ''],
@@ -67,6 +68,14 @@ describe('COPY', () => {
 
   test('a bind mount at the WORKDIR replaces the copied files', () => {
     expect(convert('COPY lib .', 'a: { build: ., volumes: [./api:/w] }').cwd).toBe('./api');
+  });
+
+  test('a program in a bind mount outside the WORKDIR is found', () => {
+    const { command } = convert(
+      'CMD ["/tools/start.sh"]',
+      'a: { build: ., volumes: [./ops:/tools] }',
+    );
+    expect(command()).toBe('./ops/start.sh');
   });
 
   test('does not put an env file in effect', () => {

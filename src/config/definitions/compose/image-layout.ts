@@ -27,6 +27,8 @@ export interface ImageLayout {
   readonly ignored: readonly string[];
   /** The path on this host, which need not exist, for a path of the image. */
   readonly sourceOf: (path: string) => string | undefined;
+  /** The same for a file or folder that only a mount puts at this path. */
+  readonly originalOf: (path: string) => string | undefined;
   /** The paths of this host at which relative references to a path of the image arrive. */
   readonly aliasesOf: (path: string) => readonly string[];
 }
@@ -49,6 +51,9 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
     .filter(({ target }) => !basename(target).startsWith('.env'))
     .slice(0, movedMax);
   const left = visible.filter((each) => !moved.includes(each)).map(({ target }) => target);
+  const binds = service.mounts.filter(
+    ({ type, source }) => followsCopies && type === 'bind' && !reachesHost(source, context),
+  );
   return {
     home,
     moved,
@@ -56,6 +61,10 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
       .slice(0, 1)
       .map((path) => `COPY to ${path}${left.length > 1 ? ` and ${left.length - 1} more` : ''}`),
     sourceOf: (path) => lookUp([home, ...moved], path),
+    originalOf(path) {
+      const source = lookUp([...moved, ...binds], path);
+      return source && source !== lookUp([home], path) && existsSync(source) ? source : undefined;
+    },
     aliasesOf(path) {
       if (isWithin(home.target, path)) return [];
       const beside = join(home.source, relative(home.target, path));

@@ -22,12 +22,11 @@ import type { Storage } from './storage.ts';
 export function builtOnHost(
   service: Service,
   stage: Stage,
-  { home, moved, sourceOf }: ImageLayout,
+  { home, originalOf, sourceOf }: ImageLayout,
   storage: Storage,
 ): { role: RoleDefinition; shell: ComposeService['shell'] } | undefined {
   const { command: written, shell } = withShellOf(stage.base, commandOf(service, stage));
   if (written.length === 0) return undefined;
-  const isMoved = (path: string): boolean => moved.some(({ target }) => isWithin(path, target));
   const inContext = (path: string): string | undefined => {
     // In an image without a WORKDIR, `/api` is more likely the path of a URL.
     if (home.target === '/' && /^\/[^/.]*$/.test(path)) return undefined;
@@ -38,11 +37,7 @@ export function builtOnHost(
   const workingFolder = inContext(cwd) ?? home.source;
   // dsp looks for a program, and the simulator for a module, outside the node's mounts.
   const original = (word: string, folders: readonly string[]): string =>
-    folders
-      .map((folder) => posix.resolve(folder, word))
-      .filter(isMoved)
-      .map((path) => sourceOf(path)!)
-      .find((path) => existsSync(path)) ?? word;
+    folders.map((folder) => originalOf(posix.resolve(folder, word))).find(Boolean) ?? word;
   const hasDash = shellOfImage(stage.base) === 'dash';
   const translate = (text: string, node: RoleNode): string =>
     text.replaceAll(
