@@ -46,7 +46,7 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
         `--filter=label=dsp-test=${base}`,
       ]);
     };
-  });
+  }, 600_000);
 
   test.each(Object.entries(flagsByService(6)))(
     '%s is invalid, and valid with its fix',

@@ -42,7 +42,7 @@ export async function expectBugAndFix(folder: string, flags: string): Promise<vo
   let seed = 0;
   let bug: VerdictFile;
   do bug = await verdictOf(folder, `${flags} --seed ${++seed}`);
-  while (bug.verdict !== 'invalid' && seed < 5);
+  while (['valid', 'unknown'].includes(bug.verdict) && seed < 5);
   expect(bug, bug.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   const fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
   expect(fix, fix.summary).toMatchObject({ verdict: 'valid' });

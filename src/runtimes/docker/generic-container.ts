@@ -47,16 +47,18 @@ export class DspContainer extends GenericContainer {
     if (spec.noExternalDns === true) {
       Object.assign(this.hostConfig, { Dns: ['127.0.0.1'], DnsSearch: ['.'] });
     }
-    this.hostConfig.Binds = Object.entries(spec.mounts ?? {}).map(
-      ([inside, outside]) => `${outside}:${inside}`,
+    // A bind cannot have a colon in its path. A mount does not create a missing folder on the host.
+    const { binds = [], mounts = [] } = Object.groupBy(
+      Object.entries(spec.mounts ?? {}),
+      ([, outside]) => (outside.includes(':') ? 'mounts' : 'binds'),
     );
-    // Unlike a bind, a mount does not create a missing folder on the host.
-    this.hostConfig.Mounts = Object.entries(spec.files ?? {}).map(([Target, outside]) => ({
-      Type: 'bind',
-      Source: resolve(outside),
-      Target,
-      ReadOnly: true,
-    }));
+    this.hostConfig.Binds = binds.map(([inside, outside]) => `${outside}:${inside}`);
+    const mountOf = ([Target, outside]: [string, string], ReadOnly: boolean) =>
+      ({ Type: 'bind', Source: resolve(outside), Target, ReadOnly }) as const;
+    this.hostConfig.Mounts = [
+      ...mounts.map((each) => mountOf(each, false)),
+      ...Object.entries(spec.files ?? {}).map((each) => mountOf(each, true)),
+    ];
     this.#publish(spec.ports ?? []);
   }
 
