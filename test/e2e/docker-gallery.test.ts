@@ -3,19 +3,27 @@
  * network, so the locked packages replace the Dockerfile's `npm install`. Without a registry,
  * `scripts/make-images --databases` provides the images of the databases.
  */
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { dockerForTests, leftInDocker } from '../support/docker.ts';
+import { readProject } from '../../src/config/compose/project.ts';
+import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
 import { expectBugAndFix, flagsByService, installGallery } from '../support/gallery.ts';
 import { serviceImage } from '../support/ledger-project.ts';
 
 const docker = await dockerForTests();
 const base = `dsp-test-gallery:${process.pid}`;
 
-const edit = (path: string, change: (text: string) => string): void =>
-  writeFileSync(path, change(readFileSync(path, 'utf8')));
+function imageFlags(folder: string): string {
+  const standIns = readProject('compose.yaml', folder).services.map(({ name, image = '' }) => [
+    name,
+    process.env[`DSP_TEST_${image.replace(/:.*/, '').toUpperCase()}_IMAGE`],
+  ]);
+  return [...Object.entries(imagesForTests), ...standIns]
+    .map(([name, image]) => (image && name !== 'etcd' ? ` --image ${name}=${image}` : ''))
+    .join('');
+}
 
 describe.runIf(docker)('in containers', { tags: 'full' }, () => {
   let gallery: string;
@@ -26,16 +34,9 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
     await execa('docker', ['build', '--tag', base, '--file', '-', join(gallery, 'node_modules')], {
       input,
     });
-    edit(join(gallery, 'Dockerfile'), (text) =>
-      text.replace(/^FROM .*/m, `FROM ${base}`).replace(/^RUN npm .*/m, ''),
-    );
-    for (const file of globSync('*/compose.yaml', { cwd: gallery }))
-      edit(join(gallery, file), (text) =>
-        text.replaceAll(
-          /(?<=image: )(postgres|redis):\S+/g,
-          (image, name: string) => process.env[`DSP_TEST_${name.toUpperCase()}_IMAGE`] ?? image,
-        ),
-      );
+    const dockerfile = join(gallery, 'Dockerfile');
+    const text = readFileSync(dockerfile, 'utf8').replace(/^RUN npm .*/m, '');
+    writeFileSync(dockerfile, text.replace(/^FROM .*/m, `FROM ${base}`));
     return async () => {
       folder[Symbol.dispose]();
       await execa('docker', [
@@ -51,7 +52,8 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
   test.each(Object.entries(flagsByService(6)))(
     '%s is invalid, and valid with its fix',
     async (service, flags) => {
-      await expectBugAndFix(join(gallery, service), `--runtime docker ${flags}`);
+      const folder = join(gallery, service);
+      await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`);
       expect(await leftInDocker(docker!, gallery)).toEqual([]);
     },
     600_000,

@@ -56,7 +56,8 @@ function usesOf(written: Service, role: RoleDefinition, members: number, project
   const hasReplicas =
     count === 'nodes' || (typeof count === 'number' ? count : count.length) > members;
   const { dataFolder } = storageOf(service, [], project.folder);
-  const isStore = Boolean(knownImage(service.image) ?? role.status ?? role.ports?.peers?.length);
+  const isStore =
+    role.status !== undefined || Boolean(knownImage(service.image) ?? role.ports?.peers?.length);
   return service.mounts
     .filter(({ type, source }) =>
       type === 'bind' ? !reachesHost(source, project.folder) : type === 'volume' && source !== '',
