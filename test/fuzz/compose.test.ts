@@ -11,7 +11,8 @@ import { rolesFromCompose } from '../../src/config/definitions/compose-roles.ts'
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz, told } from './fuzzing.ts';
 
-const dockerfile = 'FROM a AS tools\nARG A=1\nENV B="$A" C=\\$\nEXPOSE 80\nCMD ["b"]\nFROM tools\n';
+const dockerfile =
+  'FROM a AS tools\nARG A=1\nENV B="$A" C=\\$\nEXPOSE 80\nCMD ["b"]\nADD ["*", "/a/"]\nFROM tools\nCOPY --from=0 /a/ap* b\n';
 
 test.each([
   ['variables', 'compose.yaml'],
