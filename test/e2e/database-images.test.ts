@@ -16,7 +16,7 @@ const service = `
   const url = process.env.DATABASE_URL;
   async function session(use) {
     const isMysql = url.startsWith('mysql');
-    const db = isMysql ? await require('mysql2/promise').createConnection(url) : new (require('pg').Client)(url);
+    const db = isMysql ? await require('mysql2/promise').createConnection({ uri: url, allowPublicKeyRetrieval: true }) : new (require('pg').Client)(url);
     db.on('error', () => {});
     if (!isMysql) await db.connect();
     return use((text) => db.query(text).then((result) => result.rows ?? result[0])).finally(() => db.end());

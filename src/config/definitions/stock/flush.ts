@@ -22,7 +22,9 @@ export async function flushPostgres({ host, port }: Address, account: Account): 
 
 export async function flushMysql({ host, port }: Address, password: string): Promise<string> {
   const { createConnection } = await import('mysql2/promise');
-  const connection = await createConnection({ host, port, user: 'root', password });
+  // MySQL 8 needs its key for a password without TLS, and this server is the run's own.
+  const account = { user: 'root', password, allowPublicKeyRetrieval: true };
+  const connection = await createConnection({ host, port, ...account });
   using _ = { [Symbol.dispose]: () => connection.destroy() };
   connection.on('error', () => {});
   const query = async (sql: string): Promise<string> =>
