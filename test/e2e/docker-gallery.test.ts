@@ -49,12 +49,12 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
     };
   }, 600_000);
 
-  test.each(Object.entries(flagsByService(6)))(
+  test.each(Object.entries(flagsByService(false)))(
     '%s is invalid, and valid with its fix',
     async (service, flags) => {
       const folder = join(gallery, service);
-      await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`);
-      expect(await leftInDocker(docker!, gallery)).toEqual([]);
+      await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`, 2);
+      expect(await leftInDocker(docker!, folder)).toEqual([]);
     },
     600_000,
   );

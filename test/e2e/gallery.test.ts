@@ -8,7 +8,7 @@ import { readGallery } from '../../scripts/examples/gallery.ts';
 import { hasDatabases } from '../support/database-project.ts';
 import { expectBugAndFix, flagsByService, installGallery } from '../support/gallery.ts';
 
-const services = flagsByService(2.5);
+const services = flagsByService(true);
 
 test('covers every service of the gallery', () => {
   expect(Object.keys(services)).toEqual(readGallery().map(({ name }) => name));

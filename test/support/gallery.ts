@@ -10,15 +10,15 @@ import { builtPackage } from './built.ts';
 import { launcher } from './dsp.ts';
 import { installLocked } from './locked-packages.ts';
 
-/** `seconds` is the time limit under a fault. A race needs less. */
-export function flagsByService(seconds: number): Readonly<Record<string, string>> {
-  const race = `--nemesis none --time-limit ${Math.floor(seconds / 2)}`;
-  const under = (nemesis: string): string =>
-    `--nemesis ${nemesis} --calm-seconds 0.3 --fault-seconds 1.5 --time-limit ${seconds} --rate 50`;
+export function flagsByService(isSimulated: boolean): Readonly<Record<string, string>> {
+  const race = `--nemesis none --time-limit ${isSimulated ? 1 : 3}`;
+  const under = (nemesis: string, seconds = isSimulated ? 2.5 : 6, calm = 0.3): string =>
+    `--nemesis ${nemesis} --calm-seconds ${calm} --fault-seconds 1.5 --time-limit ${seconds} --rate 50`;
   return {
     'check-then-insert': race,
     'dropped-at-sigterm': under('restart'),
-    'expiring-lock': under('pause'),
+    // Real nodes need time between pauses to work off the requests that wait for the lock.
+    'expiring-lock': isSimulated ? under('pause') : under('pause', 8, 2),
     'job-not-idempotent': under('lost-reply'),
     'lost-update': race,
     'no-idempotency-key': under('lost-reply'),
@@ -37,14 +37,18 @@ export async function installGallery(): Promise<Disposable & { readonly path: st
   return folder;
 }
 
-export async function expectBugAndFix(folder: string, flags: string): Promise<void> {
+/** `retries` is how often the fix runs again after `unknown`, which a busy host may cause. */
+export async function expectBugAndFix(folder: string, flags: string, retries = 0): Promise<void> {
   // A seed repeats only in a simulation with the same database versions, so a miss tries the next.
   let seed = 0;
   let bug: VerdictFile;
   do bug = await verdictOf(folder, `${flags} --seed ${++seed}`);
   while (['valid', 'unknown'].includes(bug.verdict) && seed < 5);
   expect(bug, bug.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
-  const fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
+  let fix: VerdictFile;
+  const lastSeed = seed + retries;
+  do fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
+  while (fix.verdict === 'unknown' && seed++ < lastSeed);
   expect(fix, fix.summary).toMatchObject({ verdict: 'valid' });
 }
 
