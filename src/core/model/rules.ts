@@ -24,9 +24,9 @@ const introducedIn = {
   gentleRecovery: 7, // Recovery stays on known keys, and tries one client after the backlog.
   alwaysInspects: 7, // Inspections run after a failed recovery too, and wait for late effects.
   warnings: 7, // The bodies of 5xx responses are recorded.
-  webClients: 7, // `http` keeps cookies, sends `Host: localhost` and decodes responses.
-  restartsCrashed: 7, // A crashed service starts again, by its policy or at healing.
-  followsImages: 7, // Compose services get the folders, shell and settings of their images.
+  webClients: 8, // `http` keeps cookies, sends `Host: localhost` and decodes responses.
+  restartsCrashed: 8, // A crashed service starts again, by its policy or at healing.
+  followsImages: 8, // Compose services get the folders, shell and settings of their images.
 };
 
 export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;

@@ -24,7 +24,7 @@ export interface Exchange {
   mayHaveChanged: boolean;
   /** A GET, or a GraphQL query. */
   readonly isRead: boolean;
-  /** Whether the text is in the path, in the body or in a header of the request's options. */
+  /** Whether the string is in the path, in the body or in a header of the request's options. */
   readonly contains: (text: string) => boolean;
   /** What the call resolved to, or the body of a response that is not a success. */
   body?: unknown;
@@ -37,7 +37,7 @@ export const isAccepted = ({ reply }: Exchange): boolean => /^2\d\d$/.test(reply
 export const isNotFound = (thrown: unknown): thrown is HttpError =>
   thrown instanceof HttpError && (thrown.status === 404 || thrown.status === 410);
 
-/** For the first 2xx response with errors. `http` returns those, so that code can examine them. */
+/** The error of the first 2xx response with errors, which `http` returns instead of throwing. */
 export const reportedError = (exchanges: readonly Exchange[]): HttpError | undefined =>
   exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
 
@@ -76,7 +76,7 @@ export function rejected(
   return Object.assign(error, { status, headers, body });
 }
 
-/** One line without HTML tags. A secret that is cut in half could no longer be recognised. */
+/** One line without HTML tags. Redacts first, because a truncated secret may go unrecognised. */
 export function excerptOf(body: unknown, redacts: boolean): string {
   const whole = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
   const text = redacts ? redactor().text(whole.slice(0, 2 ** 16)) : whole;
