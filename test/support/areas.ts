@@ -20,11 +20,12 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   services: [
     below('src/config src/assert'),
     e2e(`actions* assertions compose databases gallery lost-reply maelstrom own-database restart
-      recovery role* secrets tutorial warnings`),
+      recovery role* secrets tutorial warnings web-clients lifecycle image-files database-images
+      mail-and-ports`),
   ],
   cli: [
     below('src/cli test/fuzz'),
-    e2e(`code-blocks command-line* configuration finished-runs init installation npx package
+    e2e(`code-blocks command-line* configuration finished-runs init* installation npx package
       public-types usage*`),
     'test/*.test.ts',
   ],
@@ -39,7 +40,7 @@ const quick = [
   e2e(`actions assertions calm disk-habits docker every-nemesis first-screen
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
-    shrink-regression warnings`),
+    shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',
