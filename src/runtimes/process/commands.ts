@@ -109,6 +109,7 @@ function serverCommand(
     ...command,
   ]);
   return {
+    stdinFifo: `${temporaryFolder}+stdin`,
     file: file!,
     arguments: args,
     inherited: inheritedBy(roleAt(spec, node)),

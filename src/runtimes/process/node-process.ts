@@ -3,7 +3,15 @@
  * Its stdin is a pipe, usually without data. When the pipe closes, the controller has ended, and
  * one of dsp's own nodes then exits by itself.
  */
-import { closeSync, createWriteStream, mkdirSync, openSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import {
+  closeSync,
+  createReadStream,
+  createWriteStream,
+  mkdirSync,
+  openSync,
+  rmSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { execa } from 'execa';
@@ -44,12 +52,14 @@ export interface NodeCommand {
   readonly folder: string;
   /** The caller reads its standard output, in place of a file. */
   readonly hasStdoutPipe?: true;
+  /** An unused path. With it, standard input is a FIFO that stays open and empty. */
+  readonly stdinFifo?: string;
 }
 
 /** A node whose process leads its own process group. */
 export interface NodeProcess extends RunningNode {
   readonly pid: number;
-  readonly stdin: Writable;
+  readonly stdin: Writable | null;
   readonly stdout: Readable | null;
 }
 
@@ -63,13 +73,14 @@ export function startNode(
   mkdirSync(command.dataFolder, { recursive: true });
   const output = openSync(join(folder, 'stdout.log'), 'a');
   const errors = openSync(join(folder, 'stderr.log'), 'a');
+  const input = command.stdinFifo === undefined ? undefined : openFifo(command.stdinFifo);
   const prefix = [...launcher, ...(command.networkPrefix ?? [])];
   const [file, ...args] = [...prefix, command.file, ...command.arguments];
   const subprocess = execa(file!, args, {
     env: { ...(command.inherited ?? process.env), ...command.environment },
     extendEnv: false,
     cwd: command.workingFolder ?? process.cwd(),
-    stdin: 'pipe',
+    stdin: input === undefined ? 'pipe' : createReadStream('', { fd: input, autoClose: false }),
     stdout: command.hasStdoutPipe
       ? 'pipe'
       : createWriteStream('', { fd: output, autoClose: false }),
@@ -78,12 +89,13 @@ export function startNode(
     reject: false,
     buffer: false,
   });
+  if (input !== undefined) closeSync(input);
   closeSync(output);
   closeSync(errors);
   const { pid } = subprocess;
   if (pid === undefined) throw environmentError(`node ${node} could not be started`);
   supervisor.started(pid, node);
-  subprocess.stdin.on('error', () => {});
+  subprocess.stdin?.on('error', () => {});
   let orphans: readonly number[] = [];
   let isPaused = false;
   const ended = subprocess.then((result) => {
@@ -120,6 +132,18 @@ export function startNode(
       isPaused = false;
     },
   };
+}
+
+/**
+ * Node.js implements pipes as sockets. With a socket as standard input, uWSGI accepts connections
+ * on it, and `bash -c` assumes a remote login and reads ~/.bashrc. /dev/null would stop the servers
+ * that exit at the end of their input. Undefined where no FIFO can be created.
+ */
+function openFifo(path: string): number | undefined {
+  if (spawnSync('mkfifo', ['-m', '600', path], { stdio: 'ignore' }).status !== 0) return undefined;
+  const descriptor = openSync(path, 'r+');
+  rmSync(path);
+  return descriptor;
 }
 
 const nodeStates: Readonly<Record<GroupState, NodeState>> = {

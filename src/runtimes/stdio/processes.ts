@@ -101,7 +101,8 @@ function launch(
     },
     supervisor,
   );
-  const { stdin, stdout } = started;
+  const { stdout } = started;
+  const stdin = started.stdin!;
   let unwritten = '';
   const flush = (): void => {
     if (stdin.writable) stdin.write(unwritten);
