@@ -3,6 +3,7 @@ import type { SetUpJob } from './application.ts';
 import { type Database, springVariablesFor, variablesFor } from './database.ts';
 import type { Need } from './runtime.ts';
 import { fillIn, source } from './scaffold.ts';
+import { profilesFor } from './spring.ts';
 import type { Survey } from './survey.ts';
 import { httpPortOf } from './target.ts';
 import { Code, fieldName, printed, quoted } from './typescript.ts';
@@ -44,6 +45,9 @@ export function appLines(surveyed: Survey, role: AddedRole): string {
       : []),
     ...(folder === '.' ? [] : [`workingFolder: ${quoted(folder)},`]),
     ...role.open.map(fillIn),
+    ...(hasSql(role.databases) ? [] : (application?.jobs ?? [])).map(({ command }) =>
+      fillIn(`a database role and a job for \`${command.join(' ')}\`. With SQLite, run that first`),
+    ),
     ...(role.databases.length > 0
       ? [fillIn('the names that it reads. Otherwise it may use the database in your .env')]
       : []),
@@ -58,13 +62,16 @@ function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, 
   const used = [false, true].flatMap(
     (isCache) => databases.find(({ kind }) => (kind === 'redis') === isCache) ?? [],
   );
-  if (surveyed.application?.isSpring !== true)
+  const spring = surveyed.application?.spring;
+  if (spring === undefined)
     return new Map([
       ['PORT', port],
       ...used.flatMap((database) => variablesFor(database, surveyed.envNames)),
     ]);
+  const profiles = used[0] && profilesFor(spring, used[0]);
   return new Map([
     ['SERVER_PORT', port],
+    ...(profiles ? [['SPRING_PROFILES_ACTIVE', profiles] as const] : []),
     // It would start the Compose file itself, and use those databases.
     ['SPRING_DOCKER_COMPOSE_ENABLED', 'false'],
     ...used.flatMap(springVariablesFor),

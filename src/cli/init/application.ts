@@ -1,9 +1,10 @@
 /** Recognises an application by its manifest: how it starts, and what sets up its database. */
 import { existsSync, globSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { found, type Findings } from './findings.ts';
 import { dependenciesIn, packageFindings, scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
+import { type SpringProfiles, springProfilesIn } from './spring.ts';
 
 export interface Application {
   /** Both are relative to the project's folder. */
@@ -14,7 +15,8 @@ export interface Application {
   /** An image with its language. */
   readonly image: string;
   readonly jobs: readonly SetUpJob[];
-  readonly isSpring: boolean;
+  /** Undefined unless it uses Spring Boot. */
+  readonly spring: SpringProfiles | undefined;
 }
 
 export interface SetUpJob {
@@ -33,7 +35,11 @@ interface Framework {
   readonly seed?: string | undefined;
 }
 
-const spring = { mentions: /spring-boot|springframework\.boot/, image: 'eclipse-temurin:21' };
+const spring = {
+  mentions: /spring-boot|springframework\.boot/,
+  image: 'eclipse-temurin:21',
+  port: 8080,
+};
 
 /** These come before a package.json, which then only builds their assets. */
 const frameworks: readonly Framework[] = [
@@ -84,9 +90,16 @@ const serverFolders = ['', 'apps/', 'packages/'].flatMap((parent) =>
   ['backend', 'api', 'server'].map((name) => parent + name),
 );
 
-/** In the folder itself or in a usual one below it; one with a known command comes first. */
-export function findApplication(root: string): Application | undefined {
-  const all = ['.', ...serverFolders].flatMap((folder) => applicationIn(root, folder) ?? []);
+/** In the folder itself or in one below it; one with a known command comes first. */
+export function findApplication(root: string, hasCompose: boolean): Application | undefined {
+  // Django names the folder after the project.
+  const django = globSync('*/manage.py', { cwd: root })
+    .map((file) => dirname(file))
+    .filter((folder) => !/(^|[-_])(example|test|doc)s?($|[-_])/.test(folder))
+    .toSorted();
+  const all = ['.', ...(hasCompose ? serverFolders : []), ...django].flatMap(
+    (folder) => applicationIn(root, folder) ?? [],
+  );
   return all.find(({ findings }) => findings.command) ?? all[0];
 }
 
@@ -113,7 +126,8 @@ export function applicationIn(root: string, folder: string): Application | undef
       ...found('command', start, manifest),
       ...found('ports', port === undefined ? [] : [port], manifest),
     };
-    return { folder, manifest, findings, image, jobs, isSpring: mentions === spring.mentions };
+    const profiles = mentions === spring.mentions ? springProfilesIn(cwd) : undefined;
+    return { folder, manifest, findings, image, jobs, spring: profiles };
   }
   return undefined;
 }

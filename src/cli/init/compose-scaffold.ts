@@ -13,11 +13,19 @@ export function composeScaffold(surveyed: Survey, system: ComposeSystem): string
   const files = printed(
     added || jobs.length === 0 ? compose.file : [...compose.files, jobsFileBeside(compose.file)],
   );
-  const { tools } = compose;
+  const { tools, profiles } = compose;
+  const selection = [
+    ...(profiles.length > 0 ? [`profiles: ${printed(profiles.slice(0, 1))}`] : []),
+    ...(tools.length > 0 ? [`exclude: ${printed(tools, '  ')}`] : []),
+  ];
+  const doubt =
+    profiles.length > 1
+      ? `  ${fillIn(commentText(`which of the profiles ${profiles.join(', ')} to enable`))}\n`
+      : '';
   const roles = added
     ? `  roles: {\n${roleLines(surveyed, added)}  },\n`
     : changedRoleLines(surveyed, system);
-  const fields = `  compose: ${tools.length === 0 ? files : `{ files: ${files}, exclude: ${printed(tools, '  ')} }`},
+  const fields = `${doubt}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
 ${roles}${doubtLines(system)}  clients: ${quoted(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)

@@ -216,3 +216,28 @@ test('samples stand in for the env files that a fresh checkout lacks', () => {
 test.each(['docker/compose.yaml', 'docker-compose.dev.yml'])('%s is found', (file) => {
   expect(survey(projectFolder({ [file]: `services:\n${db}` }), []).compose?.file).toBe(file);
 });
+
+test('a profile is chosen if no service runs without one', () => {
+  const services = `  my: { image: mysql, profiles: [my] }
+  pg: { image: postgres, profiles: [pg] }
+  ui: { image: adminer, profiles: [ui], depends_on: [pg] }\n`;
+  const { text, rows } = initialized(services, { 'server.js': '' });
+  expect(text).toMatch(/postgres@pg[^]*profiles pg, my, ui to enable.*\n.*profiles: \['pg'\]/);
+  expect(rows).toContain('profile | pg | FILL IN: or my, ui');
+  expect(initialized(services + db, { 'server.js': '' }).text).not.toContain('profiles');
+});
+
+test.each([
+  ['properties', '# spring.profiles.active=x\nspring.profiles.active=h2,jpa\na=b', 'jpa,postgres'],
+  ['properties', 'spring.profiles.active=${PROFILES:mysql, jpa}', 'jpa,postgres'],
+  ['properties', 'spring.profiles.active=@chosen@', 'postgres'],
+  ['yml', 'spring:\n  profiles:\n    active: [h2, "jpa"]\n  a: b', 'jpa,postgres'],
+  ['yaml', 'spring:\n  profiles:\n    active:\n      - h2\n      - jpa\n---\na: b', 'jpa,postgres'],
+])('Spring Boot with the %s %j gets the profiles %s', (ending, settings, profiles) => {
+  const stem = 'src/main/resources/application';
+  const files = { 'pom.xml': 'spring-boot', [`${stem}.${ending}`]: settings };
+  expect(initialized(db, { ...files, [`${stem}-postgres.${ending}`]: '' }).text).toContain(
+    `SPRING_PROFILES_ACTIVE: '${profiles}'`,
+  );
+  expect(initialized(db, files).text).not.toContain('SPRING_PROFILES_ACTIVE');
+});

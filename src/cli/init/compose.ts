@@ -9,8 +9,9 @@ import { pathsOf, type Project } from '../../config/compose/project.ts';
 import { type Service, settingsOf } from '../../config/compose/service.ts';
 import { DspError } from '../../core/errors.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
-import { findComposeFile, type MissingFiles, readWithSamples } from './compose-files.ts';
+import { findComposeFile, type MissingFiles } from './compose-files.ts';
 import { missingJobs } from './compose-jobs.ts';
+import { readWithProfile } from './compose-profiles.ts';
 import { type Database, databaseOf } from './database.ts';
 import type { Sourced } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
@@ -29,6 +30,8 @@ export interface ComposeSurvey {
   /** With its override file. */
   readonly files: readonly string[];
   readonly missing: MissingFiles;
+  /** Empty unless every service needs a profile. The first is enabled. */
+  readonly profiles: readonly string[];
   readonly roles: readonly ComposeRole[];
   /** Admin consoles and the like, on which nothing depends. */
   readonly tools: readonly string[];
@@ -75,7 +78,7 @@ export function surveyCompose(
 }
 
 function surveyOf(file: string, root: string, projectName: string): ComposeSurvey {
-  const { project: whole, missing } = readWithSamples(file, root);
+  const { project: whole, missing, profiles } = readWithProfile(file, root);
   const { services } = whole;
   const baseOf = (service: Service): string => stageOf(service, whole)?.base ?? service.image!;
   const needed = new Set(services.filter((service) => !isTool(baseOf(service))));
@@ -94,6 +97,7 @@ function surveyOf(file: string, root: string, projectName: string): ComposeSurve
     file,
     files: pathsOf(file, root).map((path) => relative(root, path)),
     missing,
+    profiles,
     roles: groupServices(project.services).map((group) => roleOf(group, context)),
     tools: services.filter((service) => !needed.has(service)).map(({ name }) => name),
     stock,

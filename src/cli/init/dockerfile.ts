@@ -11,3 +11,9 @@ export function dockerfileFindings(text: string, name: string): Findings {
     ...found('dataFolder', volumes[0], 'Dockerfile (VOLUME)'),
   };
 }
+
+/** An image for development or CI, into which the code is mounted, cannot run the application. */
+export function hasOnlyTools(text: string): boolean {
+  const { command, entrypoint, copies } = parseDockerfile(text);
+  return (command ?? entrypoint ?? copies) === undefined;
+}

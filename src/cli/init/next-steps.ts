@@ -19,7 +19,11 @@ export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
   const { command, image, ports, dataFolder } = findings;
   const rows = [
     ['system', name, findings.name?.from ?? 'the name of the folder'],
-    command && ['command', command.value.join(' '), command.from],
+    command && [
+      'command',
+      command.value.map((word) => (word.includes(' ') ? quoted(word) : word)).join(' '),
+      command.from,
+    ],
     image && ['image', image.value, image.from],
     ports && ['ports', ports.value.join(', '), ports.from],
     dataFolder && ['data', dataFolder.value, dataFolder.from],
@@ -63,6 +67,15 @@ export function composeRows(
   const { file, roles, tools } = compose;
   return [
     ['system', name, file],
+    ...compose.profiles
+      .slice(0, 1)
+      .map((profile) => [
+        'profile',
+        profile,
+        compose.profiles.length > 1
+          ? `FILL IN: or ${compose.profiles.slice(1).join(', ')}`
+          : 'no service runs without it',
+      ]),
     ...roles.map((role) => [
       role.kind === 'job' ? 'job' : 'role',
       role.nodes > 1 ? `${role.name} (${role.nodes} nodes)` : role.name,

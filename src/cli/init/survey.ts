@@ -4,9 +4,10 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { type Application, applicationIn, findApplication } from './application.ts';
+import { type Application, findApplication } from './application.ts';
 import { ranked, surveyCompose, type ComposeSurvey } from './compose.ts';
-import { dockerfileFindings } from './dockerfile.ts';
+import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
+import { serversOfManifests } from './drivers.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
 import { firstOf, type Findings, type Sourced } from './findings.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
@@ -64,7 +65,7 @@ export function survey(folder: string, taken: readonly string[], given: Given = 
   const { compose, problem } = surveyCompose(here, name);
   const program = fromPackage.program?.value;
   const code = program === undefined ? '' : (readProjectFile(join(here, program)) ?? '');
-  const application = compose ? findApplication(here) : applicationIn(here, '.');
+  const application = findApplication(here, compose !== undefined);
   const home = join(here, application?.folder ?? '.');
   const { port: envPort, problem: envProblem } = portInEnvFiles(home);
   const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
@@ -73,9 +74,12 @@ export function survey(folder: string, taken: readonly string[], given: Given = 
     openapi,
     clients ?? (compose && ranked(compose, 'own')[0]?.name),
   );
+  const isFramework = application?.findings.command && !application.image.startsWith('node');
   const findings = firstOf([
     envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
-    dockerfile === undefined ? {} : dockerfileFindings(dockerfile, name),
+    dockerfile === undefined || (isFramework && hasOnlyTools(dockerfile))
+      ? {}
+      : dockerfileFindings(dockerfile, name),
     application?.manifest === 'package.json' ? {} : (application?.findings ?? {}),
     fromPackage,
     program === undefined ? {} : sourceFindings(code, program),
@@ -98,7 +102,11 @@ export function survey(folder: string, taken: readonly string[], given: Given = 
       envProblem,
       described.problem,
     ].filter((each): each is Sourced<string> => each?.value !== undefined),
-    stock: onceEach([...(compose?.stock ?? []), ...serversOfDrivers(dependencies)]),
+    stock: onceEach([
+      ...(compose?.stock ?? []),
+      ...serversOfDrivers(dependencies),
+      ...(isFramework ? serversOfManifests(here, application.folder) : []),
+    ]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
     hasDsp: foldersUp(here).some((each) =>

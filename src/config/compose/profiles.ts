@@ -10,6 +10,8 @@ interface Selection {
   readonly exclude?: readonly string[];
 }
 
+export const noServiceEnabled = 'no service is enabled';
+
 export function enabledServices(
   model: Model,
   selection: Selection,
@@ -17,7 +19,7 @@ export function enabledServices(
 ): Model {
   const { profiles: active = defaultProfiles, exclude = [] } = selection;
   const all = Object.entries(model.services);
-  const known = unique(all.flatMap(([, { profiles = [] }]) => profiles));
+  const known = profilesIn(model);
   for (const profile of selection.profiles ?? [])
     if (profile !== '*' && !known.includes(profile))
       throw usageError(`no service has the profile ${profile}`, nearestHint(profile, known));
@@ -29,7 +31,12 @@ export function enabledServices(
   if (enabled.length === 0)
     throw all.length === 0
       ? usageError('there are no services')
-      : usageError('no service is enabled', 'check `profiles` and `exclude`');
+      : usageError(
+          noServiceEnabled,
+          known.length > 0
+            ? `check \`exclude\`, or set \`profiles\` to some of: ${known.join(', ')}`
+            : 'check `exclude`',
+        );
   const services = Object.fromEntries(enabled);
   for (const [name, service] of enabled)
     for (const other of dependenciesOf(service)) {
@@ -40,6 +47,9 @@ export function enabledServices(
   checkNoCycle(services);
   return { ...model, services };
 }
+
+export const profilesIn = ({ services }: Model): readonly string[] =>
+  unique(Object.values(services).flatMap(({ profiles = [] }) => profiles));
 
 function missingDependency(name: string, other: string, { services }: Model): Error {
   const profile = own(services, other)?.profiles?.[0];

@@ -9,7 +9,7 @@ import { fields } from '../../core/data/fields.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { checkLimit, counterFor } from './limits.ts';
 import { loadModel, withEnvFiles, type Model, type Scope } from './model.ts';
-import { enabledServices } from './profiles.ts';
+import { enabledServices, profilesIn } from './profiles.ts';
 import { resolveService, type Service } from './service.ts';
 import { at } from './values.ts';
 
@@ -30,6 +30,8 @@ export interface Project {
   /** The absolute path of its folder. */
   readonly folder: string;
   readonly services: readonly Service[];
+  /** The profiles that its services name, whether enabled or not. */
+  readonly profiles: readonly string[];
   /** Keys outside `services` that dsp does not read. */
   readonly ignored: readonly string[];
   /** Variables that are used without a value or a default. */
@@ -66,7 +68,14 @@ export function readProject(
   const services = Object.keys(enabled.services).map((name) =>
     at(`${file}: services.${name}`, () => resolveService(name, enabled, scope)),
   );
-  return { file, folder: scope.folder, services, ignored: ignoredIn(model), unset: [...unset] };
+  return {
+    file,
+    folder: scope.folder,
+    services,
+    profiles: profilesIn(model),
+    ignored: ignoredIn(model),
+    unset: [...unset],
+  };
 }
 
 export function pathsOf(files: ComposeOptions['files'], root: string): string[] {

@@ -1,0 +1,43 @@
+/** Chooses a profile for a Compose file in which every service needs one. */
+import { readyMadeFor } from '../../config/compose/images.ts';
+import { noServiceEnabled } from '../../config/compose/profiles.ts';
+import { DspError } from '../../core/errors.ts';
+import { readWithSamples } from './compose-files.ts';
+import { isTool } from './stock-servers.ts';
+
+type Loaded = ReturnType<typeof readWithSamples>;
+
+/** The project is read once for each. */
+const profilesMax = 12;
+
+/** `profiles` is empty if none is needed. Otherwise its first is enabled. */
+export function readWithProfile(
+  files: string,
+  root: string,
+): Loaded & { readonly profiles: readonly string[] } {
+  try {
+    return { ...readWithSamples(files, root), profiles: [] };
+  } catch (thrown) {
+    if (!(thrown instanceof DspError && thrown.message.endsWith(noServiceEnabled))) throw thrown;
+  }
+  const read = (profile: string): Loaded => readWithSamples({ files, profiles: [profile] }, root);
+  const profiles = read('*')
+    .project.profiles.slice(0, profilesMax)
+    .map((name) => ({ name, score: scoreOf(() => read(name)) }))
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ name }) => name);
+  return { ...read(profiles[0]!), profiles };
+}
+
+/** PostgreSQL wins a tie, because as a process MySQL is often replaced with MariaDB. */
+function scoreOf(read: () => Loaded): number {
+  try {
+    const images = read().project.services.map(({ image = '' }) => image);
+    const hasPostgres = images.some((image) => readyMadeFor(image) === 'postgres');
+    return images.filter((image) => !isTool(image)).length + (hasPostgres ? 0.5 : 0);
+  } catch (thrown) {
+    // It depends on a service of another profile.
+    if (thrown instanceof DspError) return -1;
+    throw thrown;
+  }
+}
