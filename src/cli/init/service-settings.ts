@@ -12,3 +12,10 @@ export const serviceSettings = {
   concurrency: 20,
   timeLimit: 15,
 } satisfies SettingsInput;
+
+/**
+ * `image` has the application's language. One restart of Django or Spring Boot can use up the usual
+ * time limit, which makes the run vacuous.
+ */
+export const timeLimitFor = (image = ''): number =>
+  /^(python|ruby|eclipse-temurin):/.test(image) ? 60 : serviceSettings.timeLimit;

@@ -6,13 +6,13 @@ import { placeholder } from './openapi/security.ts';
 import { preparedIdBase, uuidLine } from './openapi/variables.ts';
 import { exportLines, fillIn } from './scaffold.ts';
 import { checkLines } from './service-checks.ts';
-import { serviceSettings } from './service-settings.ts';
+import { serviceSettings, timeLimitFor } from './service-settings.ts';
 import type { Survey } from './survey.ts';
 import { accessor, commentText, printed } from './typescript.ts';
 
 /** What follows the system, which is called `server`. `settings` are added to the usual ones. */
 export function serviceLines(
-  { name, api }: Survey,
+  { name, api, application }: Survey,
   settings: readonly string[],
   databases: readonly Database[] = [],
 ): string {
@@ -22,7 +22,8 @@ export function serviceLines(
     ...serviceSettings.nemesis,
     ...(idempotent.length > 0 ? ['duplicate-request'] : []),
   ];
-  const usual = Object.entries({ ...serviceSettings, nemesis }).map(
+  const timeLimit = timeLimitFor(application?.image);
+  const usual = Object.entries({ ...serviceSettings, nemesis, timeLimit }).map(
     ([field, value]) => `${field}: ${printed(value, '  ', 90)}`,
   );
   const lines = [
