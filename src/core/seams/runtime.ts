@@ -212,7 +212,7 @@ export interface Nodes {
    * exits before this call.
    */
   onUnexpectedExit(listener: ExitListener): void;
-  /** Absent for dsp's own programs, and in runs of rules before 7. */
+  /** Absent for dsp's own programs, and in runs of rules before 8. */
   readonly supervision?: Supervision | undefined;
 }
 
