@@ -8,6 +8,7 @@ import type { Rules } from '../../../core/model/rules.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import type { Address } from '../../../core/seams/system.ts';
+import { ConnectionPool } from './connection-pool.ts';
 import type { WebSession } from './cookies.ts';
 import type { Http, HttpOptions, HttpResponse, Json } from './define-http.ts';
 import {
@@ -43,12 +44,16 @@ export interface HttpUse {
 /** Connections to one node, which are kept between requests. */
 export class HttpConnections {
   readonly #address: Address | undefined;
-  readonly #agent = new Agent({ keepAlive: true });
+  readonly #pool: ConnectionPool;
 
   constructor(address: Address | undefined, surroundings: Surroundings) {
     this.#address = address;
-    this.#agent.createConnection = () =>
+    const createConnection = () =>
       surroundings.connect({ host: address!.host, port: address!.port });
+    this.#pool = new ConnectionPool(
+      (keepAlive) => Object.assign(new Agent({ keepAlive }), { createConnection }),
+      () => surroundings.now(),
+    );
   }
 
   http(use: HttpUse): Http {
@@ -78,7 +83,7 @@ export class HttpConnections {
   }
 
   close(): void {
-    this.#agent.destroy();
+    this.#pool.close();
   }
 
   async #send(given: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
@@ -93,7 +98,8 @@ export class HttpConnections {
     signal.throwIfAborted();
     use.onRequest();
     const { host, port } = this.#address;
-    const sent = request({ host, port, method, path, headers, agent: this.#agent, signal });
+    const agent = this.#pool.agent();
+    const sent = request({ host, port, method, path, headers, agent, signal });
     const exchange = exchangeOf(given, bytes);
     use.exchanges?.push(exchange);
     const response = await new Promise<HttpResponse | NodeJS.ErrnoException>((resolve) => {
@@ -105,6 +111,7 @@ export class HttpConnections {
       sent.end(bytes);
     });
     if (response instanceof Error) throw unanswered(error, exchange, response, signal);
+    if (rules.webClients) this.#pool.responded(agent, response.headers['connection']);
     exchange.reply = String(response.status);
     exchange.body = response.body;
     if (response.status === 401) session.isExpired = true;
