@@ -51,7 +51,8 @@ function tally(entries: Iterable<Entry>, endNs: number): Seen {
     if (tookNs > (seen.slowest?.tookNs ?? -1)) seen.slowest = { invoke, tookNs };
     if (completion === undefined) continue;
     seen.completed += 1;
-    if (isAnswer(completion)) continue;
+    // How often a watch falls behind depends on how many events the system is set to keep.
+    if (isAnswer(completion) || completion.error === 'revision-compacted') continue;
     if (++seen.failed <= listedMax) seen.firstFailed.push(invoke.index);
     const { error = completion.type } = completion;
     if (seen.failed <= listedMax ** 2) errors[error] = (errors[error] ?? 0) + 1;

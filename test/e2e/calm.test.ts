@@ -34,6 +34,13 @@ describe('without any fault', () => {
     expect((await run(`${simulated} --nemesis none`)).exitCode).toBe(0);
   });
 
+  test('watches that fall behind a short history are not failures', async () => {
+    const options = `batch-entries-max=8 snapshot-after-entries=20 request-linger-ms=5
+      request-batch-max=2 watch-events-max=20 suspect-at-phi=8`.replaceAll(/^|\s+/g, ' --option ');
+    const flags = `--workload watch --time-limit 10 --seed 106 ${simulated}${options}`;
+    expect((await dsp(`test --out ${folder} --no-shrink ${flags}`)).stdout).toMatch(/^valid/);
+  });
+
   test('replicas that only reads repair are found, although they converge', async () => {
     const flags = `${simulated} --system replicas --workload convergence --nodes 2 --nemesis none`;
     const { stdout, stderr } = await run(flags);
