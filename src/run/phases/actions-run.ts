@@ -90,7 +90,11 @@ export function actionsRun(
 
 function directUrl({ topology, nodes }: Cluster, system: System, name: string): string {
   const node = topology.roles.find((role) => role.name === name)?.nodes[0] ?? (name as NodeId);
-  return roleAt({ system, topology }, node).url!(nodes.address!(node));
+  const role = roleAt({ system, topology }, node);
+  const url = role.url!(nodes.address!(node));
+  // Without TLS, MySQL 8 sends a key for the password. Only the run's own servers are trusted so.
+  if (role.external || !url.startsWith('mysql:')) return url;
+  return `${url}${url.includes('?') ? '&' : '?'}allowPublicKeyRetrieval=true`;
 }
 
 const firstErrorMessage = (failures: ReadonlyMap<NodeId, unknown>): string =>
