@@ -38,6 +38,7 @@ export class Exits {
   /** Nodes that have not been ready since their exit. */
   readonly #down = new Set<NodeId>();
   readonly #starting = new Map<NodeId, 'first-attempt' | 'retry'>();
+  readonly #lastExits = new Map<NodeId, string>();
   #startupEndNs = Infinity;
 
   constructor(spec: ClusterSpec, clock: Clock) {
@@ -51,6 +52,11 @@ export class Exits {
 
   policyOf(node: NodeId): RestartPolicy | undefined {
     return this.isSupervised ? roleAt(this.#spec, node).restart : undefined;
+  }
+
+  /** A worker that does one round of work, exits with 0 and relies on `restart: always`. */
+  isPeriodic(node: NodeId, how = this.#lastExits.get(node)): boolean {
+    return how === success && this.#covers(node, how) && !roleAt(this.#spec, node).ports;
   }
 
   delayMsOf(node: NodeId): number {
@@ -83,6 +89,7 @@ export class Exits {
 
   /** Returns whether the node is to be restarted now. */
   exited(node: NodeId, how: string, error: string | undefined): boolean {
+    this.#lastExits.set(node, how);
     if (this.#starting.has(node)) {
       this.relaunched(node, how, error);
       return false;
@@ -102,6 +109,7 @@ export class Exits {
 
   /** The node has exited before it was ready. A loop of such exits is reported once. */
   relaunched(node: NodeId, how: string, error: string | undefined): void {
+    this.#lastExits.set(node, how);
     if (this.#covers(node, how) && !this.#down.has(node))
       this.#record(node, how, error, 'restarted');
   }
@@ -124,6 +132,7 @@ export class Exits {
     };
     return {
       endStartup: () => void (this.#startupEndNs = -Infinity),
+      isPeriodic: (node) => this.isPeriodic(node),
       onRecovered: this.#recoveries.listen,
       restartCrashed: async () => {
         const crashed = [...this.#down].filter((node) => this.#isService(node));

@@ -238,6 +238,8 @@ export function launchedNodes(
           const how = started === earlier ? undefined : await exitStatusOf(started!);
           if (failure && (how === undefined || closed)) throw failure.error;
           if (how === undefined || (isJob && !failure)) return undefined;
+          if (!isJob && exits.isPeriodic(node, how))
+            return void exits.tryRestart(node, restart(node, started));
           // A node can exit while its first response is on the way.
           return {
             how,

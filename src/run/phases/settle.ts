@@ -102,9 +102,10 @@ async function pollStatuses(
   polled: readonly NodeId[],
   attempts = 1,
 ) {
-  const responses = await Promise.all(polled.map((node) => statusOf(nodes, node, attempts)));
+  const awaited = polled.filter((node) => !nodes.supervision?.isPeriodic(node));
+  const responses = await Promise.all(awaited.map((node) => statusOf(nodes, node, attempts)));
   const statuses = responses.filter((status) => status !== undefined);
-  return { statuses, isSettled: areSettled({ system, topology }, polled, statuses) };
+  return { statuses, isSettled: areSettled({ system, topology }, awaited, statuses) };
 }
 
 function statusOf(nodes: Nodes, node: NodeId, attempts: number): Promise<NodeStatus | undefined> {
