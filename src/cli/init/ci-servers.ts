@@ -1,9 +1,8 @@
 /** The servers that a CI job must install. The configuration is read as text, and is not run. */
-import { readyMadeFor } from '../../config/compose/images.ts';
+import { imageName, readyMadeFor } from '../../config/compose/images.ts';
 import { unique } from '../../config/compose/values.ts';
 import { DspError } from '../../core/errors.ts';
 import { readWithSamples } from './compose-files.ts';
-import { imageName } from './stock-servers.ts';
 import type { CiService } from './workflow-text.ts';
 
 export const usesDocker = (config: string): boolean =>

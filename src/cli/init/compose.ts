@@ -2,7 +2,7 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { buildOf, stageOf } from '../../config/compose/build.ts';
 import { type Group, groupServices } from '../../config/compose/groups.ts';
-import { extensionOf, readyMadeFor } from '../../config/compose/images.ts';
+import { extensionOf, imageName, readyMadeFor } from '../../config/compose/images.ts';
 import { listeningOf } from '../../config/compose/listening.ts';
 import { mailCatcherPort } from '../../config/compose/mail-catchers.ts';
 import { pathsOf, type Project } from '../../config/compose/project.ts';
@@ -16,13 +16,7 @@ import { type Database, databaseOf } from './database.ts';
 import type { Sourced } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
 import type { Need } from './runtime.ts';
-import {
-  imageName,
-  isInfrastructure,
-  isTool,
-  serverOfImage,
-  type StockServer,
-} from './stock-servers.ts';
+import { isInfrastructure, isTool, serverOfImage, type StockServer } from './stock-servers.ts';
 import { httpPortOf, isWebPort, scoreOf } from './target.ts';
 
 export interface ComposeSurvey {

@@ -2,6 +2,7 @@
  * Databases and brokers for which the package has an example, and how to recognise them: by the
  * image of a Compose service, or by the driver that a package.json lists.
  */
+import { imageName } from '../../config/compose/images.ts';
 import type { Sourced } from './findings.ts';
 
 export interface StockServer {
@@ -69,10 +70,6 @@ export const stockServers: readonly StockServer[] = [
 
 /** The usual name of each. */
 export const stockServerNames = stockServers.map(({ images }) => images[0]!);
-
-/** `postgres` of `docker.io/library/postgres:16-alpine`. */
-export const imageName = (image: string): string =>
-  image.replace(/@.*$/, '').split('/').at(-1)!.replace(/:.*$/, '');
 
 export const serverOfImage = (image: string): StockServer | undefined =>
   stockServers.find(({ images }) => images.includes(imageName(image)));

@@ -1,7 +1,7 @@
 /** Traces the files of an image back to this host, through each `COPY` of its stages. */
-import { existsSync, globSync, statSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { isWithin, realPath } from '../../core/host/paths.ts';
+import { isFolder, isWithin, realPath } from '../../core/host/paths.ts';
 import type { Copy, Stage } from './dockerfile.ts';
 
 /** A file or folder of this host, and its path in the image. */
@@ -9,8 +9,6 @@ export interface Placed {
   readonly source: string;
   readonly target: string;
 }
-
-export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /** Where `path` of the image is on this host, if it is a part of `placed`. */
 export const sourceIn = ({ source, target }: Placed, path: string): string[] =>

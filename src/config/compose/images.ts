@@ -21,7 +21,7 @@ export type ReadyMade = 'postgres' | 'mysql' | 'redis';
 
 /** By the last part of the name, from any publisher. */
 export const knownImage = (image: string | undefined): KnownImage | undefined =>
-  own(known, repositoryOf(image ?? '').replace(/.*\//, ''));
+  own(known, imageName(image ?? ''));
 
 /** Official images and those built on them, also from a mirror. Bitnami's have other variables. */
 export const readyMadeFor = (image: string | undefined): ReadyMade | undefined =>
@@ -53,6 +53,9 @@ const nameOf = (image = ''): string =>
   repositoryOf(image)
     .replace(/^[^/]*[.:][^/]*\//, '')
     .replace(/^(.*\/)?library\//, '');
+
+/** `postgres` for `docker.io/library/postgres:16-alpine`. */
+export const imageName = (image: string): string => repositoryOf(image).replace(/.*\//, '');
 
 const repositoryOf = (image: string): string => image.replace(/@.*/, '').replace(/:[^/]*$/, '');
 

@@ -1,5 +1,5 @@
-/** Compares absolute paths of files. */
-import { existsSync, realpathSync } from 'node:fs';
+/** Compares and inspects absolute paths. */
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 export const isWithin = (path: string, folder: string): boolean =>
@@ -8,3 +8,5 @@ export const isWithin = (path: string, folder: string): boolean =>
 /** Resolves the symbolic links in the part of the path that exists. */
 export const realPath = (path: string): string =>
   existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
+
+export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();

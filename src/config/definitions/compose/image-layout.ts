@@ -5,17 +5,11 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import {
-  copiedFiles,
-  foldersFor,
-  isFolder,
-  type Placed,
-  sourceIn,
-} from '../../compose/copied-files.ts';
+import { copiedFiles, foldersFor, type Placed, sourceIn } from '../../compose/copied-files.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
 import type { Service } from '../../compose/service.ts';
 import { unique } from '../../compose/values.ts';
-import { isWithin } from '../../../core/host/paths.ts';
+import { isFolder, isWithin } from '../../../core/host/paths.ts';
 import { commandOf } from './shell.ts';
 import { looksLikeData, reachesHost } from './storage.ts';
 

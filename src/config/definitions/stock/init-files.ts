@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { messageOf, usageError } from '../../../core/errors.ts';
+import { isFolder } from '../../../core/host/paths.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import type { Environment } from '../define-server.ts';
 import type { SqlOptions } from './options.ts';
@@ -94,5 +95,3 @@ function read(path: string, isCompressed = false): Buffer {
 const pathsOf = (init: Init = []): readonly string[] => [init].flat().map((path) => resolve(path));
 const isScript = (path: string): boolean => /\.(sql|sql\.gz|sh)$/.test(path);
 const isFile = (path: string): boolean => !!statSync(path, { throwIfNoEntry: false })?.isFile();
-const isFolder = (path: string): boolean =>
-  !!statSync(path, { throwIfNoEntry: false })?.isDirectory();
