@@ -67,7 +67,7 @@ export class StartDeadline {
     const known = this.#messages.size;
     // The first line may be cut off.
     for (const output of outputs)
-      for (const line of output.split('\n').slice(1)) this.#messages.add(messageOf(line));
+      for (const line of output.split('\n').slice(1)) this.#messages.add(messagePattern(line));
     this.#messages.add('');
     return known > 0 && this.#messages.size > known;
   }
@@ -78,5 +78,5 @@ export class StartDeadline {
 }
 
 /** A retry loop repeats a message with other times and ids. `3/20` and `15%` are progress. */
-const messageOf = (line: string): string =>
+const messagePattern = (line: string): string =>
   line.replaceAll(/(\b\d+(?:%|\/\d+(?![\d/])))|\b[\da-f]{4,}\b|\d+/g, '$1');

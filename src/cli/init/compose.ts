@@ -21,7 +21,7 @@ import { httpPortOf, isWebPort, scoreOf } from './target.ts';
 
 export interface ComposeSurvey {
   readonly file: string;
-  /** With its override file. */
+  /** The Compose file and its override file. */
   readonly files: readonly string[];
   readonly missing: MissingFiles;
   /** Empty unless every service needs a profile. The first is enabled. */
@@ -50,7 +50,7 @@ export interface ComposeRole {
   readonly kind: 'own' | 'infrastructure' | 'stock' | 'job';
   readonly need: Need;
   readonly database: Database | undefined;
-  /** Those of its code that the Compose file does not run. */
+  /** The application's migration and seed jobs that the Compose file does not run. */
   readonly jobs: readonly SetUpJob[];
   /** The higher, the likelier it is what the user wants to test. */
   readonly score: number;
@@ -108,7 +108,7 @@ interface Context {
   readonly project: Project;
   readonly root: string;
   readonly projectName: string;
-  /** Of the Compose file and the samples of env files, which are not secret. */
+  /** The content of the Compose file and the sample env files, which is not secret. */
   readonly text: string;
   /** Databases and brokers. */
   readonly stores: ReadonlySet<Service>;

@@ -5,7 +5,7 @@ import type { Database } from './database.ts';
 import { readProjectFile } from './project-files.ts';
 
 export interface SpringProfiles {
-  /** Those that have a file. */
+  /** The profiles that have a configuration file. */
   readonly available: readonly string[];
   readonly active: readonly string[];
 }

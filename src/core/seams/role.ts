@@ -39,7 +39,7 @@ export interface Role extends Program {
   readonly dataFolder?: string;
   /** Absent for a role that nothing connects to. */
   readonly ports?: ServerPorts;
-  /** For a Compose service without ports: the role that it is if it listens at these. */
+  /** For a Compose service without ports: returns the role with the detected ports added. */
   readonly withPorts?: (ports: readonly number[]) => Role;
   /** Roles that must be ready, or finished, before its first start. */
   readonly dependsOn?: readonly string[];

@@ -92,7 +92,7 @@ function directUrl({ topology, nodes }: Cluster, system: System, name: string): 
   const node = topology.roles.find((role) => role.name === name)?.nodes[0] ?? (name as NodeId);
   const role = roleAt({ system, topology }, node);
   const url = role.url!(nodes.address!(node));
-  // Without TLS, MySQL 8 sends a key for the password. Only the run's own servers are trusted so.
+  // Without TLS, MySQL 8 sends a key for the password. Trust it only from a server we started.
   if (role.external || !url.startsWith('mysql:')) return url;
   return `${url}${url.includes('?') ? '&' : '?'}allowPublicKeyRetrieval=true`;
 }

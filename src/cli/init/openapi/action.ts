@@ -22,7 +22,7 @@ export interface Action extends Pick<SampleBody, 'marked'> {
   readonly target: string;
   /** `http.post(…)`, indented for a statement of `login` or `prepare`. */
   readonly call: string;
-  /** Those of `key`, `id` and `prepared` that it reads. */
+  /** Which of `key`, `id` and `prepared` the action reads. */
   readonly variables: readonly string[];
   readonly usesUuid: boolean;
   /** The file says that it takes an idempotency key. */

@@ -14,7 +14,7 @@ export interface Operation {
   readonly summary: string;
   readonly parameters: readonly Parameter[];
   readonly body: Body | undefined;
-  /** Of its first success. */
+  /** The operation's first 2xx response. */
   readonly response: { readonly schema: unknown; readonly links: unknown };
   /** The names of the security schemes that it needs. */
   readonly security: readonly string[];

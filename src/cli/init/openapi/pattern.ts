@@ -5,7 +5,7 @@ import { numberIn, type Schema } from './schema.ts';
 
 const lengthMax = 255;
 
-/** Of length and pattern. */
+/** Whether the string satisfies the schema's length limits and pattern. */
 export function allowsText(schema: Schema, text: string): boolean {
   const pattern = textOf(schema.fields['pattern']);
   return (

@@ -4,7 +4,7 @@ import type { Operation, Parameter } from './operations.ts';
 export interface Selection {
   /** In the order of the file. */
   readonly chosen: readonly Operation[];
-  /** These and the ones beyond the limit. */
+  /** All operations that could be actions, including those beyond the limit. */
   readonly suitable: readonly Operation[];
   /** The others, by the reason for leaving them out. */
   readonly leftOut: ReadonlyMap<string, readonly Operation[]>;

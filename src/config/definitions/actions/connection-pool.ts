@@ -5,7 +5,7 @@
  */
 import type { Agent } from 'node:http';
 
-/** By then, the server's end of a closed connection has arrived. */
+/** A connection that stays open this long after a response counts as kept alive. */
 const trialMs = 500;
 
 export class ConnectionPool {
@@ -19,7 +19,7 @@ export class ConnectionPool {
     [this.#pooled, this.#single, this.#now] = [newAgent(true), newAgent(false), now];
   }
 
-  /** For the next request. */
+  /** The agent for the next request. */
   agent(): Agent {
     const hasIdle = Object.keys(this.#pooled.freeSockets).length > 0;
     if (this.#keepsOpen || this.#idleSinceMs === undefined || !hasIdle) return this.#pooled;
@@ -27,7 +27,7 @@ export class ConnectionPool {
     return this.#keepsOpen ? this.#pooled : this.#single;
   }
 
-  /** `connection` is that header of a complete response. */
+  /** Records a complete response, with the value of its `Connection` header. */
   responded(agent: Agent, connection = ''): void {
     if (/keep-alive/i.test(connection)) this.#keepsOpen = true;
     else if (agent === this.#pooled) this.#idleSinceMs = this.#now();

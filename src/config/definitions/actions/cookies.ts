@@ -47,6 +47,6 @@ export class WebSession {
   headers: Record<string, string | undefined> = {};
   /** What `login` returned. */
   user: unknown;
-  /** It has got a 401. */
+  /** Set by a 401 response, so that the client logs in again. */
   isExpired = false;
 }

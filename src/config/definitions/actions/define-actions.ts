@@ -83,7 +83,7 @@ export interface CheckContext<
   readonly operations: readonly PerformedAction<Name, K>[];
 }
 
-/** The method only lets a definition with narrower types stand for a wider one. */
+/** Method syntax makes the parameter bivariant, so that narrower definitions are assignable. */
 type Callback<Context, Result = unknown> = { call(context: Context): Result }['call'];
 
 type Check<Context, Result = unknown> = string | Callback<Context, Result>;

@@ -72,7 +72,7 @@ export function readyMadeRole(
 
 const initScript = /^\/docker-entrypoint-initdb\.d(\/[^/]+\.(sql|sql\.gz|sh))?$/;
 
-/** They describe the container, or would lead a script's client away from the new server. */
+/** Variables that describe the container, or would point an init script at another server. */
 const notForScripts =
   /^(PATH|HOME|TZ|LANG|(LC|LD|POSTGRES_INITDB)_\w+|PG(HOST|HOSTADDR|SERVICE)|(MYSQL|MARIADB)_HOST)$/;
 

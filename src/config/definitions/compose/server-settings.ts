@@ -42,7 +42,7 @@ const ownSettings = {
   redis: /^(dir|bind)$/,
 };
 
-/** They depend on the image's locales and programs, or only make the template large. */
+/** Settings that depend on the image's locales and programs, or only make the template large. */
 const ignoredInFiles =
   /^(lc_\w+|\w+_command|logging_collector|supervised|skip-networking|innodb-(log-file-size|redo-log-capacity))$/;
 

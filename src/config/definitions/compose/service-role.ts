@@ -33,7 +33,7 @@ export interface ServiceRole {
 
 export interface FileSettings {
   readonly volumes: SharedVolumes;
-  /** Otherwise the build context stands for the `WORKDIR`. */
+  /** Whether to follow `COPY`. If not, the build context is used as the `WORKDIR`. */
   readonly followsCopies: boolean;
 }
 

@@ -19,7 +19,7 @@ export interface Sharing {
   readonly seed?: string | undefined;
 }
 
-/** By `volumeOf`. */
+/** Keyed by the result of `volumeOf`. */
 export type SharedVolumes = ReadonlyMap<string, Sharing>;
 
 export interface Storage {
