@@ -105,7 +105,7 @@ afterAll(() => {
 let commands = 0;
 
 /** `also` is more code for the migration job. */
-async function runTwice(servers: { db: { image: string }; cache?: object }, also = '') {
+function writeCompose(servers: { db: { image: string }; cache?: object }, also = '') {
   const scheme = servers.db === postgres ? 'postgres' : 'mysql';
   const environment = { DATABASE_URL: `${scheme}://root:secret@db/app`, ALSO: also };
   const built = { build: '.', environment, volumes: ['.:/app'] };
@@ -116,6 +116,10 @@ async function runTwice(servers: { db: { image: string }; cache?: object }, also
     depends_on: { migrate: { condition: 'service_completed_successfully' } },
   };
   project.write('compose.yaml', JSON.stringify({ services: { ...servers, migrate, api } }));
+}
+
+async function runTwice(...settings: Parameters<typeof writeCompose>) {
+  writeCompose(...settings);
   const out = join(project.elsewhere, `results-${++commands}`);
   const dsp = project.dsp('test', '--repeat', '2', '--out', out);
   const { exitCode, stdout, stderr } = await dsp;
@@ -135,6 +139,16 @@ describe.runIf(hasNetworks && has('postgresql', 'postgres'))('PostgreSQL', () =>
     const { exitCode, output, migrations } = await runTwice({ db: postgres });
     expect([exitCode, migrations], output).toEqual([0, 1]);
     expect(output.match(/db: PostgreSQL \S+ stands in for postgres:16/g)).toHaveLength(2);
+  });
+
+  test('leaves no snapshot when dsp is killed', async () => {
+    writeCompose({ db: postgres });
+    const dsp = project.dsp('test', '--repeat', '20', '--out', join(project.elsewhere, 'killed'));
+    const found = (below: string) => globSync(`${dsp.pid}:*${below}`, { cwd: ownFolder() });
+    await expect.poll(() => found('/*/db/PG_VERSION'), { timeout: 60_000 }).not.toEqual([]);
+    dsp.kill('SIGKILL');
+    await dsp;
+    await expect.poll(() => found(''), { timeout: 30_000 }).toEqual([]);
   });
 
   test.runIf(has('redis', 'redis-server')).for([

@@ -1,5 +1,6 @@
 /** The folder in which consecutive runs keep their migrated databases. */
 import type { Plan } from '../../core/model/plan.ts';
+import { startReaper } from '../reaper.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 export interface SnapshotFolder extends Disposable {
@@ -12,8 +13,21 @@ export function snapshotFolder(): SnapshotFolder {
   return {
     pathFor: ({ runtime, roles = [] }) =>
       runtime === 'process' && roles.some(({ job }) => job)
-        ? (folder ??= temporaryFolder()).path
+        ? (folder ??= reapedFolder()).path
         : undefined,
     [Symbol.dispose]: () => folder?.[Symbol.dispose](),
+  };
+}
+
+/** The folder outlives each run and that run's reaper, so it needs a separate reaper. */
+function reapedFolder(): ReturnType<typeof temporaryFolder> {
+  const folder = temporaryFolder();
+  const reaper = startReaper(import.meta.url, folder);
+  return {
+    path: folder.path,
+    [Symbol.dispose]() {
+      reaper.kill('SIGKILL');
+      folder[Symbol.dispose]();
+    },
   };
 }
