@@ -38,6 +38,8 @@ export interface Interleaving {
   /** `deposit 17`. */
   readonly columns: readonly string[];
   readonly rows: readonly InterleavingRow[];
+  /** By column: why its statements are only a guess, or `''`. */
+  readonly guesses?: readonly string[];
 }
 
 export interface InterleavingRow {
@@ -45,6 +47,16 @@ export interface InterleavingRow {
   /** Absent for a fault or a note, which go across all columns. */
   readonly column?: number;
   readonly text: string;
+  /** `request` begins a client's request, and `reply` ends it. By default it is a statement. */
+  readonly kind?: 'request' | 'reply';
+  /** The statement as it was sent, if `text` is a shorter form. */
+  readonly fullText?: string;
+  /** 0 is folded until a click. Where space is short, the highest are shown [1]. */
+  readonly relevance?: number;
+  /** It may belong to another action than that of its column. */
+  readonly isGuess?: true;
+  /** The callers of `place`, innermost first. */
+  readonly callers?: readonly string[];
   /** `$1 = 3, $2 = 'paid'`. */
   readonly parameters?: string;
   readonly result?: string;

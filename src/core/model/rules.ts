@@ -27,6 +27,7 @@ const introducedIn = {
   webClients: 8, // `http` keeps cookies, sends `Host: localhost` and decodes responses.
   restartsCrashed: 8, // A crashed service starts again, by its policy or at healing.
   followsImages: 8, // Compose services get the folders, shell and settings of their images.
+  wireLayer: 9, // Holds and lost replies follow the protocol readers; actions send `traceparent`.
 };
 
 export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;

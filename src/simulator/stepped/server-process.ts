@@ -17,8 +17,8 @@ import type { NetworkConnection } from '../network/medium.ts';
 import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
 import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import { heldQueue, Holds } from './holds.ts';
-import { type Recorder, recorderOf } from './statements/recorder.ts';
+import { heldQueue, Holds } from '../../network/wire/holds.ts';
+import { type Recorder, recorderOf } from './recorder.ts';
 
 export interface Database {
   readonly server: SteppedServer;

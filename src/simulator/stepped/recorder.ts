@@ -4,17 +4,17 @@
  * Lock waits are read off the steps: a statement that has no result at the end of its step is
  * waiting, and the connection whose step then lets it finish has held the lock.
  */
-import type { SteppedServer } from '../../../core/seams/role.ts';
-import { shortened } from '../../../core/text/visible-text.ts';
-import type { Request } from '../../stepping/conductor.ts';
-import { causes, type Tracer, type TracedStatement } from '../../nodejs/calls/cause.ts';
-import type { Conversation } from '../../nodejs/calls/conversation.ts';
-import { takeConversation } from '../../nodejs/calls/tracing.ts';
-import { MysqlReader } from './mysql.ts';
-import { PostgresReader } from './postgres.ts';
-import type { Reader, Result, Sent } from './reader.ts';
-import { redactStatement } from './redact-statement.ts';
-import { RedisReader } from './redis.ts';
+import type { SteppedServer } from '../../core/seams/role.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import type { Request } from '../stepping/conductor.ts';
+import { causes, type Tracer, type TracedStatement } from '../nodejs/calls/cause.ts';
+import type { Conversation } from '../nodejs/calls/conversation.ts';
+import { takeConversation } from '../nodejs/calls/tracing.ts';
+import { MysqlReader } from '../../network/wire/mysql.ts';
+import { PostgresReader } from '../../network/wire/postgres.ts';
+import type { Reader, Result, Sent } from '../../network/wire/reader.ts';
+import { redactStatement } from '../../core/redaction/statement.ts';
+import { RedisReader } from '../../network/wire/redis.ts';
 
 export const readers = { postgresql: PostgresReader, mysql: MysqlReader, redis: RedisReader };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../core/random.ts';
 import type { MonotonicTimeMs } from '../../core/time.ts';
-import { VirtualTime } from '../clock/virtual-time.ts';
+import { VirtualTime } from '../../simulator/clock/virtual-time.ts';
 import { heldQueue, Holds } from './holds.ts';
 
 function heldOf(share: number, ...requests: readonly string[]): string[] {

@@ -1,10 +1,7 @@
 /** What the readers of the wire protocols have in common. */
+import type { Sent } from '../../core/wire/exchange.ts';
 
-/** A statement of SQL, or a command of Redis, as the client has sent it. */
-export interface Sent {
-  readonly text: string;
-  readonly parameters: readonly string[];
-}
+export type { Sent };
 
 export interface Result {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Conversations in the three protocols, built from their documentation. */
-import { redactionScope } from '../../../core/redaction/current.ts';
-import type { SteppedServer } from '../../../core/seams/role.ts';
-import { readers } from './recorder.ts';
+import { redactionScope } from '../../core/redaction/current.ts';
+import type { SteppedServer } from '../../core/seams/role.ts';
+import { readers } from '../../simulator/stepped/recorder.ts';
 
 /** What the client sends, and what the server answers. */
 export type Exchange = readonly [client: Buffer, server: Buffer];

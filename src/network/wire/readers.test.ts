@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaled } from '../../../../test/support/size.ts';
+import { scaled } from '../../../test/support/size.ts';
 import { type Exchange, ofMysql, ofPostgres, ofRedis, readAll } from './readers.fixture.ts';
 
 describe.each([

@@ -1,8 +1,8 @@
 /** Redacts a statement together with its parameters, whose columns only the statement names. */
-import { redactor } from '../../../core/redaction/current.ts';
-import type { Hide } from '../../../core/redaction/patterns.ts';
-import { hideLiteral, redactSql } from '../../../core/redaction/sql.ts';
-import type { Sent } from './reader.ts';
+import { redactor } from './current.ts';
+import type { Hide } from './patterns.ts';
+import { hideLiteral, redactSql } from './sql.ts';
+import type { Sent } from '../wire/exchange.ts';
 
 export interface RedactedStatement extends Sent {
   /** Redacts the server's error message, which may quote a value without its column. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { redactionScope } from '../../../core/redaction/current.ts';
-import { redactStatement } from './redact-statement.ts';
-import { Rows } from './rows.ts';
+import { redactionScope } from './current.ts';
+import { redactStatement } from './statement.ts';
+import { Rows } from '../../network/wire/rows.ts';
 
 test('only the values of secret columns are hidden, in parameters, errors and rows', () => {
   using _ = redactionScope();

@@ -1,6 +1,6 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
-import { redactor } from '../../../core/redaction/current.ts';
-import { strictest, type Secrecy } from '../../../core/redaction/names.ts';
+import { redactor } from '../../core/redaction/current.ts';
+import { strictest, type Secrecy } from '../../core/redaction/names.ts';
 import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
 
 interface Value {

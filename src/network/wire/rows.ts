@@ -1,6 +1,6 @@
 /** The rows of a result in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
-import { redactor } from '../../../core/redaction/current.ts';
-import { redactSql } from '../../../core/redaction/sql.ts';
+import { redactor } from '../../core/redaction/current.ts';
+import { redactSql } from '../../core/redaction/sql.ts';
 
 const [rowsMax, columnsMax] = [3, 8];
 

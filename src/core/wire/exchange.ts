@@ -1,0 +1,54 @@
+/** One request on a link and its reply: a SQL statement, a Redis command or an HTTP call. */
+import type { LockWait } from '../findings/statements.ts';
+
+export type Protocol = 'postgresql' | 'mysql' | 'redis' | 'http';
+
+/** A request as its sender wrote it. */
+export interface Sent {
+  /** `UPDATE t SET n = $1`, `SETEX lock 5 'a'` or `POST /charges`. */
+  readonly text: string;
+  /** As literals: `117`, `'paid'`, `NULL`. For HTTP, the start of the body. */
+  readonly parameters: readonly string[];
+  /** The `id` of its action, where a header, a comment or the simulator gives it. */
+  readonly action?: number;
+}
+
+/** Times count from the run's origin. */
+export interface Exchange extends Sent {
+  /** Absent for a simulated call in a protocol without a reader. */
+  readonly protocol?: Protocol;
+  readonly from: string;
+  readonly to: string;
+  /** Unique in the run. */
+  readonly connection: number;
+  /** The code that it comes from, innermost first: `server.js:40`. */
+  readonly frames?: readonly string[];
+  /** When it was passed on to the receiver. */
+  readonly arrivedNs: number;
+  /** How long dsp had held it back before that. */
+  readonly heldNs?: number;
+  /** Absent, like `result`, if the receiver never responded. */
+  readonly endedNs?: number;
+  readonly result?: string;
+  readonly isError?: true;
+  /** The sender never got the result. */
+  readonly isReplyLost?: true;
+  readonly waitedFor?: LockWait;
+}
+
+/** A link with traffic that passed unread. */
+export interface UnreadLink {
+  readonly from: string;
+  readonly to: string;
+  /** `TLS`, `an unknown protocol`. */
+  readonly reason: string;
+}
+
+/** What a run has recorded of its links. */
+export interface WireLog {
+  /** Those that arrived in this period, in the order of their arrival. */
+  between(fromNs: number, toNs: number): readonly Exchange[];
+  readonly unread: readonly UnreadLink[];
+  /** When the log reached its limit. */
+  readonly fullAtNs?: number;
+}
