@@ -1,6 +1,6 @@
 /** Reads statements and their results from the protocol of MySQL and MariaDB. */
 import { Packet, type ValueType } from './mysql-packet.ts';
-import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
+import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
 import { Rows } from './rows.ts';
 
 const commands = { query: 0x03, prepare: 0x16, execute: 0x17 };
@@ -20,7 +20,7 @@ interface Prepared {
 /** Gets the packets of the reply to one command, and returns after the last. */
 type Reply = Generator<void, void, Packet>;
 
-export class MysqlReader implements Reader {
+export class MysqlReader implements ProtocolReader {
   readonly #listener: Listener;
   readonly #client = new Unread();
   readonly #server = new Unread();
@@ -64,7 +64,7 @@ export class MysqlReader implements Reader {
   #greeting(packet: Packet): void {
     this.#hasGreeted = true;
     packet.take(packet.bytes.indexOf(0) + 1);
-    this.#listener.identified(packet.integer(4));
+    this.#listener.identified?.(packet.integer(4));
     packet.take(9);
     const lower = packet.integer(2);
     packet.take(3);

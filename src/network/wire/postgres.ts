@@ -1,5 +1,5 @@
 /** Reads statements and their results from PostgreSQL's protocol, versions 3.0 and 3.2. */
-import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
+import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
 import { Rows } from './rows.ts';
 
 /** A message of the client that the server will answer. */
@@ -18,7 +18,7 @@ interface Running {
 /** The codes that stand in place of a version in SSLRequest and GSSENCRequest. */
 const encryptionRequests = new Set([80_877_103, 80_877_104]);
 
-export class PostgresReader implements Reader {
+export class PostgresReader implements ProtocolReader {
   readonly #listener: Listener;
   readonly #client = new Unread();
   readonly #server = new Unread();
@@ -80,7 +80,7 @@ export class PostgresReader implements Reader {
 
   #reply(type: string, body: Body): void {
     const [first] = this.#pending;
-    if (type === 'K') this.#listener.identified(body.int32());
+    if (type === 'K') this.#listener.identified?.(body.int32());
     else if (type === 'E') this.#failed(body);
     else if (type === 'Z') this.#ready();
     else if (first === undefined || first.type === 'sync') return;

@@ -1,5 +1,5 @@
 /** What the readers of the wire protocols have in common. */
-import type { Sent } from '../../core/wire/exchange.ts';
+import type { Protocol, Sent } from '../../core/wire/exchange.ts';
 
 export type { Sent };
 
@@ -8,19 +8,56 @@ export interface Result {
   readonly isError?: boolean;
   /** The session that the server names as the holder of the lock, in a deadlock. */
   readonly blockedBy?: number | undefined;
+  /** The state after the request, where the server reports it. A failed transaction is open. */
+  readonly transaction?: 'open' | 'closed' | undefined;
 }
 
+/** Gets values as they are on the wire: redaction comes later. Logins are never among them. */
 export interface Listener {
   /** `endOffset`: where it ends in the client's bytes. The returned function takes its result. */
   began(sent: Sent, endOffset: number): (result: Result) => void;
+  /** Nothing follows this call, not even the results that are due. */
+  unreadable?(reason: UnreadReason): void;
   /** The server's number for this connection. */
-  identified(session: number): void;
+  identified?(session: number): void;
+  /** The client has asked to prepare a statement, which does not run it. */
+  prepared?(sql: string): void;
+  /** The client has sent a step of a SQL login. */
+  login?(): void;
 }
 
-/** Reads both directions of one connection, in any chunks. Throws on unreadable bytes. */
+export type UnreadReason =
+  | 'TLS'
+  | 'compression'
+  | 'HTTP/2'
+  | 'an unknown protocol'
+  | 'bytes that were not understood'
+  | 'too many unanswered requests';
+
+/** Reads both directions of one connection, in any chunks. It never throws, and keeps no chunk. */
 export interface Reader {
+  /** Undefined until the first bytes have shown it. */
+  readonly protocol?: Protocol | undefined;
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
+  /** The server has closed the connection, which ends an HTTP response without a length. */
+  closed?(): void;
+}
+
+/** The part of a reader that knows one protocol. It throws on bytes that it cannot read. */
+export interface ProtocolReader {
+  fromClient(bytes: Buffer): void;
+  fromServer(bytes: Buffer): void;
+  closed?(): void;
+}
+
+export class Unreadable extends Error {
+  readonly reason: UnreadReason;
+
+  constructor(reason: UnreadReason = 'bytes that were not understood') {
+    super(reason);
+    this.reason = reason;
+  }
 }
 
 /** The unread bytes of one direction. */

@@ -1,7 +1,7 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
 import { redactor } from '../../core/redaction/current.ts';
 import { strictest, type Secrecy } from '../../core/redaction/names.ts';
-import { type Listener, type Reader, type Result, Unread, valueText } from './reader.ts';
+import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
 
 interface Value {
   /** The first byte, such as `*`. */
@@ -15,7 +15,7 @@ interface Value {
 const withPasswords = /^(AUTH|HELLO|MIGRATE|ACL|CONFIG|SENTINEL)$/;
 const [argumentsMax, itemsMax] = [24, 8];
 
-export class RedisReader implements Reader {
+export class RedisReader implements ProtocolReader {
   readonly #listener: Listener;
   readonly #client = new Unread();
   readonly #server = new Unread();

@@ -1,0 +1,148 @@
+/** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
+import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
+import { isBinary, startOf } from './literals.ts';
+import { Queue } from './queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
+
+type Head = Parameters<OnHeadersCompleteParser>[0];
+
+const [bodyBytesMax, targetCharsMax] = [1000, 1000];
+
+export class HttpReader implements ProtocolReader {
+  readonly #listener: Listener;
+  readonly #pending = new Queue<{ method: string; finish: (result: Result) => void }>();
+  readonly #client = new Messages('REQUEST', () => this.#request());
+  readonly #server = new Messages(
+    'RESPONSE',
+    () => this.#response(),
+    (head) => this.#hasBody(head),
+  );
+
+  static canStartWith(text: string): boolean {
+    return HTTPParser.methods.some((method) => text.startsWith(`${method} `.slice(0, text.length)));
+  }
+
+  constructor(listener: Listener) {
+    this.#listener = listener;
+  }
+
+  fromClient(bytes: Buffer): void {
+    this.#client.add(bytes);
+  }
+
+  fromServer(bytes: Buffer): void {
+    this.#server.add(bytes);
+  }
+
+  closed(): void {
+    this.#server.end();
+  }
+
+  #request(): void {
+    const { head, body, offset } = this.#client;
+    if (head === undefined) return;
+    this.#client.head = undefined;
+    const method = HTTPParser.methods[head.method]!;
+    // A request to a proxy names the whole URL, which may have a password.
+    const text = `${method} ${startOf(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
+    const id = headerOf(head, 'x-dsp-action');
+    const action = /^\d{1,15}$/.test(id) ? Number(id) : undefined;
+    const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
+    this.#pending.push({ method, finish: this.#listener.began(sent, offset) });
+  }
+
+  #hasBody({ statusCode }: Head): boolean {
+    if (statusCode < 200) return false;
+    // A server may respond before the request is complete, as with 413.
+    if (this.#pending.first === undefined) this.#request();
+    const isEmpty = statusCode === 204 || statusCode === 304 || this.#isTunnel(statusCode);
+    return !isEmpty && this.#pending.first?.method !== 'HEAD';
+  }
+
+  #isTunnel(status: number): boolean {
+    return status === 101 || (this.#pending.first?.method === 'CONNECT' && status < 300);
+  }
+
+  #response(): void {
+    const { head, body } = this.#server;
+    const status = head!.statusCode;
+    if (status < 200 && status !== 101) return;
+    const isTunnel = this.#isTunnel(status);
+    this.#pending.shift()?.finish({ text: `${status} ${body}`.trim(), isError: status >= 400 });
+    if (isTunnel)
+      throw new Unreadable(headerOf(head!, 'upgrade') === 'h2c' ? 'HTTP/2' : 'an unknown protocol');
+  }
+}
+
+function headerOf({ headers }: Head, name: string): string {
+  for (let i = 0; i < headers.length; i += 2)
+    if (headers[i]!.toLowerCase() === name) return headers[i + 1]!;
+  return '';
+}
+
+/** The parser counts all of a chunk towards its limit for headers, so it gets small ones. */
+const sliceBytes = 8192;
+
+/** The messages of one direction. */
+class Messages {
+  head: Head | undefined;
+  /** With the fields that its declarations leave out. */
+  readonly #parser: InstanceType<typeof HTTPParser> & {
+    offset?: number;
+    line?: string;
+    trailers?: string[];
+    isChunked?: boolean;
+  };
+  readonly #body = Buffer.alloc(bodyBytesMax);
+  #bodyBytes = 0;
+  #bytesBefore = 0;
+
+  constructor(
+    type: 'REQUEST' | 'RESPONSE',
+    complete: () => void,
+    hasBody?: (head: Head) => boolean,
+  ) {
+    this.#parser = new HTTPParser(type);
+    this.#parser[HTTPParser.kOnMessageComplete] = complete;
+    this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
+      this.head = head;
+      this.#bodyBytes = 0;
+      // The parser misses `gzip, chunked`, and chunks beside the upgrade that Java's client offers.
+      this.#parser.isChunked = /chunked$/i.test(headerOf(head, 'transfer-encoding'));
+      return hasBody?.(head) === false ? 1 : 0;
+    };
+    this.#parser[HTTPParser.kOnBody] = (chunk, _, length) => {
+      // The parser would go backwards, and could loop forever.
+      if (!Number.isInteger(length) || length < 0) throw new Unreadable();
+      if (this.#bodyBytes < bodyBytesMax) chunk.copy(this.#body, this.#bodyBytes);
+      this.#bodyBytes += length;
+    };
+  }
+
+  get offset(): number {
+    return this.#bytesBefore + (this.#parser.offset ?? 0);
+  }
+
+  get body(): string {
+    const text = this.#body.toString('utf8', 0, this.#bodyBytes);
+    const isCut = this.#bodyBytes > bodyBytesMax;
+    if (isBinary(text, isCut)) return `(${this.#bodyBytes} bytes)`;
+    return isCut ? startOf(text, text.length - 1) : text;
+  }
+
+  add(bytes: Buffer): void {
+    const parser = this.#parser;
+    for (let at = 0; at < bytes.length;) {
+      this.#bytesBefore = this.offset;
+      const read = parser.execute(bytes.subarray(at, at + sliceBytes));
+      // It has no limit for a chunk's size line, or for trailers.
+      const isTooLong = parser.line!.length > parser.maxHeaderSize || parser.trailers!.length > 200;
+      if (typeof read !== 'number' || isTooLong) throw new Unreadable();
+      at += read;
+    }
+  }
+
+  end(): void {
+    this.#parser.finish();
+  }
+}

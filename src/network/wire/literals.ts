@@ -1,0 +1,28 @@
+/** Values as SQL writes them. Redaction parses these, so their quoting must be unambiguous. */
+
+const valueCharsMax = 100;
+/** No more of a value is looked at. */
+export const valueBytesMax = 4 * valueCharsMax + 4;
+
+/** Numbers as they are, other text in quotes, and binary data by its size. */
+export function literalOf(bytes: Buffer, start = 0, size = bytes.length): string {
+  const text = bytes.toString('utf8', start, start + Math.min(size, valueBytesMax));
+  if (/^-?\d{1,40}(?:\.\d{1,40})?$/.test(text)) return text;
+  return isBinary(text, size > valueBytesMax) ? `(${size} bytes)` : quoted(text);
+}
+
+export const quoted = (text: string): string =>
+  `'${startOf(text, valueCharsMax).replaceAll("'", "''")}'`;
+
+/** A cut may have split the last character. */
+export const isBinary = (text: string, isCut: boolean): boolean =>
+  // oxlint-disable-next-line no-control-regex -- these are what makes a string binary
+  /[\u0000-\u0008\u000e-\u001f\ufffd]/.test(isCut ? text.slice(0, -1) : text);
+
+/** Cuts between words, because redaction would not recognise a part of a secret. */
+export function startOf(text: string, charsMax: number): string {
+  if (text.length <= charsMax) return text;
+  let end = charsMax;
+  while (end > 0 && /[\w+/%.-]/.test(text[end - 1]!)) end--;
+  return `${text.slice(0, end).toWellFormed()}…`;
+}
