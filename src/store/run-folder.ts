@@ -36,6 +36,7 @@ export const runFiles = {
   toxiproxyLog: 'toxiproxy.log',
   messages: 'messages.jsonl',
   injected: 'injected.json',
+  wire: 'wire.jsonl',
   calls: 'calls.json',
   statements: 'statements.json',
   traces: 'traces.json',

@@ -10,8 +10,8 @@ export const strictest = (all: readonly Secrecy[]): Secrecy =>
 const always =
   /(?:passw(?:or)?d|passphrase|passcode|requirepass|masterauth|_pwd|secret|credential|authorization|(?:access|refresh|auth|api|session|reset|private|secret|signing|encryption)_?(?:token|key))s?(?:_?(?:hash|digest|confirm|confirmation|base|\d))?$/;
 const ifRandom =
-  /(?:token|cookie|signature|session|sess(?:ion)?_?id|_(?:pass|sid|sig|jwt|auth|csrf|xsrf))s?(?:_?(?:hash|digest))?$/;
-const stems = 'pass|pwd|secret|credential|auth|token|key|cookie|sig|sess|sid|jwt|srf';
+  /(?:token|cookie|signature|session|sess(?:ion)?_?id|_(?:pass|salt|sess|sid|sig|jwt|auth|csrf|xsrf))s?(?:_?(?:hash|digest))?$/;
+const stems = 'pass|salt|pwd|secret|credential|auth|token|key|cookie|sig|sess|sid|jwt|srf';
 
 const cachedMax = 10_000;
 const nameLengthMax = 128;

@@ -12,8 +12,11 @@ const keyInQuery = /([?&](?:key|code)=)([\w-]+)/g;
 /** JSON Web Tokens, and the keys of Stripe, GitHub, Slack and AWS. */
 const formats =
   /(?<![\w-])(?:eyJ[\w-]{10,}\.[\w.-]+|(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|xox[abp]-)[\w-]{10,}|AKIA[A-Z\d]{16})/g;
+/** Of bcrypt, Argon2, scrypt, crypt(3), Django and PostgreSQL. */
+const passwordHashes =
+  /(?:\$(?:2[abxy]|argon2i?d?|scrypt|pbkdf2[\w-]{0,9}|[56y])|pbkdf2_sha\d+|SCRAM-SHA-256)\$(?:[\w$./+=:-]|,(?=[a-z]=)){20,500}/g;
 const anyFormat =
-  /:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
+  /\w\$|:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
 
 export function hideFormats(text: string, hide: Hide): string {
   if (!anyFormat.test(text)) return text;
@@ -26,6 +29,7 @@ export function hideFormats(text: string, hide: Hide): string {
     .replace(keyInQuery, (all, before: string, value: string) =>
       looksGenerated(value) ? before + hide(value, 'always') : all,
     )
+    .replace(passwordHashes, (value) => hide(value, 'always'))
     .replace(formats, (value) => hide(value, 'always'));
 }
 

@@ -58,7 +58,7 @@ test.each([
   ['INSERT INTO secrets (id) VALUES ($1)', []],
 ])('finds the secret parameters of %s', (sql, indexes) => {
   const { names, hide } = new Redactor();
-  const { text, parameters } = redactSql(sql, names, hide);
+  const { text, parameters } = redactSql(sql, 'log', names, hide);
   expect([text, [...parameters.keys()]]).toEqual([sql, indexes]);
 });
 

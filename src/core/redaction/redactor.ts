@@ -21,6 +21,7 @@ import {
 type Variables = Readonly<Record<string, string | undefined>>;
 
 const depthMax = 200;
+const wireSecretsMax = 20_000;
 const scheme = /^(?:bearer|basic) /i;
 
 export class Redactor {
@@ -28,7 +29,26 @@ export class Redactor {
   readonly #known = new KnownValues();
   readonly #numbers = new Map<string, number>();
   readonly #public = new Set<string>();
+  readonly #knownOnWire = new KnownValues();
+  #isOnWire = false;
   #lastNumber = 0;
+
+  /**
+   * What `redact` learns is searched for only in other traffic, so the history hides the same
+   * whether links are read or not. To bound memory, secrets beyond a limit share the number 0.
+   */
+  onWire<T>(redact: () => T): T {
+    this.#isOnWire = true;
+    try {
+      return redact();
+    } finally {
+      this.#isOnWire = false;
+    }
+  }
+
+  get #isFull(): boolean {
+    return this.#isOnWire && this.#numbers.size >= wireSecretsMax;
+  }
 
   /** Names that must stay readable, such as a role's, even if a password is the same. */
   addPublic(words: Iterable<string>): void {
@@ -37,10 +57,11 @@ export class Redactor {
 
   /** From here on it is hidden wherever it occurs, unless it is too common for that. */
   addSecret(value: string): void {
-    if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value)) return;
+    if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value) || this.#isFull) return;
+    const known = this.#isOnWire ? this.#knownOnWire : this.#known;
     // Without its scheme, so that x has the same placeholder alone and in `Bearer x`.
     for (const each of [value.replace(scheme, ''), ...partsOf(value)])
-      if (isSearchable(each) && !this.#public.has(each)) this.#known.add(each);
+      if (isSearchable(each) && !this.#public.has(each)) known.add(each);
   }
 
   /** A shell has many generated values that are not secret, such as commits and host names. */
@@ -88,12 +109,17 @@ export class Redactor {
 
   /** For dsp's own messages, in which `password: 'example'` is advice. */
   knownValues(text: string): string {
-    return this.#known.replaceIn(text, this.#placeholderOf);
+    const rest = this.#known.replaceIn(text, this.#placeholderOf);
+    return this.#isOnWire ? this.#knownOnWire.replaceIn(rest, this.#placeholderOf) : rest;
   }
 
   /** A value of a database, which may be in quotes. */
   literal(literal: string, secrecy: Secrecy): string {
-    return this.text(hideLiteral(this.knownValues(literal), secrecy, this.hide));
+    if (secrecy === undefined) return literal.length < 7 ? literal : this.text(literal);
+    // A truncated secret keeps its number, but a known part must not leave the rest readable.
+    const known = this.knownValues(literal);
+    if (/^'?\[secret-\d+\]…?'?$/.test(known)) return known;
+    return this.text(hideLiteral(literal, secrecy, this.hide));
   }
 
   /** A redacted copy of the user's JSON data. */
@@ -130,7 +156,7 @@ export class Redactor {
 
   readonly #placeholderOf = (form: string): string => {
     const secret = this.#known.secretOf(form) ?? form;
-    if (!this.#numbers.has(secret)) this.#numbers.set(secret, ++this.#lastNumber);
-    return placeholder(this.#numbers.get(secret)!);
+    if (!this.#numbers.has(secret) && !this.#isFull) this.#numbers.set(secret, ++this.#lastNumber);
+    return placeholder(this.#numbers.get(secret) ?? 0);
   };
 }

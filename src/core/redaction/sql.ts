@@ -5,6 +5,7 @@
  * A value belongs to the secret name before it in the same expression, as in `token = lower($1)`,
  * or to the column at its position, as in `(name, password) VALUES ($1, $2)`.
  */
+import { type Dialect, sqlTokens } from '../wire/tokens.ts';
 import { type Secrecy, type SecretNames, strictest } from './names.ts';
 import type { Hide } from './patterns.ts';
 
@@ -16,32 +17,51 @@ export interface RedactedSql {
   readonly aliases: ReadonlyMap<string, Secrecy>;
 }
 
-const token =
-  /--[^\n]*|\/\*.*?(?:\*\/|$)|'(?:[^'\\]|\\.|''){0,16384}'?|(\$(?!\d)\w*\$).*?(?:\1|$)|\\?"[^"]*"|`[^`]*`|\[secret-\d+\]|\$?\w+|\S/gs;
+type Names = Pick<SecretNames, 'secrecyOf'>;
+
 const endsExpression =
   /^(?:and|or|where|from|set|values?|select|limit|offset|order|group|having|returning|on|join|valid|;)$/i;
 
-export function redactSql(sql: string, names: SecretNames, hide: Hide): RedactedSql {
-  const matches = [...sql.matchAll(token)].filter(([word]) => !/^(?:--|\/\*)/.test(word));
-  const words = matches.map(([word]) => word);
+/** `redact` gets each literal with its quotes, and each comment. */
+export function redactSql(
+  sql: string,
+  dialect: Dialect | 'log',
+  names: Names,
+  redact: Hide,
+): RedactedSql {
+  const tokens = sqlTokens(sql, dialect);
+  const words = tokens.map((token) => token.text);
   const positional = byPosition(words, names);
   const [parameters, aliases] = [new Map<number, Secrecy>(), new Map<string, Secrecy>()];
   let [text, copied, depth, namedDepth, questionMarks] = ['', 0, 0, 0, 0];
   let named: Secrecy;
-  for (const [i, word] of words.entries()) {
+  const rewrite = (start: number, end: number, secrecy?: Secrecy): void => {
+    text += sql.slice(copied, start) + redact(sql.slice(start, end), secrecy);
+    copied = end;
+  };
+  let end = 0;
+  for (const [i, { kind, text: word, start }] of tokens.entries()) {
+    if (start > end + 2) rewrite(end, start);
+    end = start + word.length;
     const [before = '', after] = [words[i - 1], words[i + 1]];
     const secrecy = positional.get(i) ?? named ?? comparedWith(words, i, names);
     // MySQL has strings in double quotes, PostgreSQL names.
-    const isString = secrecy && word[0] === '"' && /^(?:[=(,]|by|password)$/i.test(before);
+    const isString =
+      word[0] === '"'
+        ? dialect !== 'postgresql' &&
+          after !== '.' &&
+          (secrecy
+            ? /^(?:[=(,]|by|password|like)$/i.test(before)
+            : kind === 'string' && !/^"\w+"$/.test(word))
+        : kind === 'string';
     if (word === '(') depth++;
     else if (word === ')') namedDepth = Math.min(namedDepth, --depth);
     else if (word === ',' ? depth <= namedDepth : endsExpression.test(word)) named = undefined;
-    else if (/^(?:\?|\$\d+)$/.test(word)) {
+    else if (kind === 'parameter') {
       const index = word === '?' ? questionMarks++ : Number(word.slice(1)) - 1;
       if (secrecy !== undefined) parameters.set(index, secrecy);
-    } else if (/^['$\d]/.test(word) || (isString && after !== '.')) {
-      text += sql.slice(copied, matches[i]!.index) + hideLiteral(word, secrecy, hide);
-      copied = matches[i]!.index + word.length;
+    } else if (isString || kind === 'number') {
+      rewrite(start, end, secrecy);
       // As in `set_config('app.secret', 'x')`.
       if (named === undefined && after === ',' && /^'[\w.]+'$/.test(word))
         positional.set(i + 2, positional.get(i + 2) ?? names.secrecyOf(word));
@@ -53,24 +73,27 @@ export function redactSql(sql: string, names: SecretNames, hide: Hide): Redacted
         depth,
       ];
   }
-  return { text: text + sql.slice(copied), parameters, aliases };
+  rewrite(end, sql.length);
+  return { text, parameters, aliases };
 }
 
 /** Keeps the quotes, and the ellipsis of a truncated value. */
 export function hideLiteral(literal: string, secrecy: Secrecy, hide: Hide): string {
-  if (secrecy === undefined) return literal;
-  const [, open, value, close] = /^(['"]|\$\w*\$|)(.*?)(…?\1?)$/s.exec(literal)!;
+  if (secrecy === undefined || /^\(\d+ bytes\)$/.test(literal)) return literal;
+  const [, open, , value, close] = /^((?:[eE](?='))?(['"]|\$(?!\d)\w*\$|))(.*?)(…?\2?)$/s.exec(
+    literal,
+  )!;
   return open! + hide(value!, secrecy) + close!;
 }
 
 /** For `$1 = users.token`. */
-const comparedWith = (words: readonly string[], i: number, names: SecretNames): Secrecy =>
+const comparedWith = (words: readonly string[], i: number, names: Names): Secrecy =>
   words[i + 1] === '=' && !words[i]!.startsWith('"')
     ? names.secrecyOf(words[words[i + 3] === '.' ? i + 4 : i + 2] ?? '')
     : undefined;
 
 /** The secrecy of the tokens that follow a list of columns, by their index. */
-function byPosition(words: readonly string[], names: SecretNames): Map<number, Secrecy> {
+function byPosition(words: readonly string[], names: Names): Map<number, Secrecy> {
   const found = new Map<number, Secrecy>();
   for (let i = 0, open = 0; i < words.length; i++) {
     if (words[i] === '(') open = i;
@@ -110,7 +133,8 @@ export function hideQuotedSql(line: string, names: SecretNames, hide: Hide): str
     return before + hidden.join(', ');
   });
   const start = text.search(statementStart);
+  const redact: Hide = (literal, secrecy) => hideLiteral(literal, secrecy, hide);
   return start === -1
     ? text
-    : text.slice(0, start) + redactSql(text.slice(start), names, hide).text;
+    : text.slice(0, start) + redactSql(text.slice(start), 'log', names, redact).text;
 }

@@ -17,7 +17,11 @@ export function redactStatement(sent: Sent, isSql: boolean): RedactedStatement {
     if (shown !== value) hidden.set(value, shown);
     return shown;
   };
-  const sql = isSql ? redactSql(sent.text, current.names, hide) : undefined;
+  const sql = isSql
+    ? redactSql(sent.text, 'log', current.names, (literal, secrecy) =>
+        hideLiteral(literal, secrecy, hide),
+      )
+    : undefined;
   return {
     text: current.text(sql?.text ?? sent.text),
     parameters: sent.parameters.map((value, index) =>

@@ -18,7 +18,7 @@ export class Rows {
     if (++this.count > rowsMax) return;
     const values = read();
     const secretNames = redactor().names;
-    const { aliases } = redactSql(this.#sql, secretNames, (value) => value);
+    const { aliases } = redactSql(this.#sql, 'log', secretNames, (value) => value);
     const fields = values.slice(0, columnsMax).map((value, index) => {
       const name = names[index];
       const secrecy =

@@ -1,0 +1,193 @@
+/**
+ * Redacts a request together with its parameters and its result, whose meaning only the request
+ * gives. It works on the readers' output, because a relay's process does not know the secrets.
+ */
+import { memoize } from '../data/memoize.ts';
+import { accessOf } from '../wire/access.ts';
+import type { Exchange } from '../wire/exchange.ts';
+import { splitTags } from '../wire/tags.ts';
+import { type Dialect, literalPattern, redisWords, unquoted } from '../wire/tokens.ts';
+import { redactor } from './current.ts';
+import { type Secrecy, strictest } from './names.ts';
+import type { Redactor } from './redactor.ts';
+import { type RedactedSql, redactSql } from './sql.ts';
+
+type Redactable = Pick<Exchange, 'text' | 'parameters'> & Partial<Exchange>;
+
+interface Redacted {
+  readonly text: string;
+  readonly parameters: readonly string[];
+  readonly inResult: (result: string) => string;
+  /** Literals and what replaces them. An error may quote one without its column. */
+  readonly hidden: readonly (readonly [string, string])[];
+}
+
+interface Statement extends RedactedSql, Pick<Redacted, 'hidden'> {
+  readonly secrecyOf: (column: string) => Secrecy;
+}
+
+interface RunState extends Record<Dialect, (sql: string) => Statement> {
+  /** By connection: the reply to `EXEC` has those of the queued commands. */
+  readonly queued: Map<number | undefined, Secrecy>;
+}
+
+const states = new WeakMap<Redactor, RunState>();
+
+function state(): RunState {
+  if (!states.has(redactor()))
+    states.set(redactor(), {
+      postgresql: memoize((sql) => redactStatement(sql, 'postgresql')),
+      mysql: memoize((sql) => redactStatement(sql, 'mysql')),
+      queued: new Map(),
+    });
+  return states.get(redactor())!;
+}
+
+export const redactExchange = <T extends Redactable>(exchange: T): T =>
+  redactor().onWire(() => {
+    const { protocol = 'http', result, isError, frames, waitedFor } = exchange;
+    const { text, parameters, inResult, hidden } =
+      protocol === 'http' || protocol === 'redis'
+        ? { http: ofHttp, redis: ofRedis }[protocol](exchange)
+        : ofSql(exchange, protocol);
+    return {
+      ...exchange,
+      text,
+      parameters,
+      ...(result && { result: isError ? inError(result, hidden) : inResult(result) }),
+      ...(frames && { frames: frames.map(inText) }),
+      ...(waitedFor && { waitedFor: { ...waitedFor, until: inText(waitedFor.until) } }),
+    };
+  });
+
+const inText = (text: string): string => redactor().text(text);
+
+function inError(message: string, hidden: Redacted['hidden']): string {
+  let text = message;
+  for (const [literal, shown] of hidden) {
+    const value = unquoted(literal).replace(/…$/, '');
+    if (literal === shown || value === '') continue;
+    text = text.replaceAll(value, (_, at: number, all: string) =>
+      /\w/.test(all.charAt(at - 1) + all.charAt(at + value.length)) ? value : unquoted(shown),
+    );
+  }
+  return inText(text);
+}
+
+const formPart = /(; name="([^"]{1,100})"(?:\r\n[\w-]+: [^\r]*)*\s+)([^\r…]+)/g;
+
+function ofHttp({ text, parameters }: Redactable): Redacted {
+  const { hide, names } = redactor();
+  const inPart = (_: string, head: string, name: string, value: string): string =>
+    head + hide(value, names.secrecyOf(name));
+  const bodies = parameters.map((body) => inText(body.replace(formPart, inPart)));
+  return { text: inText(text), parameters: bodies, inResult: inText, hidden: [] };
+}
+
+/** In a table such as `sessions` or `api_keys`, these hold the secret. */
+const contentColumn =
+  /^\W?(?:id|(?:\w+_)?(?:key|value|data|payload|content|hash|digest|code))\W?$/i;
+
+function redactStatement(sql: string, dialect: Dialect): Statement {
+  const { names } = redactor();
+  const { reads, writes } = accessOf(dialect, sql);
+  const isSecretTable = names.secrecyOf(writes[0] ?? reads[0] ?? '') !== undefined;
+  const secrecyOf = (column: string): Secrecy =>
+    names.secrecyOf(column) ??
+    (isSecretTable && contentColumn.test(column) ? 'if-random' : undefined);
+  const hidden: [string, string][] = [];
+  // Only literals and comments are free text: in `s.session_id=u1_0.id` there is no secret.
+  const redacted = redactSql(sql, dialect, { secrecyOf }, (literal, secrecy) => {
+    const shown = redactor().literal(literal, secrecy);
+    if (shown !== literal) hidden.push([literal.replace(/^e'/i, "'"), shown]);
+    return shown;
+  });
+  return { ...redacted, text: redactor().knownValues(redacted.text), hidden, secrecyOf };
+}
+
+const field = new RegExp(`([^=]*)=(${literalPattern}|[^,;]*)|[^=]+`, 'g');
+
+function ofSql(sent: Redactable, dialect: Dialect): Redacted {
+  const [before, sql, after] = splitTags(sent.text);
+  const { text, hidden, aliases, secrecyOf, parameters: byIndex } = state()[dialect](sql);
+  // A table of settings has the name in one value and the secret in another.
+  let ofSetting = settingSecrecy(sent.parameters);
+  const parameters = sent.parameters.map((value, i) =>
+    redactor().literal(value, byIndex.get(i) ?? (settingSecrecy([value]) ? undefined : ofSetting)),
+  );
+  const inField = (all: string, label?: string, value?: string): string => {
+    if (label === undefined || value === undefined) return inText(all);
+    const name = label.replace(/^.*[,;:] /s, '');
+    const ofColumn = name === '?' ? 'always' : (secrecyOf(name) ?? aliases.get(name.toLowerCase()));
+    const secrecy = ofColumn ?? (ofSetting && contentColumn.test(name) ? ofSetting : undefined);
+    ofSetting ??= settingSecrecy([value]);
+    return `${redactor().knownValues(label)}=${redactor().literal(value, secrecy)}`;
+  };
+  return {
+    text: before === '' && after === '' ? text : inText(before) + text + inText(after),
+    parameters,
+    inResult: (rows) => rows.replace(field, inField),
+    hidden: [...hidden, ...sent.parameters.map((value, i) => [value, parameters[i]!] as const)],
+  };
+}
+
+const settingSecrecy = (values: readonly string[]): Secrecy =>
+  values.some((value) => keySecrecy(value) === 'always') ? 'if-random' : undefined;
+
+/** Django joins its prefix and the session id without a separator. */
+const keySeparator = /([:/{}']|(?<=sessions)\.cache(?:d_db)?)/;
+
+/** Any part of a key may name its content, as in `password:7`. */
+function keySecrecy(key: string): Secrecy {
+  const { names } = redactor();
+  if (!names.mayOccurIn(key) || /[\s"]/.test(key)) return undefined;
+  return strictest(key.split(keySeparator).map((part) => names.secrecyOf(part)));
+}
+
+function inKey(key: string): string {
+  let secrecy: Secrecy;
+  const parts = redactor().knownValues(key).split(keySeparator);
+  for (const [i, part] of parts.entries())
+    if (redactor().names.secrecyOf(part)) secrecy = 'if-random';
+    else parts[i] = redactor().literal(part, secrecy);
+  return parts.join('');
+}
+
+/** Any argument of these may be a password. */
+const withPasswords = /^(?:AUTH|HELLO \d AUTH|MIGRATE|ACL|CONFIG|SENTINEL)\b/i;
+const literals = new RegExp(String.raw`${literalPattern}|(?<![\w-])-?\d[\d.]*`, 'g');
+
+function ofRedis({ text, connection, result }: Redactable): Redacted {
+  const words = redisWords(text);
+  const { kind, transaction, reads, writes } = accessOf('redis', text);
+  const keys = [...writes, ...reads];
+  const ofAll = withPasswords.test(text) ? 'always' : undefined;
+  const ofKeys = strictest(keys.map(keySecrecy));
+  const named = words.map(keySecrecy);
+  const shown = words.map((word, i) => {
+    if (i === 0) return inText(word);
+    if (keys.includes(unquoted(word))) return named[i] ? inKey(word) : inText(word);
+    // A script's number of keys is needed to find them.
+    if (i === 2 && /^(?:EVAL|FCALL)/.test(text)) return word;
+    return redactor().literal(word, strictest([ofAll, named[i - 1], ofKeys]));
+  });
+  const { queued } = state();
+  const isQueued = result === 'QUEUED';
+  const earlier = isQueued || kind === 'commit' ? queued.get(connection) : undefined;
+  const secrecy = strictest([ofAll, earlier, ...named]);
+  if (transaction === 'closed') queued.delete(connection);
+  else if (isQueued && secrecy) queued.set(connection, secrecy);
+  let previous: Secrecy;
+  const inValue = (value: string): string => {
+    // The value of a hash's field follows its name.
+    const own = strictest([previous, secrecy]);
+    previous = keySecrecy(value);
+    return previous && !own ? inKey(value) : redactor().literal(value, own);
+  };
+  return {
+    text: shown.join(' '),
+    parameters: [],
+    inResult: (reply) => inText(reply.replace(literals, inValue)),
+    hidden: words.map((word, i) => [word, shown[i]!]),
+  };
+}

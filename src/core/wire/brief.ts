@@ -1,0 +1,26 @@
+/** Names a request in a few words, without string literals, query strings and Redis values. */
+import { accessOf, protocolOf } from './access.ts';
+import type { Protocol } from './exchange.ts';
+import { foldedSql, shortened } from './folded.ts';
+import { sqlTokens, type Token } from './tokens.ts';
+
+const charsMax = 80;
+
+/** A secret in a path or a key remains, and is redacted where the words are stored. */
+export const briefOf = (protocol: Protocol | undefined, text: string): string =>
+  shortened(
+    wordsOf(protocol ?? protocolOf(text), text)
+      .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+      .trim(),
+    charsMax,
+  );
+
+function wordsOf(protocol: Protocol, text: string): string {
+  if (protocol === 'postgresql' || protocol === 'mysql')
+    return foldedSql(sqlTokens(text, protocol).map(masked), []);
+  const { reads, writes } = accessOf(protocol, text);
+  return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0] ?? ''}`;
+}
+
+const masked = (token: Token): Token =>
+  token.kind === 'string' || token.text.startsWith('0x') ? { ...token, text: '?' } : token;

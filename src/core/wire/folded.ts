@@ -1,0 +1,182 @@
+/**
+ * Shortens the SQL of ORMs to what a person would have written. Each step blanks tokens, and `…`
+ * marks where content is missing. No condition of a `WHERE` and no assignment is ever dropped.
+ */
+import { protocolOf } from './access.ts';
+import type { Exchange } from './exchange.ts';
+import { clauses, endOf, joins, listAt, nameOf, tablesIn, type TableUse } from './tables.ts';
+import { keywords, sqlTokens, type Token, unquoted } from './tokens.ts';
+
+interface Piece extends Token {
+  shown: string;
+  isSpaced: boolean;
+  /** Part of a `WHERE`. */
+  isKept: boolean;
+}
+
+const [listCharsMax, joinsCharsMax, rowCharsMax, valueCharsMax] = [44, 70, 110, 40];
+
+/** One line, with the parameters in their places. */
+export function foldedText(sent: Pick<Exchange, 'protocol' | 'text' | 'parameters'>): string {
+  const { text, parameters, protocol = protocolOf(text) } = sent;
+  const folded =
+    protocol === 'http' || protocol === 'redis'
+      ? [text, ...parameters].join(' ')
+      : foldedSql(sqlTokens(text, protocol), parameters) || text;
+  return folded.replaceAll(/[\t\n\r]\s*/g, ' ');
+}
+
+export const shortened = (text: string, charsMax: number): string =>
+  text.length > charsMax ? `${text.slice(0, charsMax - 1).toWellFormed()}…` : text;
+
+export function foldedSql(tokens: readonly Token[], parameters: readonly string[]): string {
+  const pieces = piecesOf(tokens, parameters);
+  const uses = tablesIn(tokens);
+  if (/^(SELECT|INSERT|UPDATE|DELETE|WITH|MERGE|REPLACE|\()$/.test(tokens[0]?.key ?? ''))
+    foldAliases(pieces, uses);
+  for (const [i, { key, shown }] of pieces.entries())
+    if (shown === '' || pieces[i - 1]?.key === '.') continue;
+    else if (key === 'SELECT' || key === 'RETURNING') foldColumns(pieces, i + 1);
+    else if (key === 'BY' && pieces[i - 1]?.key === 'GROUP') foldColumns(pieces, i + 1);
+    else if (key === 'FROM') foldJoins(pieces, i + 1, uses);
+    else if (key === 'WHERE') foldParentheses(pieces, i + 1);
+  for (const { clause, end } of uses) if (clause === 'INSERT') foldRows(pieces, end);
+  return textOf(pieces);
+}
+
+function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piece[] {
+  let [position, keptUntil] = [0, 0];
+  return tokens.map(({ kind, text, key, start, isSpaced }, i) => {
+    if (key === 'WHERE' && i >= keptUntil) keptUntil = endOf(tokens, i + 1, conditionEnds);
+    const isKept = i < keptUntil;
+    let shown = kind === 'name' && /^(.)\w+\1$/.test(text) ? unquoted(text) : text;
+    if (kind === 'parameter')
+      shown = parameters[text === '?' ? position++ : Number(text.slice(1)) - 1] ?? text;
+    if (!isKept && shown[0] === "'" && shown.length > valueCharsMax)
+      shown = `${shortened(shown, valueCharsMax - 1)}'`;
+    return { kind, text, key, start, isSpaced, shown, isKept };
+  });
+}
+
+/** `IS DISTINCT FROM` does not end a condition. */
+const conditionEnds = clauses.difference(keywords('FROM'));
+
+function textOf(pieces: readonly Piece[]): string {
+  let [text, last, isSpaced] = ['', '(', false];
+  for (const piece of pieces) {
+    isSpaced ||= piece.isSpaced;
+    if (piece.shown === '') continue;
+    if (isSpaced && last !== '(' && !/^[,)]/.test(piece.shown)) text += ' ';
+    text += last = piece.shown;
+    isSpaced = last === ',';
+  }
+  return text;
+}
+
+function replace(pieces: readonly Piece[], by = ''): void {
+  for (const [i, piece] of pieces.entries()) piece.shown = i === 0 ? by : '';
+}
+
+function fold(pieces: readonly Piece[], by: string): void {
+  if (!pieces.some(({ isKept }) => isKept)) replace(pieces, by);
+}
+
+/** `public.orders o1_0` becomes `orders`, and `o1_0.id` becomes `orders.id`, or just `id`. */
+function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void {
+  const byName = Map.groupBy(uses, ({ name }) => name);
+  const byAlias = Map.groupBy(uses, ({ name, alias }) => alias ?? name);
+  const main = uses.filter(({ clause }) => clause !== 'JOIN');
+  const qualifiers = new Map<string, string>();
+  for (const use of uses) {
+    const { name, alias = name, start, at, end } = use;
+    replace(pieces.slice(start, at));
+    const isOnly = main.length === 1 && use === main[0];
+    // A self-join needs its aliases, and one that a person chose is shorter than the name.
+    const isAmbiguous = byName.get(name)!.length > 1 || byAlias.get(alias)!.length > 1;
+    if (uses.length > 1 && (alias.length <= 2 || (isAmbiguous && !isOnly))) continue;
+    replace(pieces.slice(at + 1, end));
+    qualifiers.set(alias, isOnly ? '' : pieces[at]!.shown);
+  }
+  for (const [i, piece] of pieces.entries()) {
+    if (pieces[i + 1]?.shown !== '.') continue;
+    const qualifier = pieces[i + 3]?.key === '.' ? '' : qualifiers.get(nameOf(piece));
+    if (qualifier !== undefined) replace(pieces.slice(i, i + 2), qualifier && `${qualifier}.`);
+  }
+}
+
+/** A long list keeps its first column and first computed one, as in `id, …, sum(n)`. */
+function foldColumns(pieces: readonly Piece[], start: number): void {
+  const items = listAt(pieces, start);
+  if (textOf(items.flat()).length <= listCharsMax) return;
+  for (const item of items) if (item.at(-2)?.key === 'AS') fold(item.slice(-2), '');
+  if (textOf(items.flat()).length <= listCharsMax) return;
+  const computed = items.find((item) => item.some(({ key }) => key === '('));
+  let isFolding = false;
+  for (const item of items.slice(1)) {
+    const stays = item === computed || item.some(({ isKept }) => isKept);
+    if (!stays) replace(item, isFolding ? '' : ', …');
+    isFolding = !stays;
+  }
+}
+
+const joinEnds = conditionEnds.union(joins).union(keywords(', CONFLICT DUPLICATE'));
+
+/** A join that compares with a value is a filter, and stays. */
+function foldJoins(pieces: readonly Piece[], from: number, uses: readonly TableUse[]): void {
+  const plain: { readonly name: string; readonly join: Piece[] }[] = [];
+  for (let end = endOf(pieces, from, joinEnds); joins.has(pieces[end]?.key);) {
+    const start = end;
+    while (joins.has(pieces[end]?.key)) end++;
+    const table = end;
+    const name = uses.find((use) => use.start === table)?.name;
+    const join = pieces.slice(start, (end = endOf(pieces, end, joinEnds)));
+    const filters = join.some(({ kind, isKept }) => isKept || /string|number|parameter/.test(kind));
+    if (name !== undefined && !filters) plain.push({ name, join });
+  }
+  const all = plain.flatMap(({ join }) => join);
+  if (textOf(all).length <= joinsCharsMax) return;
+  replace(all, plain.length === 1 ? `JOIN ${plain[0]!.name} …` : `… ${plain.length} joins`);
+}
+
+const needParentheses = keywords('OR XOR | , SELECT WITH VALUES');
+
+/** `((a = 1) AND (b = 2))` becomes `a = 1 AND b = 2`. */
+function foldParentheses(pieces: readonly Piece[], start: number): void {
+  const end = endOf(pieces, start, conditionEnds);
+  for (let i = start; i < end; i++) {
+    if (pieces[i]!.key !== '(') continue;
+    const close = endOf(pieces, i + 1);
+    const isOperand =
+      /^(WHERE|AND|\()$/.test(pieces[i - 1]!.key) &&
+      (close + 1 === end || /^(AND|\))$/.test(pieces[close + 1]?.key ?? ''));
+    if (isOperand && endOf(pieces, i + 1, needParentheses) === close)
+      for (const piece of [pieces[i]!, pieces[close]!]) [piece.shown, piece.isSpaced] = ['', true];
+    else i = close;
+  }
+}
+
+/** A long `INSERT` keeps its first row, and of that the shortest values: ids and amounts. */
+function foldRows(pieces: readonly Piece[], start: number): void {
+  const hasColumns = pieces[start]?.key === '(';
+  const keyword = hasColumns ? endOf(pieces, start + 1) + 1 : start;
+  if (pieces[keyword]?.key !== 'VALUES') return;
+  const firstEnd = endOf(pieces, keyword + 2) + 1;
+  let [end, rows] = [firstEnd, 1];
+  for (; pieces[end]?.key === ','; rows++) end = endOf(pieces, end + 2) + 1;
+  if (textOf(pieces.slice(start, end)).length <= rowCharsMax) return;
+  fold(pieces.slice(firstEnd, end), `, … ${rows} rows`);
+  const [columns, values] = [listAt(pieces, start + 1), listAt(pieces, keyword + 2)];
+  if (!hasColumns || columns.length !== values.length) return;
+  const [names, texts] = [columns.map(itemText), values.map(itemText)];
+  let chars = 0;
+  const kept = [...texts.keys()]
+    .filter((i) => !/^(DEFAULT|NULL)$/i.test(texts[i]!))
+    .toSorted((a, b) => texts[a]!.length - texts[b]!.length)
+    .filter((i) => (chars += names[i]!.length + texts[i]!.length + 4) <= rowCharsMax)
+    .toSorted((a, b) => a - b);
+  const list = (all: string[]): string => `(${[...kept.map((i) => all[i]), '…'].join(', ')})`;
+  if (kept.length < texts.length)
+    fold(pieces.slice(start, firstEnd), `${list(names)} ${pieces[keyword].text} ${list(texts)}`);
+}
+
+const itemText = (item: readonly Piece[]): string => textOf(item).replace(/^, /, '');

@@ -1,0 +1,138 @@
+/** What SQL statements do to tables and to their transaction. */
+import { endOf, listAt, nameOf, tablesIn, verbs } from './tables.ts';
+import { type Dialect, keywords, sqlTokens, type Token } from './tokens.ts';
+
+export interface Access {
+  /** Of several statements, the one with the most effect. `session`: a login, `SET` or `PING`. */
+  readonly kind: 'read' | 'write' | 'begin' | 'commit' | 'rollback' | 'session' | 'other';
+  /** The state of the transaction afterwards, if the request decides it. */
+  readonly transaction?: 'open' | 'closed';
+  /** Tables without schema and quotes, Redis keys, or the path of an HTTP request. */
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** The columns that an `UPDATE` assigns. */
+  readonly assigns?: readonly string[];
+  /** It takes or releases a lock explicitly: `FOR UPDATE`, `LOCK TABLE`, an advisory lock. */
+  readonly locks?: true;
+}
+
+const byEffect = ['write', 'commit', 'rollback', 'other', 'read', 'begin', 'session'] as const;
+
+export function sqlAccess(sql: string, dialect: Dialect): Access {
+  const statements: Token[][] = [[]];
+  for (const token of sqlTokens(sql, dialect))
+    if (token.key === ';') statements.push([]);
+    else statements.at(-1)!.push(token);
+  const all = statements.filter((tokens) => tokens.length > 0).map(statementAccess);
+  if (all.length === 1) return all[0]!;
+  const { transaction } = all.findLast((each) => each.transaction) ?? {};
+  const assigns = unique(all.flatMap((each) => each.assigns ?? []));
+  return {
+    kind: byEffect.find((kind) => all.some((each) => each.kind === kind)) ?? 'session',
+    reads: unique(all.flatMap((each) => each.reads)),
+    writes: unique(all.flatMap((each) => each.writes)),
+    ...(transaction && { transaction }),
+    ...(assigns.length > 0 && { assigns }),
+    ...(all.some((each) => each.locks) && { locks: true }),
+  };
+}
+
+const unique = (names: readonly string[]): string[] => [...new Set(names)];
+
+/** By the first words; the first match counts. */
+const controls: readonly (readonly [RegExp, Access['kind'], Access['transaction']?])[] = [
+  [/^BEGIN NOT ATOMIC/, 'write'],
+  [/^(BEGIN|START TRANSACTION|XA (START|BEGIN))\b/, 'begin', 'open'],
+  // This is how JDBC begins a transaction in MySQL.
+  [/^SET .*AUTOCOMMIT = (0|OFF|FALSE)/, 'begin', 'open'],
+  [/^SET .*AUTOCOMMIT =/, 'session', 'closed'],
+  [/^ROLLBACK (\w+ )?TO\b/, 'other'],
+  [/^(COMMIT|END) .*AND CHAIN/, 'commit', 'open'],
+  [/^(ROLLBACK|ABORT) .*AND CHAIN/, 'rollback', 'open'],
+  [/^((XA )?COMMIT|END|PREPARE TRANSACTION)\b/, 'commit', 'closed'],
+  [/^((XA )?ROLLBACK|ABORT)\b/, 'rollback', 'closed'],
+  [/^(SET(?! STATEMENT\b)|RESET|SHOW|USE|DISCARD|(UN)?LISTEN|LOGIN|PING|QUIT)\b/, 'session'],
+  [/^(SAVEPOINT|RELEASE|PREPARE|DEALLOCATE|CLOSE|DESC|DESCRIBE)\b/, 'session'],
+  [/^EXPLAIN(?!.* ANALYZE)/, 'session'],
+];
+
+const queries = keywords('SELECT WITH VALUES TABLE FETCH DECLARE EXPLAIN COPY (');
+/** What a procedure does is unknown, so it counts as a write. */
+const changes = verbs.union(
+  keywords('CALL DO EXECUTE NOTIFY LOAD CREATE ALTER DROP RENAME REFRESH GRANT REVOKE'),
+);
+const lockFunction = /^(PG_(TRY_)?ADVISORY_\w+|(GET|RELEASE)_LOCK)$/;
+const writeFunctions = keywords('NEXTVAL SETVAL PG_NOTIFY');
+const builtIn =
+  /^((PG|CURRENT|JSONB?|TO|TXID|GEN|GENERATE|DATE|ARRAY|UTC)_\w+|\w+_TIMESTAMP|SET_CONFIG|CONVERT_TZ)$/;
+const harmless = keywords(`NOW VERSION DATABASE SCHEMA USER LAST_INSERT_ID LASTVAL CURRVAL ROW_COUNT
+  FOUND_ROWS CONNECTION_ID SLEEP EXISTS NOT CAST COALESCE COUNT SUM MIN MAX CONCAT EXTRACT UNNEST
+  RANDOM RAND UUID LOWER UPPER LENGTH REPEAT REPLACE MD5 TIMEDIFF ARRAY ROW IF`);
+
+function statementAccess(tokens: readonly Token[]): Access {
+  const first = tokens[0]!.key;
+  if (first !== 'SELECT' && !changes.has(first)) {
+    const head = tokens.slice(0, 9).map(({ key, text }) => key || text.slice(0, 1));
+    const [, kind, transaction] = controls.find(([words]) => words.test(head.join(' '))) ?? [];
+    if (kind) return { kind, reads: [], writes: [], ...(transaction && { transaction }) };
+  }
+  const { temporary, assigns, locks, callsWriter, callsUnknown } = scan(tokens);
+  const uses = tablesIn(tokens);
+  const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
+  const [reads, writes]: [string[], string[]] = [[], []];
+  for (const { name, clause } of uses)
+    if (clause === 'DELETE') writes.push(uses.find(({ alias }) => alias === name)?.name ?? name);
+    else if (verbs.has(clause) || clause === 'INTO' || isImport) writes.push(name);
+    else if (clause === 'TABLE' && changes.has(first)) writes.push(name);
+    else if (!temporary.has(name)) reads.push(name);
+  // `SELECT transfer(1, 2)` is how PostgreSQL's functions are called.
+  const isWrite =
+    writes.length > 0 || changes.has(first) || callsWriter || (callsUnknown && uses.length === 0);
+  return {
+    kind: isWrite ? 'write' : queries.has(first) ? 'read' : 'other',
+    reads: unique(reads),
+    writes: unique(writes),
+    ...(assigns.length > 0 && { assigns: unique(assigns) }),
+    ...((locks || first === 'LOCK' || first === 'UNLOCK') && { locks: true }),
+  };
+}
+
+interface Scanned {
+  /** The names that `WITH` defines. */
+  readonly temporary: ReadonlySet<string>;
+  readonly assigns: readonly string[];
+  readonly locks: boolean;
+  readonly callsWriter: boolean;
+  readonly callsUnknown: boolean;
+}
+
+function scan(tokens: readonly Token[]): Scanned {
+  const [temporary, assigns] = [new Set<string>(), [] as string[]];
+  let [locks, callsWriter, callsUnknown, isUpdate] = [false, false, false, false];
+  for (let i = 0; i < tokens.length; i++) {
+    const { key, kind } = tokens[i]!;
+    if (kind !== 'word' && kind !== 'name') continue;
+    const [before, after = ''] = [tokens[i - 1]?.key, tokens[i + 1]?.key];
+    isUpdate ||= key === 'UPDATE';
+    if (key === 'WITH')
+      for (const [one, two] of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1)))
+        temporary.add(one && two ? nameOf(one.key === ',' ? two : one) : '');
+    else if (key === 'SET' ? isUpdate : key === 'UPDATE' && tokens[i - 2]?.key === 'DUPLICATE')
+      for (const item of listAt(tokens, i + 1)) assigns.push(...assigned(item));
+    else if (key === 'FOR' || key === 'IN') locks ||= /^(UPDATE|SHARE|NO|KEY)$/.test(after);
+    else if (after !== '(') continue;
+    else if (lockFunction.test(key)) locks = true;
+    else if (writeFunctions.has(key)) callsWriter = true;
+    else if (before === 'SELECT' || before === 'FROM' || before === '.')
+      callsUnknown ||= !builtIn.test(key) && !harmless.has(key);
+  }
+  return { temporary, assigns, locks, callsWriter, callsUnknown };
+}
+
+/** The columns of `t.a = 1` or `(a, b) = (1, 2)`. */
+function assigned(item: readonly Token[]): string[] {
+  const end = item.findIndex(({ key }) => key === '=' || key === '[');
+  return item
+    .filter(({ kind }, i) => i < end && kind !== 'sign' && item[i + 1]!.key !== '.')
+    .map(nameOf);
+}

@@ -1,0 +1,93 @@
+/** Finds the tables of a SQL statement by the keywords before them. */
+import { keywords, type Token, unquoted } from './tokens.ts';
+
+export interface TableUse {
+  readonly name: string;
+  readonly alias: string | undefined;
+  /** The keyword that introduces it, such as `JOIN`. `DELETE` stands for `DELETE FROM`. */
+  readonly clause: string;
+  /** Indexes of tokens: of its schema, of its name, and after its alias. */
+  readonly start: number;
+  readonly at: number;
+  readonly end: number;
+}
+
+export const clauses = keywords(`SELECT FROM WHERE GROUP HAVING WINDOW ORDER LIMIT OFFSET FETCH FOR
+  UNION INTERSECT EXCEPT RETURNING SET VALUES INTO WHEN ;`);
+export const joins = keywords('JOIN LEFT RIGHT INNER FULL CROSS NATURAL OUTER STRAIGHT_JOIN');
+const reserved = clauses
+  .union(joins)
+  .union(keywords('ON USING WITH DEFAULT OVERRIDING VALUE USE FORCE LOCK IN TO TABLE STDIN'));
+const modifiers = keywords('ONLY LATERAL IGNORE LOW_PRIORITY DELAYED INTO IF NOT EXISTS TABLE');
+export const verbs = keywords('INSERT REPLACE UPDATE DELETE MERGE TRUNCATE');
+const sources = keywords('FROM JOIN STRAIGHT_JOIN USING TABLE COPY INTO');
+const beforeVerb = keywords('( ) ; ANALYZE VERBOSE');
+
+export const nameOf = ({ kind, text }: Token): string =>
+  kind === 'word' ? text.toLowerCase() : unquoted(text);
+
+const isName = (token: Token | undefined): token is Token =>
+  token?.kind === 'word' ? !reserved.has(token.key) : /^["`]/.test(token?.text ?? '');
+
+export function tablesIn(tokens: readonly Token[]): TableUse[] {
+  const uses: TableUse[] = [];
+  /** The current clause at each depth. There is none in `extract(day FROM d)`. */
+  const open = [''];
+  for (let i = 0; i < tokens.length; i++) {
+    const [{ key }, before, current] = [tokens[i]!, tokens[i - 1]?.key ?? ';', open.at(-1)!];
+    if (key === '' || before === '.') continue;
+    let clause: string | undefined;
+    if (key === '(') {
+      // As in `FROM (a JOIN b)`.
+      clause = before === 'FROM' || before === 'JOIN' ? current || undefined : undefined;
+      open.push('');
+    } else if (key === ')') open.length = Math.max(1, open.length - 1);
+    else if (key === ',') clause = sources.has(current) || verbs.has(current) ? current : undefined;
+    else if (verbs.has(key) && beforeVerb.has(before) && tokens[i + 1]?.key !== '(') clause = key;
+    else if (key === 'FROM' && (current === '' || before === 'DISTINCT')) continue;
+    else if (key === 'FROM' && current === 'DELETE' && uses.at(-1)?.end !== i) clause = current;
+    else if (sources.has(key) && (key !== 'COPY' || before === ';')) clause = key;
+    else if (clauses.has(key) || key === 'UPDATE') open[open.length - 1] = 'SELECT';
+    if (clause === undefined) continue;
+    open[open.length - 1] = clause;
+    const use = tableAt(tokens, i + 1, clause);
+    if (use === undefined) continue;
+    uses.push(use);
+    i = use.end - 1;
+  }
+  return uses;
+}
+
+function tableAt(tokens: readonly Token[], from: number, clause: string): TableUse | undefined {
+  let start = from;
+  while (start < from + 5 && modifiers.has(tokens[start]?.key)) start++;
+  if (!isName(tokens[start])) return undefined;
+  let at = start;
+  while (tokens[at + 1]?.key === '.' && at + 2 < tokens.length) at += 2;
+  if (tokens[at + 1]?.key === '(' && /FROM|JOIN|USING/.test(clause)) return undefined;
+  const next = at + (tokens[at + 1]?.key === 'AS' ? 2 : 1);
+  const alias = isName(tokens[next]) && clause !== 'TABLE' ? nameOf(tokens[next]) : undefined;
+  return { name: nameOf(tokens[at]!), alias, clause, start, at, end: (alias ? next : at) + 1 };
+}
+
+/** The index of the first of `stops` outside of parentheses, or of the enclosing `)`. */
+export function endOf(tokens: readonly Token[], start: number, stops?: typeof clauses): number {
+  for (let i = start, depth = 0; i < tokens.length; i++) {
+    const { key } = tokens[i]!;
+    if (key === '(' || key === '[' || key === 'CASE') depth++;
+    else if (key === ')' || key === ']' || (key === 'END' && depth > 0)) depth--;
+    if (depth < 0 || (depth === 0 && stops?.has(key) && tokens[i - 1]?.key !== '.')) return i;
+  }
+  return tokens.length;
+}
+
+const itemEnds = clauses.difference(keywords('VALUES')).union(keywords(','));
+
+/** The items of the comma-separated list at `start`, each with the comma before it. */
+export function listAt<T extends Token>(tokens: readonly T[], start: number): T[][] {
+  let end = endOf(tokens, start, itemEnds);
+  const items = [tokens.slice(start, end)];
+  while (tokens[end]?.key === ',')
+    items.push(tokens.slice(end, (end = endOf(tokens, end + 1, itemEnds))));
+  return items;
+}

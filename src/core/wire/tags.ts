@@ -1,0 +1,66 @@
+/**
+ * Reads the comments that frameworks put before or after SQL: `key='url%20encoded',…` of
+ * sqlcommenter, and `key:value,…` of Rails and Marginalia.
+ */
+import { unescape } from 'node:querystring';
+
+export interface Tags {
+  readonly action?: number;
+  /** Innermost first: file and line, controller or job, route. */
+  readonly frames: readonly string[];
+}
+
+/** Marks a trace as that of an action: "dsp-action" in hexadecimal. */
+const tracePrefix = '6473702d616374696f6e';
+const ownTrace = new RegExp(`^00-${tracePrefix}([\\da-f]{12})-`);
+
+/** A W3C Trace Context header. The id is in the trace id, which services pass on unchanged. */
+export const traceparentFor = (id: number): string =>
+  `00-${tracePrefix}${id.toString(16).padStart(12, '0')}-0000000000000001-01`;
+
+export function actionOfTraceparent(traceparent: string): number | undefined {
+  const digits = ownTrace.exec(traceparent)?.[1];
+  return digits === undefined ? undefined : Number.parseInt(digits, 16);
+}
+
+/** Tags differ from request to request, so caches use the statement between them. */
+export function splitTags(sql: string): [before: string, statement: string, after: string] {
+  const start = /^(?:\s*\/\*(?:(?!\/\*).){0,4096}?\*\/)*/s.exec(sql)![0].length;
+  let end = sql.length;
+  while (/\*\/[\s;]*$/.test(sql.slice(Math.max(start, end - 16), end))) {
+    // Not at any `/*`: a route may have one.
+    let open = end;
+    do open = sql.lastIndexOf('/*', open - 1);
+    while (open > start && !/^\s?[\w-]+[=:]/.test(sql.slice(open + 2, open + 50)));
+    if (open <= start || !/^[\s;]*$/.test(sql.slice(sql.indexOf('*/', open) + 2, end))) break;
+    end = open;
+  }
+  return [sql.slice(0, start), sql.slice(start, end), sql.slice(end)];
+}
+
+const pair = /(?:\/\*|,)\s?([\w.-]+)[=:](?:'((?:[^'\\]|\\.)*)'|((?:(?!\*\/)[^,])*))/g;
+const frameCharsMax = 200;
+
+export function tagsOf(sql: string): Tags {
+  const [before, , after] = splitTags(sql);
+  if (before === '' && after === '') return { frames: [] };
+  const tags = new Map<string, string>();
+  for (const [, key, quoted, bare] of (before + after).matchAll(pair))
+    // Python doubles each %, and its drivers undo that only in statements with parameters.
+    tags.set(key!, bare?.trim() ?? unescape(quoted!.replaceAll(/%(%)|\\(')/g, '$1$2')));
+  const tag = (...keys: string[]): string | undefined =>
+    keys.map((key) => tags.get(key)).find(Boolean);
+  const controller = tag('namespaced_controller', 'controller_with_namespace', 'controller');
+  const frames = [
+    // Marginalia's `line` is a whole Ruby frame, like `source_location`: `a.rb:7:in 'pay'`.
+    (tag('source_location') ?? joined(':', tag('file'), tag('line'))).replace(/:in .*/s, ''),
+    joined('#', controller ?? tag('job', 'sidekiq_job'), tag('action')),
+    // Go encodes the space of `POST /orders` as a plus.
+    tag('route')?.replace(/^([A-Z]+)\+/, '$1 '),
+  ].flatMap((frame) => (frame ? frame.slice(-frameCharsMax) : []));
+  const action = actionOfTraceparent(tag('traceparent') ?? '');
+  return action === undefined ? { frames } : { action, frames };
+}
+
+const joined = (separator: string, ...parts: (string | undefined)[]): string =>
+  parts.filter(Boolean).join(separator);

@@ -1,0 +1,171 @@
+/**
+ * Reads `wire.jsonl` by period, through a small index of its blocks. No verdict depends on the log,
+ * so damaged lines are skipped, and an unreadable file counts as absent.
+ */
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { protocolOf } from '../core/wire/access.ts';
+import type { Exchange, UnreadLink, WireLog } from '../core/wire/exchange.ts';
+import { piecesOfFile } from './lines.ts';
+import { amount, object, oneOf, readJson, text, texts } from './read-json.ts';
+import { runFiles } from './run-folder.ts';
+
+/** Negative before the run's origin. */
+const time = z.number();
+const link = { from: text, to: text };
+const exchangeSchema = object({
+  ...link,
+  protocol: oneOf('postgresql', 'mysql', 'redis', 'http').exactOptional(),
+  action: amount.exactOptional(),
+  connection: z.number(),
+  text,
+  parameters: texts,
+  frames: texts.exactOptional(),
+  arrivedNs: time,
+  heldNs: amount.exactOptional(),
+  endedNs: time.exactOptional(),
+  result: text.exactOptional(),
+  isError: z.literal(true).exactOptional(),
+  isReplyLost: z.literal(true).exactOptional(),
+  waitedFor: object({ connection: z.number(), until: text }).exactOptional(),
+});
+const lineSchema = exchangeSchema.extend({ text: text.or(z.array(text.or(amount)).max(10_000)) });
+const partSchema = object({ text });
+const unreadSchema = object({ unread: object({ ...link, reason: text }) });
+
+interface Block {
+  readonly offset: number;
+  readonly length: number;
+  fromNs: number;
+  toNs: number;
+  /** The highest number of a part up to its end. */
+  lastPart: number;
+}
+
+export const readWireLog = (folder: string): WireLog | undefined =>
+  attempt(() => openLog(join(folder, runFiles.wire))) ?? convertedLog(folder);
+
+function openLog(path: string): WireLog | undefined {
+  if (!statSync(path).isFile()) return undefined;
+  const [blocks, unread]: [Block[], UnreadLink[]] = [[], []];
+  let [offset, lastPart] = [0, 0];
+  let full: { fullAtNs: number } | undefined;
+  for (const piece of piecesOfFile(path)) {
+    const block = { offset, length: piece.length, fromNs: Infinity, toNs: -Infinity, lastPart };
+    for (const line of piece.toString().split('\n')) {
+      const [key, value] = headOf(line);
+      if (key === 'arrivedNs') {
+        if (value < block.fromNs) block.fromNs = value;
+        if (value > block.toNs) block.toNs = value;
+      } else if (key === 'part') block.lastPart = lastPart = value;
+      else if (key === 'fullAtNs' && Number.isFinite(value)) full = { fullAtNs: value };
+      else if (key === 'unread') attempt(() => unread.push(parsed(line, unreadSchema).unread));
+    }
+    blocks.push(block);
+    offset += piece.length;
+  }
+  const between: WireLog['between'] = (fromNs, toNs) =>
+    attempt(() => readPeriod(path, blocks, fromNs, toNs)) ?? [];
+  return { between, unread, ...full };
+}
+
+/** The first field of a line says what it is. */
+function headOf(line: string): [key: string | undefined, value: number] {
+  const head = /^\{"(\w+)":([\d.e+-]+)?/.exec(line);
+  return [head?.[1], Number(head?.[2])];
+}
+
+function readPeriod(path: string, blocks: Block[], fromNs: number, toNs: number): Exchange[] {
+  const file = openSync(path, 'r');
+  using _ = { [Symbol.dispose]: () => closeSync(file) };
+  const read = ({ offset, length }: Block): Buffer => {
+    const bytes = Buffer.allocUnsafe(length);
+    return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
+  };
+  const parts = new Map<number, string>();
+  const partOf = (part: string | number): string => {
+    if (typeof part === 'string') return part;
+    if (!parts.has(part)) {
+      const bytes = read(blocks.find(({ lastPart }) => lastPart >= part)!);
+      const rest = bytes.subarray(bytes.indexOf(`{"part":${part},`));
+      parts.set(part, parsed(rest.toString('utf8', 0, rest.indexOf('\n')), partSchema).text);
+    }
+    return parts.get(part)!;
+  };
+  // Equal statements share one string.
+  const joined = new Map<string, string>();
+  const exchangeOf = (line: string): Exchange => {
+    const stored = parsed(line, lineSchema);
+    const key = JSON.stringify(stored.text);
+    if (!joined.has(key))
+      joined.set(
+        key,
+        [stored.text].flat().reduce<string>((all, part) => all + partOf(part), ''),
+      );
+    return { ...stored, text: joined.get(key)! };
+  };
+  const found: Exchange[] = [];
+  for (const block of blocks.filter((each) => each.fromNs <= toNs && each.toNs >= fromNs))
+    for (const line of read(block).toString().split('\n')) {
+      const [key, timeNs] = headOf(line);
+      if (key === 'arrivedNs' && timeNs >= fromNs && timeNs <= toNs)
+        attempt(() => found.push(exchangeOf(line)));
+    }
+  return found.toSorted(byArrival);
+}
+
+const statementsSchema = z.array(exchangeSchema.extend({ place: text.optional() }));
+const callSchema = object({
+  ...link,
+  action: amount,
+  request: text,
+  place: text.optional(),
+  sentNs: amount,
+  arrivedNs: amount.optional(),
+  answeredNs: amount.optional(),
+  reply: text.optional(),
+  end: text,
+});
+
+/** For a run that has only `statements.json` and `calls.json`. */
+function convertedLog(folder: string): WireLog | undefined {
+  const read = <T>(name: string, schema: z.ZodType<T[]>): T[] =>
+    attempt(() => readJson(join(folder, name), schema)) ?? [];
+  const statements = read(runFiles.statements, statementsSchema);
+  const databases = new Set(statements.map(({ to }) => to));
+  const calls = read(runFiles.calls, z.array(callSchema)).filter(({ to }) => !databases.has(to));
+  const all = [...statements.map(ofStatement), ...calls.map(ofCall)].toSorted(byArrival);
+  const between: WireLog['between'] = (fromNs, toNs) =>
+    all.filter(({ arrivedNs }) => arrivedNs >= fromNs && arrivedNs <= toNs);
+  return all.length === 0 ? undefined : { between, unread: [] };
+}
+
+const ofStatement = ({ place, ...rest }: Exchange & { place?: string | undefined }): Exchange => ({
+  protocol: protocolOf(rest.text),
+  ...rest,
+  ...(place && { frames: [place] }),
+});
+
+function ofCall(call: z.infer<typeof callSchema>, index: number): Exchange {
+  const { action, from, to, place, arrivedNs = call.sentNs, answeredNs, reply = '', end } = call;
+  const sent = { action, from, to, place, arrivedNs, text: call.request, parameters: [] };
+  return ofStatement({
+    ...sent,
+    connection: -1 - index,
+    ...(answeredNs !== undefined && { endedNs: answeredNs, result: reply }),
+    ...(answeredNs !== undefined && end !== 'replied' && { isReplyLost: true }),
+  });
+}
+
+const byArrival = (a: Exchange, b: Exchange): number => a.arrivedNs - b.arrivedNs;
+
+const parsed = <T>(line: string, schema: z.ZodType<T>): T => schema.parse(JSON.parse(line));
+
+function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
