@@ -4,6 +4,7 @@
  */
 import type { Env } from '../../../nodes/sdk/env.ts';
 import type { Random } from '../../core/random.ts';
+import type { Policy } from './policy.ts';
 
 const opening = /(?:^|[;,] )(?:BEGIN|START TRANSACTION|WATCH|MULTI)\b/i;
 const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\b[^;,]*;?$/i;
@@ -11,6 +12,20 @@ const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\
 const writing = /^(?:INSERT|UPDATE|DELETE|MERGE|REPLACE|H?SET(?:EX)?|DEL)\b/i;
 
 const [holdMsMin, holdMsMax] = [2, 200];
+
+/**
+ * Holds this share of the writes and of the statements in transactions. Outside of a transaction, a
+ * write often depends on a read just before it. The decision depends only on the moment, so that a
+ * simulated run keeps its holds when it is shrunk.
+ */
+export const holdPolicy = (random: Random, share: number): Policy => ({
+  request({ exchange, access, isInTransaction }) {
+    const isExposed = exchange.protocol !== 'http' && (isInTransaction || access.kind === 'write');
+    const fraction = isExposed ? random.fractionAt(Math.round(exchange.arrivedNs / 1000)) : 1;
+    if (fraction >= share) return undefined;
+    return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
+  },
+});
 
 /** The holds of one connection. */
 export class Holds {

@@ -1,0 +1,77 @@
+/** The policy of `lost-reply`: decides which replies are lost, and lists them. */
+import { type Link, linkName } from '../../core/model/ids.ts';
+import type { LostReply } from '../../core/faults/lost-replies.ts';
+import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
+import type { Access } from '../../core/wire/access.ts';
+import type { Policy, ReplyDecision, WireReply } from './policy.ts';
+
+/** The most replies that one fault lists. */
+export const listedMax = 1000;
+
+/**
+ * Only a transaction that has survived all its other steps gets to its commit, where a lost reply
+ * does the most harm. So these replies are lost more often.
+ */
+const commitFactor = 3;
+
+export interface DropperWorld {
+  nowNs(): number;
+  /** A random number from 0 up to 1, for a reply that arrives on the link now. */
+  fraction(link: Link): number;
+}
+
+export class ReplyDropper implements Policy {
+  readonly #world: DropperWorld;
+  #fault: ReplyFault | undefined;
+  #links: ReadonlySet<string> = new Set();
+  #count = 0;
+  #listed: LostReply[] = [];
+  #hanging: (() => void)[] = [];
+
+  constructor(world: DropperWorld) {
+    this.#world = world;
+  }
+
+  /** How many replies were lost since the last `stop`. */
+  get count(): number {
+    return this.#count;
+  }
+
+  start(links: readonly Link[], fault: ReplyFault): void {
+    this.#links = new Set(links.map(linkName));
+    this.#fault = fault;
+  }
+
+  /** Ends the fault, and resets the connections that hang. */
+  stop(): DroppedReplies {
+    const dropped = { count: this.#count, listed: this.#listed };
+    this.#fault = undefined;
+    this.#count = 0;
+    this.#listed = [];
+    for (const reset of this.#hanging.splice(0)) reset();
+    return dropped;
+  }
+
+  reply(reply: WireReply): ReplyDecision | undefined {
+    if (this.#fault === undefined) return undefined;
+    const isCommit = reply.requests.values().some(({ access }) => commits(access));
+    return this.loses(reply, isCommit) ? { kind: 'lose' } : undefined;
+  }
+
+  loses({ link, brief, reset }: Omit<WireReply, 'requests'>, isCommit: boolean): boolean {
+    if (this.#fault === undefined || !this.#links.has(linkName(link))) return false;
+    const { mode, share } = this.#fault;
+    if (this.#world.fraction(link) >= (isCommit ? share * commitFactor : share)) return false;
+    if (++this.#count <= listedMax) {
+      const [{ from, to }, request] = [link, brief()];
+      this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
+    }
+    if (mode === 'reset') reset();
+    else this.#hanging.push(reset);
+    return true;
+  }
+}
+
+/** `UPDATE …; COMMIT` in one text counts as a write. */
+const commits = ({ kind, transaction }: Access): boolean =>
+  kind === 'commit' || (kind === 'write' && transaction === 'closed');

@@ -1,0 +1,40 @@
+/** A policy decides what happens to each exchange. Without a decision, the exchange passes. */
+import type { Writable } from '../../core/data/writable.ts';
+import type { Link } from '../../core/model/ids.ts';
+import type { Access } from '../../core/wire/access.ts';
+import type { Exchange } from '../../core/wire/exchange.ts';
+
+/** An exchange that has begun. */
+export interface OpenExchange {
+  /** Not redacted. The owner of the connection may add what only it knows, such as `frames`. */
+  readonly exchange: Writable<Exchange>;
+  readonly access: Access;
+  /** Whether a transaction was open before it. */
+  readonly isInTransaction: boolean;
+  /** Where its request ends in the sender's bytes. */
+  readonly endOffset: number;
+}
+
+/** The first data from a receiver after data from its sender, so unread links have replies too. */
+export interface WireReply {
+  readonly link: Link;
+  /** The requests that await it. Empty on an unread link, and for a login. */
+  readonly requests: ReadonlySet<OpenExchange>;
+  /** The requests in a few words, without values: `MULTI, INCR visits, EXEC`. */
+  readonly brief: () => string | undefined;
+  /** Resets the connection. */
+  readonly reset: () => void;
+}
+
+export type RequestDecision = { readonly kind: 'hold'; readonly ms: number };
+
+/** After a lost reply nothing passes, in either direction. */
+export type ReplyDecision = { readonly kind: 'lose' };
+
+/** Of several policies, the first with a decision wins. */
+export interface Policy {
+  /** Before the receiver gets the request. `arrivedNs` is still the time at which it was sent. */
+  request?(request: OpenExchange): RequestDecision | undefined;
+  /** Before the sender gets the reply. */
+  reply?(reply: WireReply): ReplyDecision | undefined;
+}

@@ -1,0 +1,191 @@
+/**
+ * Follows one connection: reads its bytes into exchanges, asks the policies about each, and records
+ * it. A tap has no socket and no timer, and never changes a byte. Its owner, the relay or the
+ * simulator, moves the bytes:
+ *
+ *     const chunk = tap.fromSender(bytes);
+ *     // After `chunk.holdMs`, and behind earlier chunks:
+ *     if (tap.deliver(chunk, heldMs)) receiver.write(bytes);
+ *
+ *     if (tap.fromReceiver(bytes)) sender.write(bytes);
+ */
+import type { Link } from '../../core/model/ids.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import { nsPerMs } from '../../core/time.ts';
+import { accessOf } from '../../core/wire/access.ts';
+import { briefOf } from '../../core/wire/brief.ts';
+import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
+import type { OpenExchange, Policy } from './policy.ts';
+import type { Listener, Reader, Result, Sent } from './reader.ts';
+import { readerFor } from './readers.ts';
+
+export interface TapOptions {
+  readonly link: Link;
+  /** Unique in the run. */
+  readonly connection: number;
+  /** Detected if absent. With `none`, nothing is read. */
+  readonly protocol?: Protocol | 'none' | undefined;
+  readonly policies: readonly Policy[];
+  readonly nowNs: () => number;
+  readonly reset: () => void;
+  /** Called once for each delivered request: with its result, or when none can come any more. */
+  readonly ended?: (request: OpenExchange, result?: Result) => void;
+  readonly unread?: (link: UnreadLink) => void;
+}
+
+/** One piece of a sender's data. It is held as a whole. */
+export interface Chunk {
+  /** Those whose last byte it has. */
+  readonly requests: readonly OpenExchange[];
+  readonly holdMs: number;
+  /** Describes what is not an exchange: a login, a `PREPARE`, or a message that is not bytes. */
+  readonly brief: (() => string) | undefined;
+}
+
+const [briefRequestsMax, briefCharsMax] = [20, 80];
+
+export class Tap {
+  /** Whether a reply was lost. */
+  isBroken = false;
+  /** The server's number for this connection. */
+  session: number | undefined;
+  /** The delivered requests that have no result yet, the oldest first. */
+  readonly open = new Set<OpenExchange>();
+  readonly #options: TapOptions;
+  #reader: Reader | undefined;
+  #begun: OpenExchange[] = [];
+  #last: OpenExchange | undefined;
+  #preamble: Chunk['brief'];
+  #isInTransaction = false;
+  /** The last chunk that was delivered since the receiver sent data. */
+  #unanswered: Chunk | undefined;
+  #nowNs = 0;
+
+  constructor(options: TapOptions) {
+    this.#options = options;
+    const { from, to } = options.link;
+    const listener: Listener = {
+      began: (sent, endOffset) => this.#began(sent, endOffset),
+      identified: (session) => (this.session = session),
+      login: () => (this.#preamble = () => 'login'),
+      prepared: (sql) => {
+        const protocol = this.#reader!.protocol!;
+        this.#preamble = () => `PREPARE ${briefOf(protocol, sql)}`;
+      },
+      unreadable: (reason) => {
+        this.close();
+        options.unread?.({ from, to, reason });
+      },
+    };
+    if (options.protocol !== 'none') this.#reader = readerFor(listener, options.protocol);
+  }
+
+  /** Takes the sender's next bytes, or the name of a whole message. */
+  fromSender(data: Uint8Array | string): Chunk {
+    const requests: OpenExchange[] = (this.#begun = []);
+    if (typeof data === 'string') return { requests, holdMs: 0, brief: () => data };
+    this.#preamble = undefined;
+    if (!this.isBroken) this.#readerNow()?.fromClient(data);
+    let holdMs = 0;
+    for (const request of requests)
+      for (const policy of this.#options.policies) holdMs ||= policy.request?.(request)?.ms ?? 0;
+    return { requests, holdMs, brief: this.#preamble };
+  }
+
+  /** Notes that the receiver gets the chunk now. False if it must not pass. */
+  deliver(chunk: Chunk, heldMs = 0): boolean {
+    if (this.isBroken) return false;
+    this.#unanswered = chunk;
+    if (chunk.requests.length === 0) return true;
+    const nowNs = this.#options.nowNs();
+    for (const request of chunk.requests) {
+      // A server that shuts down may have sent its error while the request was held.
+      if (request.exchange.endedNs !== undefined) continue;
+      request.exchange.arrivedNs = nowNs;
+      if (heldMs > 0) request.exchange.heldNs = Math.round(heldMs * nsPerMs);
+      this.open.add(request);
+    }
+    if (this.#reader === undefined) this.close();
+    return true;
+  }
+
+  /** Takes the receiver's next data. False if it must not pass. */
+  fromReceiver(data: Uint8Array | string): boolean {
+    const chunk = this.#unanswered;
+    this.#unanswered = undefined;
+    const mustReset = chunk !== undefined && this.#decideReply(chunk);
+    if (typeof data !== 'string') this.#readerNow()?.fromServer(data);
+    if (mustReset) this.#options.reset();
+    return !this.isBroken;
+  }
+
+  /** Records that the sender gets no more replies, as when its host has vanished. */
+  loseReplies(): void {
+    this.isBroken = true;
+    this.#unanswered = undefined;
+    for (const { exchange } of this.open) exchange.isReplyLost = true;
+  }
+
+  /** Ends the reading, and the exchanges that are open. */
+  close(): void {
+    this.#readerNow()?.closed?.();
+    this.#reader = undefined;
+    for (const request of this.open) this.#options.ended?.(request);
+    this.open.clear();
+  }
+
+  /** Returns whether to reset. That waits until the reply is read, since it may close the tap. */
+  #decideReply(chunk: Chunk): boolean {
+    const { link, policies, reset } = this.#options;
+    let [isDeciding, mustReset] = [true, false];
+    const reply = {
+      link,
+      requests: this.open,
+      brief: () => this.#brief() || chunk.brief?.(),
+      reset: () => (isDeciding ? void (mustReset = true) : reset()),
+    };
+    if (policies.some((policy) => policy.reply?.(reply)?.kind === 'lose')) this.loseReplies();
+    isDeciding = false;
+    return mustReset;
+  }
+
+  #brief(): string {
+    const first = this.open.values().take(briefRequestsMax).toArray();
+    const briefs = first.map(({ exchange }) => briefOf(exchange.protocol!, exchange.text));
+    return shortened(briefs.join(this.#reader?.protocol === 'redis' ? ', ' : '; '), briefCharsMax);
+  }
+
+  /** Reads the clock once for all the exchanges in a chunk. */
+  #readerNow(): Reader | undefined {
+    if (this.#reader !== undefined) this.#nowNs = this.#options.nowNs();
+    return this.#reader;
+  }
+
+  #began(sent: Sent, endOffset: number): (result: Result) => void {
+    const { link, connection, ended } = this.#options;
+    const protocol = this.#reader!.protocol!;
+    const { from, to } = link;
+    const exchange: OpenExchange['exchange'] = {
+      protocol,
+      from,
+      to,
+      connection,
+      arrivedNs: this.#nowNs,
+      ...sent,
+    };
+    const access = accessOf(protocol, sent.text);
+    const request = { exchange, access, isInTransaction: this.#isInTransaction, endOffset };
+    if (access.transaction !== undefined) this.#isInTransaction = access.transaction === 'open';
+    this.#last = request;
+    this.#begun.push(request);
+    return (result) => {
+      exchange.endedNs = this.#nowNs;
+      exchange.result = result.text;
+      if (result.isError === true) exchange.isError = true;
+      // Only the server knows of a transaction that began without `BEGIN`, as JDBC's do on MySQL.
+      if (result.transaction !== undefined && request === this.#last)
+        this.#isInTransaction = result.transaction === 'open';
+      if (this.open.delete(request)) ended?.(request, result);
+    };
+  }
+}
