@@ -25,6 +25,8 @@ import type { Interpreter } from './interpreter/interpreter.ts';
 import { verifyLinks } from './phases/open-links.ts';
 import { runPhases } from './phases/phases.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
+import { readsLinks, realHoldShare } from './plan/wire-options.ts';
+import { WireRecording } from './recording/record-wire.ts';
 import { setUpSystem } from './phases/set-up-system.ts';
 import { settle, type Unsettled } from './phases/settle.ts';
 import type { RunContext } from './phases/run-context.ts';
@@ -71,25 +73,14 @@ export async function liveRun(
   { originNs, runFolder, keepDisks, coverage, record, log, loadWatch, ...rest }: LiveRun,
 ): Promise<void> {
   const { onStart, program, signal, stopNow } = rest;
-  const { seed, bugs, options, images, readyTimeoutMs } = plan;
   const { system, userCode } = hasBuiltInClients(plan)
     ? { system: resolved.system }
     : userSystem({ ...resolved.system, ...(program && { connect: program.connect }) }, log);
-  const topology = topologyOf(plan);
   const calm = calmBoundsOf(plan, system, runtime.isVirtual);
-  const needs = needsOf(resolved, calm);
-  const common = { system, topology, seed, rules: plan.rules, bugs, options, images };
-  const spec = {
-    ...common,
-    workload: plan.workload,
-    runFolder,
-    keepDisks,
-    coverage,
-    needs,
-    warn: rest.warn,
-    ...timeoutsOf(plan, resolved),
-    snapshots: rest.snapshots,
-  };
+  const { warn, snapshots } = rest;
+  const planned = plannedSpec(plan, resolved, calm);
+  const spec = { ...planned, system, runFolder, keepDisks, coverage, warn, snapshots };
+  const { topology, options, readyTimeoutMs } = spec;
   using host = runtime.isVirtual ? undefined : watchHost(runtime.clock, originNs);
   const folders = topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _ = runtime.isVirtual ? undefined : stampLogs(folders, () => runtime.clock.now());
@@ -99,7 +90,12 @@ export async function liveRun(
   loadWatch?.prepare();
   log(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
   if (cluster.network !== undefined) log(cluster.network);
-  const untilLost = AbortSignal.any([signal, cluster.lost, ...(program ? [program.failed] : [])]);
+  const holds = { ...plan, holdShare: realHoldShare(plan, resolved, calm) };
+  await using wire = spec.readsLinks
+    ? new WireRecording(cluster.links, { ...holds, runFolder, originNs })
+    : undefined;
+  const losses = [cluster.lost, program?.failed, wire?.failed].filter((each) => each !== undefined);
+  const untilLost = AbortSignal.any([signal, ...losses]);
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
@@ -117,9 +113,11 @@ export async function liveRun(
     ...(host === undefined ? {} : { host }),
     loadWatch,
     program,
+    wire,
     originNs,
     record(entry) {
       if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();
+      wire?.note(entry);
       record(entry);
     },
     signal: untilLost,
@@ -127,15 +125,23 @@ export async function liveRun(
     onPorts: rest.onPorts,
     onStart: (interpreter) => onStart(interpreter, cluster),
   });
-  cluster.lost.throwIfAborted();
-  program?.failed.throwIfAborted();
+  for (const loss of losses) loss.throwIfAborted();
 }
 
-const timeoutsOf = (plan: Plan, { system }: ResolvedPlan) => ({
+const plannedSpec = (plan: Plan, resolved: ResolvedPlan, calm: CalmBounds) => ({
+  topology: topologyOf(plan),
+  workload: plan.workload,
+  seed: plan.seed,
+  rules: plan.rules,
+  bugs: plan.bugs,
+  options: plan.options,
+  images: plan.images,
+  needs: needsOf(resolved, calm),
+  readsLinks: readsLinks(plan, resolved),
   readyTimeoutMs: plan.readyTimeoutMs,
   statusTimeoutMs: plan.statusTimeoutMs,
   awaitsSlowStarts:
-    rulesOf(plan).restartsCrashed && !usesEnv(system) && hasDefaultReadyTimeout(plan),
+    rulesOf(plan).restartsCrashed && !usesEnv(resolved.system) && hasDefaultReadyTimeout(plan),
 });
 
 const needsOf = ({ nemeses }: ResolvedPlan, calm: CalmBounds): Capability[] => [

@@ -25,6 +25,7 @@ import type {
   Session,
   System,
 } from './system.ts';
+import type { Wire } from './wire.ts';
 import type { WithDatabases } from './with-databases.ts';
 
 export type { Capability };
@@ -50,6 +51,8 @@ export interface ClusterSpec {
   readonly statusTimeoutMs: number;
   /** The faults that the run's nemeses need; some runtimes must prepare for them. */
   readonly needs: readonly Capability[];
+  /** Whether the links should have a `wire`. If absent, they are read only to name lost replies. */
+  readonly readsLinks?: boolean | undefined;
   /** Whether Node.js processes record V8's coverage. */
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
@@ -331,6 +334,8 @@ export interface Links {
   /** Both are present if the run needs a capability that follows single connections. */
   readonly replies?: Replies;
   readonly connections?: Connections;
+  /** Present if real links have a relay. */
+  readonly wire?: Wire;
   /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */
   readonly messages?: MessageFaults;
 }

@@ -90,7 +90,11 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
 
   return {
     all: links,
-    ...(relayed && { replies: relayed.replies, connections: relayed.connections }),
+    ...(relayed && {
+      replies: relayed.replies,
+      connections: relayed.connections,
+      wire: relayed.wire,
+    }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {
       const { lanes, inTurn } = linkOf(link);
@@ -139,7 +143,7 @@ interface OpenLink {
 
 async function openProxies(
   toxiproxy: Toxiproxy,
-  { links, proxyAddresses, relay }: LinksOptions,
+  { links, proxyAddresses, relay }: Pick<LinksOptions, 'links' | 'proxyAddresses' | 'relay'>,
 ): Promise<{ known: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
   const addressesOf = (link: Link) => proxyAddresses(link).map(relay ? atFreePort : (own) => own);
   const proxies = new Map(
@@ -155,7 +159,9 @@ async function openProxies(
       proxy: listenOf(proxiesOf(link)[i]!),
     })),
   );
-  const relayed = relay && (await openRoutes(relay, routes));
+  const relayed = relay && (await openRoutes(relay, routes).catch(relay.onFailure));
+  // Populating again moves the proxies to the addresses that the relay would have had.
+  if (relay && !relayed) return openProxies(toxiproxy, { links, proxyAddresses });
   const known = new Map(
     hostPairsOf(links).map((pair) => {
       const [name, back] = [linkName(pair), linkName({ from: pair.to, to: pair.from })];

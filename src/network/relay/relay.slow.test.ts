@@ -29,7 +29,7 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
       links: [link],
       proxyAddresses: () => [{ listen: listen!, upstream: node.address }],
       prober: proberFor(() => probe),
-      relay: { api: resources.use(createRelay()), scripts: () => probe, seed: 's' },
+      relay: { api: resources.use(createRelay()), scripts: () => probe, seed: 's', reads: true },
     });
     links = resources.use(opened);
   });

@@ -1,5 +1,5 @@
 /**
- * The relay for lost replies, late messages and half-open connections. It listens where the senders
+ * The relay reads the links, and has the faults of single connections. It listens where the senders
  * of links connect, and continues each connection to the link's proxy. It is in front of Toxiproxy,
  * because Toxiproxy would turn its resets into orderly closes. It runs in Toxiproxy's network, and
  * is controlled by calls in JSON.
@@ -9,11 +9,15 @@ import { connect, createServer, type Server } from 'node:net';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
-import type { DroppedReplies, Replies } from '../../core/seams/runtime.ts';
+import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
+import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import { ReplyDropper } from './dropper.ts';
+import { ReplyDropper } from '../wire/dropper.ts';
+import { holdPolicy } from '../wire/holds.ts';
+import { Backlog } from './backlog.ts';
 import { LateMessages } from './late-messages.ts';
+import { RationedHolds } from './rationed-holds.ts';
 import { RelayedConnection, type RelayState } from './relayed-connection.ts';
 
 /** One port of a link. */
@@ -25,45 +29,64 @@ export interface Route {
   readonly probe: string;
 }
 
-export interface RelayApi extends Connections, Replies {
-  open(routes: readonly Route[], seed: string): Promise<void>;
+export interface RelayApi extends Connections, Replies, Omit<Wire, 'take'> {
+  /** Listens for all routes, or rejects and listens for none. */
+  open(routes: readonly Route[], seed: string, reads: boolean): Promise<void>;
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
-  /** Its times are by the relay's clock, which read `nowNs` at the end. */
-  heal(): Promise<DroppedReplies & { readonly nowNs: number }>;
+  /** The relay's clock, which gives the times of lost replies and exchanges. */
+  nowNs(): Promise<number>;
+  take(): Promise<ReturnType<Backlog['take']>>;
 }
 
 /** A relay in this process, without routes. */
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
-  const dropper = new ReplyDropper({
-    nowNs: trueTimeNow,
-    fraction: () => random.fraction(),
-    recordsNumbers: true,
-  });
-  const late = new LateMessages();
-  const state: RelayState = { dropper, late, gone: new Set(), open: new Set(), messages: 0 };
+  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction: () => random.fraction() });
+  const [late, holds, backlog] = [new LateMessages(), new RationedHolds(), new Backlog()];
+  const parts = { policies: [holds, dropper], late, backlog, reads: false };
+  const state: RelayState = {
+    ...parts,
+    gone: new Set(),
+    open: new Set(),
+    accepted: 0,
+    messages: 0,
+  };
   const servers = new Map<Route, Server>();
+  const close = (): void => servers.forEach((server) => server.close());
 
   async function setListening(route: Route, isWanted: boolean): Promise<void> {
     const server = servers.get(route)!;
     if (server.listening === isWanted) return;
-    if (isWanted) await once(server.listen({ ...route.listen, exclusive: true }), 'listening');
+    if (isWanted) await once(server.listen({ ...route.listen, ...listening }), 'listening');
     else server.close();
   }
 
   return {
-    async open(routes, seed) {
+    async open(routes, seed, reads) {
+      state.reads = reads;
       random = seededRandom(seed).fork('lost replies');
       for (const route of routes) servers.set(route, serverFor(route, state));
-      await Promise.all(routes.map((route) => setListening(route, true)));
+      try {
+        for (const route of routes) await setListening(route, true);
+      } catch (error) {
+        close();
+        throw error;
+      }
     },
     async setRefused(link, isRefused) {
       const routes = [...servers.keys()].filter((to) => linkName(to.link) === linkName(link));
       await Promise.all(routes.map((route) => setListening(route, !isRefused)));
     },
+    nowNs: async () => trueTimeNow(),
+    async record(isOn) {
+      if (!isOn) for (const connection of state.open) connection.recordOpen();
+      backlog.isRecording = isOn;
+    },
+    hold: async (share, msMax) => holds.use(holdPolicy(random, share), msMax),
+    take: async () => backlog.take(),
     lose: async (links, fault) => dropper.start(links, fault),
     lostCount: async () => dropper.count,
-    heal: async () => ({ ...dropper.stop(), nowNs: trueTimeNow() }),
+    heal: async () => dropper.stop(),
     delay: async (pairs, delayMs) => late.start(pairs, delayMs),
     lateCount: async () => late.count,
     stopDelaying: async () => late.stop(performance.now()),
@@ -76,10 +99,12 @@ export function createRelay(): RelayApi & Disposable {
       return [...state.open].filter((each) => each.reappear()).length;
     },
     messageCount: async () => state.messages,
-    [Symbol.dispose]: () => servers.forEach((server) => server.close()),
+    [Symbol.dispose]: close,
   };
 }
 
+/** The backlog is Toxiproxy's, so that a burst of connections fares the same. */
+const listening = { exclusive: true, backlog: 4096 };
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 
 function serverFor({ link, proxy, probe }: Route, state: RelayState): Server {

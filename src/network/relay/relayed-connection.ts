@@ -1,17 +1,24 @@
 /** One connection through the relay, with the faults that act on single connections. */
 import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
+import { trueTimeNow } from '../../core/time.ts';
+import type { UnreadLink } from '../../core/wire/exchange.ts';
 import { resetSocket } from '../links/reset-socket.ts';
-import type { ReplyDropper } from './dropper.ts';
+import type { OpenExchange, Policy } from '../wire/policy.ts';
+import { type Chunk, Tap } from '../wire/tap.ts';
+import type { Backlog } from './backlog.ts';
 import type { LateMessages } from './late-messages.ts';
 
 /** What the connections of a relay share. */
 export interface RelayState {
-  readonly dropper: ReplyDropper;
+  readonly policies: readonly Policy[];
+  readonly backlog: Backlog;
+  reads: boolean;
   readonly late: LateMessages;
   /** The hosts that have vanished. */
   readonly gone: Set<HostId>;
   readonly open: Set<RelayedConnection>;
+  accepted: number;
   messages: number;
 }
 
@@ -20,6 +27,11 @@ export class RelayedConnection {
   readonly #sender: Socket;
   readonly #receiver: Socket;
   readonly #state: RelayState;
+  readonly #tap: Tap;
+  /** Empty as long as the connection may be a probe. */
+  readonly #policies: Policy[] = [];
+  /** Reported with the next traffic that is recorded. */
+  #unread: UnreadLink | undefined;
   #isProbe = true;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly survivor: Socket; readonly lost: HostId; stays: boolean } | undefined;
@@ -27,30 +39,28 @@ export class RelayedConnection {
   /** `ask` is what a probe sends, once or several times, and nothing else. */
   constructor(link: Link, sender: Socket, receiver: Socket, ask: Uint8Array, state: RelayState) {
     [this.#link, this.#sender, this.#receiver, this.#state] = [link, sender, receiver, state];
-    const reset = (): void => {
-      resetSocket(sender);
-      // A reset could overtake the end of the request.
-      receiver.end().resume();
-    };
-    const conversation = state.dropper.follow(link, reset, () => this.#isProbe);
+    const tap = (this.#tap = this.#openTap());
     const forward = this.#lane(sender, receiver, link);
     const backward = this.#lane(receiver, sender, { from: link.to, to: link.from });
     let [sentBytes, wasAnswered] = [0, false];
     sender.on('data', (bytes: Buffer) => {
-      this.#isProbe &&= bytes.every((byte, i) => byte === ask[(sentBytes + i) % ask.length]);
+      if (this.#isProbe && bytes.some((byte, i) => byte !== ask[(sentBytes + i) % ask.length])) {
+        this.#isProbe = false;
+        this.#policies.push(...state.policies);
+      }
       sentBytes += bytes.length;
-      if (!this.#swallows(sender) && conversation.sent(bytes)) forward.pass(bytes);
+      if (!this.#swallows(sender) && !tap.isBroken) forward.pass(bytes, tap.fromSender(bytes));
     });
     receiver.on('data', (bytes: Buffer) => {
       wasAnswered = true;
-      if (!this.#swallows(receiver) && conversation.answered()) backward.pass(bytes);
+      if (!this.#swallows(receiver) && tap.fromReceiver(bytes)) backward.pass(bytes);
     });
     const senderEnded = (act: () => void) => () => this.#hidesEnd(sender) || forward.next(act);
     const receiverEnded = (act: () => void) => () => {
       // A host that is gone does not refuse new connections either.
       if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, false);
       // A sender that hangs does not learn that the receiver has gone.
-      if (!this.#hidesEnd(receiver) && !conversation.isBroken) backward.next(act);
+      if (!this.#hidesEnd(receiver) && !tap.isBroken) backward.next(act);
     };
     sender.on(
       'end',
@@ -68,9 +78,14 @@ export class RelayedConnection {
       'error',
       receiverEnded(() => resetSocket(sender)),
     );
+    for (const event of ['end', 'close']) receiver.on(event, () => tap.close());
     state.open.add(this);
     for (const socket of [sender, receiver])
       socket.on('close', () => sender.destroyed && receiver.destroyed && state.open.delete(this));
+  }
+
+  recordOpen(): void {
+    for (const request of this.#tap.open) this.#record(request);
   }
 
   /** Whether this made it half open. */
@@ -85,6 +100,27 @@ export class RelayedConnection {
   /** Whether it stays half open. */
   reappear(): boolean {
     return this.#halfOpen !== undefined && (this.#halfOpen.stays || this.#reset());
+  }
+
+  #openTap(): Tap {
+    return new Tap({
+      link: this.#link,
+      connection: ++this.#state.accepted,
+      protocol: this.#state.reads ? undefined : 'none',
+      policies: this.#policies,
+      nowNs: trueTimeNow,
+      reset: () => {
+        resetSocket(this.#sender);
+        // A reset could overtake the end of the request.
+        this.#receiver.end().resume();
+      },
+      ended: (request) => this.#record(request),
+      unread: (link) => (this.#unread = link),
+    });
+  }
+
+  #record({ exchange }: OpenExchange): void {
+    if (!this.#isProbe) this.#state.backlog.add(exchange);
   }
 
   /** Whether data from this socket is lost. TCP would send it again until it gets a reset. */
@@ -108,7 +144,7 @@ export class RelayedConnection {
     return false;
   }
 
-  /** One direction. Whatever follows a late message waits behind it, also the end. */
+  /** One direction. Whatever follows late or held data waits behind it, also the end. */
   #lane(from: Socket, to: Socket, pair: HostPair) {
     let behind: (() => void)[] | undefined;
     const next = (act: () => void): void => void (behind ? behind.push(act) : act());
@@ -123,17 +159,22 @@ export class RelayedConnection {
       from.resume();
       for (const act of waiting) act();
     };
-    const pass = (bytes: Buffer): void => {
+    const pass = (bytes: Buffer, chunk?: Chunk): void => {
       const state = this.#state;
       if (!this.#isProbe && this.#link.from !== clientsHost) state.messages += 1;
+      if (this.#unread && !this.#isProbe && state.backlog.isRecording) {
+        state.backlog.addUnread(this.#unread);
+        this.#unread = undefined;
+      }
       const mayBeLate = state.late.isActive && !this.#isProbe && behind === undefined;
-      const delayMs = mayBeLate ? state.late.delayMsOf(pair, performance.now()) : 0;
-      if (delayMs > 0) {
+      const lateMs = mayBeLate ? state.late.delayMsOf(pair, performance.now()) : 0;
+      const delayMs = Math.max(lateMs, chunk?.holdMs ?? 0);
+      if (delayMs > 0 && behind === undefined) {
         behind = [];
         from.pause();
         setTimeout(release, delayMs).unref();
       }
-      next(() => write(bytes));
+      next(() => (chunk === undefined || this.#tap.deliver(chunk, chunk.holdMs)) && write(bytes));
     };
     return { next, pass };
   }

@@ -4,6 +4,7 @@ import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
+import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { ProbeScripts } from '../links/probe.ts';
 import type { RelayApi } from './relay.ts';
@@ -12,40 +13,56 @@ export interface RelayOptions {
   readonly api: RelayApi;
   readonly scripts: ProbeScripts;
   readonly seed: string;
+  readonly reads: boolean;
+  /** Present if the links can do without the relay. Called if it does not start. */
+  readonly onFailure?: ((error: unknown) => undefined) | undefined;
 }
 
 export interface Relayed {
   readonly replies: Replies;
   readonly connections: Connections;
+  readonly wire: Wire;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
 }
 
 /** Makes the relay listen at each `listen`, and continue connections to `proxy`. */
 export async function openRoutes(
-  { api, scripts, seed }: RelayOptions,
+  { api, scripts, seed, reads }: RelayOptions,
   ports: readonly { readonly link: Link; readonly listen: Address; readonly proxy: Address }[],
 ): Promise<Relayed> {
   const probeOf = (link: Link): string => Buffer.from(scripts(link).ask).toString('base64');
   const routes = ports.map((port) => ({ ...port, probe: probeOf(port.link) }));
-  await api.open(routes, seed);
+  await api.open(routes, seed, reads);
+  const offsetNs = await clockOffsetNs(api);
   return {
     setRefused: (link, isRefused) => api.setRefused(link, isRefused),
     connections: api,
+    wire: {
+      record: (isOn) => api.record(isOn),
+      hold: (share, msMax) => api.hold(share, msMax),
+      take: async () => ({ ...(await api.take()), offsetNs }),
+    },
     replies: {
       lose: (links, fault) => api.lose(links, fault),
       lostCount: () => api.lostCount(),
       async heal() {
-        const beforeNs = trueTimeNow();
-        const { count, listed, nowNs } = await api.heal();
-        const afterNs = trueTimeNow();
-        // The relay has this host's clock, unless Docker runs it in a virtual machine.
-        const isSameClock = beforeNs <= nowNs && nowNs <= afterNs;
-        const offsetNs = isSameClock ? 0 : Math.round((beforeNs + afterNs) / 2 - nowNs);
+        const { count, listed } = await api.heal();
         return { count, listed: listed.map((each) => later(each, offsetNs)) };
       },
     },
   };
+}
+
+/** The relay has this host's clock, unless Docker runs it in a virtual machine. */
+async function clockOffsetNs(api: RelayApi): Promise<number> {
+  let [least, most] = [-Infinity, Infinity];
+  // Each call bounds the offset, and the quickest does so best.
+  for (let call = 0; call < 5; call++) {
+    const [beforeNs, nowNs, afterNs] = [trueTimeNow(), await api.nowNs(), trueTimeNow()];
+    [least, most] = [Math.max(least, beforeNs - nowNs), Math.min(most, afterNs - nowNs)];
+  }
+  return least <= 0 && most >= 0 ? 0 : Math.round((least + most) / 2);
 }
 
 const later = (reply: LostReply, byNs: number): LostReply => ({

@@ -11,7 +11,8 @@ const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\
 /** Outside of a transaction, a write often depends on a read that came just before it. */
 const writing = /^(?:INSERT|UPDATE|DELETE|MERGE|REPLACE|H?SET(?:EX)?|DEL)\b/i;
 
-const [holdMsMin, holdMsMax] = [2, 200];
+const holdMsMin = 2;
+export const holdMsMax = 200;
 
 /**
  * Holds this share of the writes and of the statements in transactions. Outside of a transaction, a

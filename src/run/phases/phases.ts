@@ -152,6 +152,7 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
     if (actions.hasProblem() && exits[0]) throw exitedBeforeLoad(exits[0]);
     if (actions.hasProblem()) return;
   }
+  if (run.wire) await run.wire.begin();
   await actions?.inspector.begin();
   const anySucceeded = await (rules.trials
     ? warmUp(run, cluster.clock, actions?.hasProblem)
@@ -166,6 +167,7 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
 async function load(run: ActiveRun): Promise<void> {
   const { plan, rules, resolved, cluster, interpreter, loadWatch, originNs, signal } = run;
   cluster.onLoad?.(true);
+  run.wire?.onLoad(true);
   const ending = loadWatch?.begin(interpreter, cluster.clock, originNs);
   const until = ending === undefined ? signal : AbortSignal.any([signal, ending]);
   const warmedUp = rules.trials && { okInWarmUp: interpreter.progress().ok };
@@ -198,6 +200,7 @@ function loadSettings({ plan, rules, cluster, calm, resolved }: ActiveRun): obje
 
 function heal(run: ActiveRun): Promise<Interpretation> {
   run.cluster.onLoad?.(false);
+  run.wire?.onLoad(false);
   return runPhase(run, 'heal', healGenerator(run.resolved.nemeses), run.stopNow);
 }
 
@@ -266,13 +269,13 @@ async function recordHeldResources({
 }
 
 function done(run: ActiveRun, assertions: Disposable | undefined): void {
-  const { cluster, interpreter, host, program, signal } = run;
+  const { cluster, interpreter, host, program, wire, signal } = run;
   host?.flush();
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
   program?.admission.flush();
   assertions?.[Symbol.dispose]();
-  // If the runtime or the client program was lost, the history stays incomplete.
-  if (!cluster.lost.aborted && program?.failed.aborted !== true)
+  // If the runtime, the relay or the client program was lost, the history stays incomplete.
+  if (!cluster.lost.aborted && program?.failed.aborted !== true && wire?.failed.aborted !== true)
     interpreter.markPhase('done', { interrupted: signal.aborted });
 }
 

@@ -11,6 +11,7 @@ import type { FoundPorts } from './listening-roles.ts';
 import type { LoadWatch } from './load-watch.ts';
 import type { NeverSettled } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import type { WireRecording } from '../recording/record-wire.ts';
 import type { UserCode } from '../clients/user-system.ts';
 
 export interface RunContext {
@@ -37,6 +38,8 @@ export interface RunContext {
   readonly logLines?: LineCounts;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
+  /** Present if the links of real nodes are read. */
+  readonly wire?: WireRecording | undefined;
   /** Serves the sessions, where `connect` is a program. */
   readonly program?: RunningProgram | undefined;
   /** Called before the load with the ports that have no links. It may throw to end the run. */

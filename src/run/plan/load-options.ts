@@ -3,6 +3,7 @@ import { usageError } from '../../core/errors.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
+import { wireOptions } from './wire-options.ts';
 
 export const [valueBytes, readOnlyPhases] = ['load.value-bytes', 'load.read-only-phases'];
 
@@ -14,6 +15,7 @@ export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<st
   ...(workload.mayOmitWrites && {
     [readOnlyPhases]: 'true: the load has phases of 2 to 5 s without writes [false]',
   }),
+  ...(workload.openRun && wireOptions),
 });
 
 export const loadOptionNames = (workload: Workload, system: System): readonly string[] =>

@@ -30,6 +30,7 @@ import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
+import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
@@ -262,6 +263,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   const otherRunOptions = [definitions.workloads, allNemesesOf(definitions)]
     .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
     .flatMap(({ options }) => Object.keys(options))
+    .concat(Object.keys(wireOptions))
     .filter((name) => settings.includes('option') && configured.includes(name));
   const known = [...new Set([...optionNames(resolved), ...otherRunOptions])];
   const unknownName = Object.keys(plan.options).find((name) => !known.includes(name));
@@ -275,6 +277,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   const { stability, options } = plan;
   system.checkOptions?.(options, plan.nodes);
   checkLoadOptions(options, system);
+  checkWireOptions(options);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
   for (const nemesis of nemeses)
     nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });

@@ -1,11 +1,10 @@
 /** How a run's containers are connected: through a Toxiproxy container, or directly. */
 import type { NodeId } from '../../core/model/ids.ts';
-import { probeScripts } from '../../core/model/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/model/topology.ts';
 import { openLinks, type OpenLinks } from '../../network/links/links.ts';
-import { needsRelay } from '../capabilities.ts';
 import { directlyConnected } from '../direct-connections.ts';
+import { relayFor } from '../network/start-relay.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes, listeningPortsOf } from './connections.ts';
 import { type DockerRun, nameOf } from './docker-run.ts';
@@ -43,7 +42,6 @@ export async function connectByProxyContainer(
   const proxy = starting.use(await startProxyContainer(networked, containerOf, signal));
   const places = placesBehind(proxy, networked);
   const closed = isClosed ? starting.use(await closeBridge(networked, places)) : undefined;
-  const api = proxy.agent.relay;
   const links = starting.use(
     await openLinks({
       server: proxy,
@@ -51,7 +49,7 @@ export async function connectByProxyContainer(
       proxyAddresses: (link) => proxy.proxyAddresses(link),
       prober: proxy.prober,
       countsRefusals: true,
-      relay: needsRelay(spec) ? { api, scripts: probeScripts(spec), seed: spec.seed } : undefined,
+      relay: relayFor(spec, () => proxy.agent.relay),
     }),
   );
   const started = starting.move();

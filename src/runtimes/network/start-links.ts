@@ -5,12 +5,11 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { openLinks, type OpenLinks } from '../../network/links/links.ts';
 import { proberFor } from '../../network/links/probe.ts';
 import { startToxiproxy } from '../../network/links/serve.ts';
-import { needsRelay } from '../capabilities.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
 import type { Places } from './places.ts';
-import { startReplyRelay } from './reply-relay.ts';
+import { relayFor, startRelay } from './start-relay.ts';
 
 interface LinksIn {
   /** See `Plan`. */
@@ -34,9 +33,10 @@ export async function startLinks(
   const { topology, seed, runFolder } = spec;
   const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
-  const relay = needsRelay(spec)
-    ? starting.use(startReplyRelay(places.toxiproxyIn, (pid) => onSpawn(pid, 'relay of replies')))
-    : undefined;
+  const relay = relayFor(
+    spec,
+    () => starting.use(startRelay(places.toxiproxyIn, (pid) => onSpawn(pid, 'relay of links'))).api,
+  );
   const server = starting.use(
     await startToxiproxy(
       {
@@ -57,7 +57,7 @@ export async function startLinks(
     prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
     // In separate networks the firewall sees them.
     countsRefusals: network === undefined,
-    relay: relay && { api: relay.api, scripts, seed },
+    relay,
   });
   const links = starting.use(network ? withCuts(opened, network) : opened);
   const started = starting.move();

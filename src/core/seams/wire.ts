@@ -1,0 +1,19 @@
+/** The exchanges on the links of a real cluster. */
+import type { Writable } from '../data/writable.ts';
+import type { Exchange, UnreadLink } from '../wire/exchange.ts';
+
+export interface Wire {
+  /** Starts or ends the recording. Its end also records the exchanges that are open. */
+  record(isOn: boolean): Promise<void>;
+  /** Holds this share of the exposed statements back, each for up to `msMax`. */
+  hold(share: number, msMax: number): Promise<void>;
+  /** What was recorded since the last call. It is not redacted. */
+  take(): Promise<WireBatch>;
+}
+
+export interface WireBatch {
+  readonly exchanges: readonly Writable<Exchange>[];
+  readonly unread: readonly UnreadLink[];
+  /** Add this to their times to get those of the cluster's clock. */
+  readonly offsetNs: number;
+}

@@ -1,0 +1,37 @@
+/** Options of an actions workload on real nodes: reading the links, and holding statements back. */
+import { usageError } from '../../core/errors.ts';
+import type { CalmBounds } from '../../core/model/calm.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import type { ResolvedPlan } from './resolved-plan.ts';
+
+const [wireRead, wireHoldShare] = ['wire.read', 'wire.hold-share'];
+const usualHoldShare = 0.05;
+
+export const wireOptions = {
+  [wireRead]: 'false: the statements and calls of real nodes are neither read nor held [true]',
+  [wireHoldShare]: `the share of real nodes' writes and statements in transactions that are held back [${usualHoldShare}]`,
+};
+
+/** See `ClusterSpec`. */
+export const readsLinks = (
+  { options }: Plan,
+  { workload, runtime }: ResolvedPlan,
+): boolean | undefined =>
+  workload.openRun === undefined || runtime.isVirtual ? undefined : options[wireRead] !== 'false';
+
+/** Holds would count against a bound on response times, and keep a running cluster's rows locked. */
+export function realHoldShare(plan: Plan, { system }: ResolvedPlan, calm: CalmBounds): number {
+  const isHarmless = calm.responseMsMax === undefined && !hasExternalRoles(system);
+  const usual = isHarmless && rulesOf(plan).wireLayer ? usualHoldShare : 0;
+  return Number(plan.options[wireHoldShare] ?? usual);
+}
+
+export function checkWireOptions(options: Readonly<Record<string, string>>): void {
+  const { [wireRead]: reads = 'true', [wireHoldShare]: share = '0' } = options;
+  if (reads !== 'true' && reads !== 'false')
+    throw usageError(`--option ${wireRead} is "${reads}", not true or false`);
+  if (!/^\d*\.?\d+$/.test(share) || Number(share) > 1)
+    throw usageError(`--option ${wireHoldShare} is "${share}", not a number from 0 to 1`);
+}

@@ -1,0 +1,99 @@
+/** Moves the exchanges of a real run from the relay to the log, and says when to hold statements. */
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { type Entry, isClient } from '../../core/history/entry.ts';
+import type { Links } from '../../core/seams/runtime.ts';
+import type { Wire } from '../../core/seams/wire.ts';
+import { nsPerMs } from '../../core/time.ts';
+import { holdMsMax } from '../../network/wire/holds.ts';
+import { WireLogWriter } from '../../store/wire-writer.ts';
+
+export interface WireSettings {
+  readonly runFolder: string;
+  readonly originNs: number;
+  readonly holdShare: number;
+  readonly operationTimeoutMs: number;
+}
+
+const pollMs = 50;
+/** The clients run in this process, and must not wait for a whole batch to be redacted. */
+const exchangesPerTurn = 50;
+/** After an operation that took half of its timeout, holding waits for this many quicker ones. */
+const quickOperationsMin = 20;
+
+export class WireRecording implements AsyncDisposable {
+  readonly #failure = new AbortController();
+  /** Aborted if the relay has ended. All links are then down, which is not the system's fault. */
+  readonly failed: AbortSignal = this.#failure.signal;
+  readonly #links: Pick<Links, 'all' | 'wire'>;
+  readonly #settings: WireSettings;
+  readonly #invokedNs = new Map<Entry['process'], number>();
+  #writer: WireLogWriter | undefined;
+  #polling: Promise<void> | undefined;
+  #quickOperations = quickOperationsMin;
+  #isLoading = false;
+  #isEnding = false;
+
+  constructor(links: Pick<Links, 'all' | 'wire'>, settings: WireSettings) {
+    [this.#links, this.#settings] = [links, settings];
+  }
+
+  /** Called after migrations and `setUp`, which would fill the log. */
+  async begin(): Promise<void> {
+    const writer = (this.#writer = new WireLogWriter(this.#settings.runFolder));
+    const { all, wire } = this.#links;
+    if (wire === undefined)
+      return all.forEach((link) =>
+        writer.addUnread({ ...link, reason: 'the relay did not start' }),
+      );
+    await wire.record(true);
+    this.#polling = this.#poll(wire, writer).catch((error: unknown) => this.#failure.abort(error));
+  }
+
+  onLoad(isRunning: boolean): void {
+    this.#isLoading = isRunning;
+    this.#setHolds();
+  }
+
+  /** Holds must not push a slow service over the timeout. */
+  note({ process, type, timeNs }: Entry): void {
+    if (!isClient(process)) return;
+    if (type === 'invoke') return void this.#invokedNs.set(process, timeNs);
+    const tookMs = (timeNs - this.#invokedNs.get(process)!) / nsPerMs;
+    this.#invokedNs.delete(process);
+    if (type !== 'ok') return;
+    const isSlow = tookMs > this.#settings.operationTimeoutMs / 2;
+    this.#quickOperations = isSlow ? 0 : this.#quickOperations + 1;
+    if (isSlow || this.#quickOperations === quickOperationsMin) this.#setHolds();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isEnding = true;
+    await this.#polling;
+    this.#writer?.close();
+  }
+
+  #setHolds(): void {
+    const { holdShare, operationTimeoutMs } = this.#settings;
+    const share = this.#isLoading && this.#quickOperations >= quickOperationsMin ? holdShare : 0;
+    this.#links.wire
+      ?.hold(share, Math.min(holdMsMax, operationTimeoutMs / 10))
+      .catch((error: unknown) => this.#failure.abort(error));
+  }
+
+  async #poll(wire: Wire, writer: WireLogWriter): Promise<void> {
+    for (let isLast = false; !isLast;) {
+      await setTimeout(pollMs);
+      isLast = this.#isEnding;
+      if (isLast || writer.isFull) await wire.record(false);
+      const { exchanges, unread, offsetNs } = await wire.take();
+      const byNs = offsetNs - this.#settings.originNs;
+      for (const link of unread) writer.addUnread(link);
+      for (const [index, exchange] of exchanges.entries()) {
+        exchange.arrivedNs += byNs;
+        if (exchange.endedNs !== undefined) exchange.endedNs += byNs;
+        writer.add(exchange);
+        if (index % exchangesPerTurn === 0) await setImmediate();
+      }
+    }
+  }
+}

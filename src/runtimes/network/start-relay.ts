@@ -1,0 +1,49 @@
+/** Decides whether a run has a relay, and starts it as a process of this host. */
+import { spawn } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { extname } from 'node:path';
+import { environmentError, messageOf } from '../../core/errors.ts';
+import { connectChild } from '../../core/host/rpc.ts';
+import { probeScripts } from '../../core/model/roles.ts';
+import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import type { RelayApi } from '../../network/relay/relay.ts';
+import type { RelayOptions } from '../../network/relay/relayed.ts';
+import { needsRelay } from '../capabilities.ts';
+import { nodeFlags } from '../node-flags.ts';
+
+const program = fileURLToPath(
+  new URL(`../../network/relay/relay-main${extname(import.meta.url)}`, import.meta.url),
+);
+
+export interface RelayProcess extends AsyncDisposable {
+  readonly api: RelayApi;
+}
+
+/** Undefined, without a call of `start`, if the run has no use for a relay. */
+export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions | undefined {
+  const { seed, needs, readsLinks, warn } = spec;
+  if (!needsRelay(spec) && readsLinks !== true) return undefined;
+  const onFailure = (error: unknown) =>
+    void warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
+  const reads = readsLinks ?? needs.includes('links.lose-replies');
+  const options = { api: start(), scripts: probeScripts(spec), seed, reads };
+  return needsRelay(spec) ? options : { ...options, onFailure };
+}
+
+/** `prefix` is what its command begins with, where it runs in another network. */
+export function startRelay(
+  prefix: readonly string[],
+  onSpawn: (pid: number) => void,
+): RelayProcess {
+  const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
+  const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'], detached: true });
+  const relay = connectChild<RelayApi>(child, {
+    failed: (message) => environmentError(`${name} failed: ${message}`),
+    exited: () => environmentError(`${name} has ended`),
+  });
+  // If it has not started, its calls reject.
+  if (child.pid !== undefined) onSpawn(child.pid);
+  return relay;
+}
+
+const name = 'the relay on the links';
