@@ -11,6 +11,7 @@ import { type Finding, invalid, unknown, valid } from '../../src/core/findings/v
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
+import { plainMessage } from './headline.ts';
 import { type Part, resultOf } from './parts.ts';
 import { serverErrors } from './server-errors.ts';
 
@@ -88,17 +89,18 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
   const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
   const places = new Set<string>();
   return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
-    const said = `${message}${origin === undefined ? '' : ` (${origin})`}`;
+    const where = origin === undefined ? '' : ` (${origin})`;
+    const said = `${message}${where}`;
     if (load === undefined || index < load.index)
       return [mistake(`an assertion in the action ${action} fails before any load: ${said}`)];
-    const summary = `${action} ${id} failed an assertion: ${said}`;
+    const summary = `${action} ${id} failed an assertion: ${plainMessage(message)}${where}`;
     const finding: Finding = {
       type: 'assertion-failed',
       title: action,
       kind: 'safety',
       summary,
       entries: [byId.get(id)?.index ?? index],
-      details: { action, id },
+      details: { action, id, message },
     };
     const isNew = !places.has(action);
     places.add(action);

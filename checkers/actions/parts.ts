@@ -15,13 +15,14 @@ export interface Part {
 }
 
 const findingsMax = 20;
-const summariesMax = 3;
 
 /** The summary is that of the parts with the worst verdict. */
 export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
   const verdict = combine(parts.map((part) => part.verdict));
   const worst = parts.filter((part) => describeVerdict(part.verdict) === describeVerdict(verdict));
   const summaries = [...new Set(worst.map(({ summary }) => summary))];
+  // That of a violation is a headline, and the findings list the others.
+  const summariesMax = verdict.verdict === 'invalid' ? 1 : 3;
   const more = summaries.length - summariesMax;
   return {
     checker,

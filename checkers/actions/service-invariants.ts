@@ -5,6 +5,7 @@ import { actionsIn, type PerformedAction } from '../../src/core/history/performe
 import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
+import { plainMessage } from './headline.ts';
 import { type Part, resultOf } from './parts.ts';
 import { suspectsOf } from './suspects.ts';
 
@@ -39,7 +40,7 @@ function judge(
   if (unfinished !== undefined)
     return { verdict: unknown('undecided'), summary: `the run did not wait for "${name}" to hold` };
   const { message, origin, rows } = failure;
-  const summary = `the invariant "${name}" is broken${underLoad ? ' under load' : ''}${node === undefined ? '' : ` at ${node}`}: ${message}${origin === undefined ? '' : ` (${origin})`}`;
+  const summary = `the invariant "${name}" is broken${underLoad ? ' under load' : ''}${node === undefined ? '' : ` at ${node}`}: ${plainMessage(message)}${origin === undefined ? '' : ` (${origin})`}`;
   const before = operations.filter((each) => each.index < index);
   const suspects = suspectsOf(
     Array.isArray(rows) ? rows.filter(Array.isArray) : [],
@@ -52,7 +53,7 @@ function judge(
     kind: 'safety',
     summary,
     entries: suspects.map((each) => each.index),
-    details: { invariant: name, markIndex: index },
+    details: { invariant: name, markIndex: index, message },
   };
   return { verdict: invalid('safety'), summary, findings: [finding] };
 }

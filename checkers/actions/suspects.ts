@@ -3,6 +3,7 @@
  * that an assertion rejects usually contain their key or their ids.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { accessOf } from '../../src/core/wire/access.ts';
 
 const suspectsMax = 4;
 
@@ -51,7 +52,8 @@ function suspectsIn(
 
 export const mayHaveWritten = ({ outcome, requests }: PerformedAction): boolean =>
   outcome !== 'fail' &&
-  (requests.length === 0 || requests.some((request) => !/^(again.*: )?GET /.test(request)));
+  (requests.length === 0 ||
+    requests.some((line) => accessOf('http', line.replace(/^again.*?: /, '')).kind !== 'read'));
 
 /** The first or last group of actions that began before an earlier one of them had ended. */
 function overlapping(actions: readonly PerformedAction[], last: boolean): PerformedAction[] {

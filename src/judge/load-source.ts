@@ -30,7 +30,8 @@ export async function loadSource(
         nodes: [],
       };
     case 'run': {
-      const [{ readPlan }, { readTraces }, { readSimulatedRecord }] = await importRunReaders();
+      const [{ readPlan }, { readTraces }, { readSimulatedRecord }, { readWireLog }] =
+        await importRunReaders();
       const { folder } = source;
       const plan = readPlan(folder);
       return {
@@ -42,6 +43,7 @@ export async function loadSource(
         nodes: serviceNodes(topologyOf(plan)),
         topology: topologyOf(plan),
         ...readSimulatedRecord(folder),
+        wire: readWireLog(folder),
         logs: () => readNodeLogs(folder),
       };
     }
@@ -54,4 +56,5 @@ export const importRunReaders = () =>
     import('../store/read-run.ts'),
     import('../store/traces.ts'),
     import('../store/simulated-record.ts'),
+    import('../store/wire-log.ts'),
   ]);

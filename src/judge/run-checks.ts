@@ -9,6 +9,8 @@ import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
 import { withStories } from './stories/stories.ts';
+import type { StoryInput } from './stories/story-input.ts';
+import { withWireNotes } from './stories/actions/wire/notes.ts';
 
 /**
  * Calls `onResult` with each result and awaits it before the next check. Calls `onFound` with each
@@ -37,7 +39,7 @@ export interface FinishedCheck extends Omit<TimedCheck, 'failure'> {
 
 async function checkWithin(
   checker: Checker,
-  input: CheckInput,
+  input: StoryInput,
   budget: Budget,
   onFound: PartialResultListener,
 ): Promise<Omit<FinishedCheck, 'checkMs'>> {
@@ -51,7 +53,9 @@ async function checkWithin(
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
     const worded = inRunTime(result, input.history.header.startedAt);
-    return { result: withStories(withCircumstances(worded, input), input) };
+    // A violation stands even if reading the wire log exhausts the budget.
+    if (input.wire && worded.verdict.verdict === 'invalid') onFound((soFar = worded));
+    return { result: withWireNotes(withStories(withCircumstances(worded, input), input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {

@@ -24,6 +24,12 @@ const row = object({
   timeNs: z.number('a number'),
   column: count.exactOptional(),
   text,
+  kind: oneOf('request', 'reply').exactOptional(),
+  fullText: text.exactOptional(),
+  relevance: amount.exactOptional(),
+  omitted: count.exactOptional(),
+  isGuess: z.literal(true, 'true').exactOptional(),
+  callers: texts.exactOptional(),
   parameters: text.exactOptional(),
   result: text.exactOptional(),
   connection: text.exactOptional(),
@@ -31,7 +37,11 @@ const row = object({
   note: text.exactOptional(),
   trouble: text.exactOptional(),
 });
-const interleaving = object({ columns: texts, rows: z.array(row, 'a list of rows') });
+const interleaving = object({
+  columns: texts,
+  rows: z.array(row, 'a list of rows'),
+  guesses: texts.exactOptional(),
+});
 const finding = object({
   type: findingName,
   title: text.exactOptional(),

@@ -45,7 +45,7 @@ describe('in the simulator', () => {
     ['--option mode=local-keys --nemesis duplicate-request', /^deposit \d+ took effect twice/],
     ['--option mode=drops --workload read-back', /failed an assertion: .* is not in its wallet/],
     ['--option mode=drops --workload as-a-set', /known to be in the set are lost/],
-    ['--workload seats', /^the invariant "noDoubleBooking" is broken: expected \[\], got/],
+    ['--workload seats', /^the invariant "noDoubleBooking" is broken: found /],
     ['--workload seats-during', /^the invariant "noDoubleBooking" is broken under load/],
   ])('a bug is found: %s', async (flags, words) => {
     const summary = expect.stringMatching(words) as string;

@@ -86,7 +86,7 @@ test.each(['bearer', 'session', 'graphql'])('the recipe works: %s', full, async 
 describe.runIf(hasDatabases())('queries', () => {
   test('rows break an invariant', async () => {
     const { summary } = await verdictOf('--system postgres --workload broken', 1);
-    expect(summary).toContain('expected [], got [{"id":3}]');
+    expect(summary).toContain('found id=3');
   });
 
   test.each(['postgres', 'mysql'])('work on %s, simulated and real', full, async (system) => {

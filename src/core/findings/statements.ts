@@ -53,6 +53,8 @@ export interface InterleavingRow {
   readonly fullText?: string;
   /** 0 is folded until a click. Where space is short, the highest are shown [1]. */
   readonly relevance?: number;
+  /** The row stands for this many statements that were not kept. */
+  readonly omitted?: number;
   /** It may belong to another action than that of its column. */
   readonly isGuess?: true;
   /** The callers of `place`, innermost first. */

@@ -106,7 +106,7 @@ export interface Finding {
   readonly clues?: readonly Clue[];
   /** The sequence diagram of a finding about actions. */
   readonly sequence?: readonly SequenceStep[];
-  /** Their statements, if the simulator has run their databases. */
+  /** Their statements, if their links were read. */
   readonly interleaving?: Interleaving;
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An

@@ -66,6 +66,8 @@ export interface FailedAssertion {
   readonly origin?: string;
   /** The numbers and words in the first rows that it rejected, which may be keys and ids. */
   readonly rows?: readonly (readonly (number | string)[])[];
+  /** Of an invariant that is given as SQL. */
+  readonly query?: string;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Records the marks of an actions workload in the history, and limits duplicates. */
+import { plainMessage } from '../../../checkers/actions/headline.ts';
 import type { ActionMarks, NoteMark } from '../../core/model/action-marks.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -35,7 +36,7 @@ export function actionNotes(
     },
     'server-error': () => true,
     invariant({ name: title, failure, underLoad }) {
-      const summary = `the invariant "${title}" is broken: ${failure?.message}`;
+      const summary = `the invariant "${title}" is broken: ${plainMessage(failure?.message)}`;
       if (failure !== undefined && underLoad)
         onViolation({ checker: 'service-invariants', type: 'invariant-broken', title, summary });
       return true;
@@ -43,7 +44,7 @@ export function actionNotes(
     'assertion-failed'({ action, id, message }) {
       const count = assertions.get(action) ?? 0;
       assertions.set(action, count + 1);
-      const summary = `${action} ${id} failed an assertion: ${message}`;
+      const summary = `${action} ${id} failed an assertion: ${plainMessage(message)}`;
       if (count === 0)
         onViolation({ checker: 'actions', type: 'assertion-failed', title: action, summary });
       return count < assertionsMax;

@@ -2,18 +2,15 @@
  * Records the calls of the actions that the findings of a simulated run are about. Following async
  * contexts and reading stacks is slow, so the run is repeated for it, and only after it has failed.
  */
-import { eachEntry } from '../../core/history/entry-columns.ts';
-import { actionsIn } from '../../core/history/performed-actions.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { hasSteppedRoles } from '../../core/model/roles.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { actionTeller } from '../../judge/stories/actions/action-story.ts';
-import { actionsOf, candidatesOf } from '../../judge/stories/actions/action.ts';
-import { neighboursOf } from '../../judge/stories/actions/neighbours.ts';
+import { shownIds } from '../../judge/stories/actions/action.ts';
 import { loadSource } from '../../judge/load-source.ts';
 import { traceCalls } from '../../simulator/nodejs/calls/trace-calls.ts';
 import { writeCalls, writeStatements } from '../../store/simulated-record.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { readWireLog } from '../../store/wire-log.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { budgetOf } from '../verdict/checker-specs.ts';
 import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
@@ -38,12 +35,7 @@ export async function withCalls(
   const findings = verdict.findings.filter(isAboutActions).slice(0, findingsMax);
   if (findings.length === 0) return verdict;
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
-  const performed = actionsIn(eachEntry(input.history));
-  const hasDatabases = hasSteppedRoles(definitions.systems[plan.system]!);
-  const ids = findings.flatMap((finding) => {
-    const actions = (hasDatabases ? candidatesOf : actionsOf)(finding, input.history);
-    return actions.map(({ id }) => id).concat(neighboursOf(finding, actions, performed));
-  });
+  const ids = findings.flatMap(shownIds);
   const traced = await traceCalls(ids, (useClock) =>
     simulate(plan, definitions, { signal, useClock }),
   );
@@ -52,7 +44,7 @@ export async function withCalls(
   writeCalls(folder, calls);
   const statements = traced.statements.slice(0, callsMax);
   writeStatements(folder, statements);
-  const explain = actionTeller({ ...input, calls, statements });
+  const explain = actionTeller({ ...input, wire: readWireLog(folder) });
   const explained = (finding: Finding): Finding =>
     (isAboutActions(finding) ? explain(finding) : undefined) ?? finding;
   return {

@@ -6,6 +6,7 @@ import { seededRandom } from '../../../core/random.ts';
 import { fail, info, isOperationError, type OperationError } from '../../../core/seams/client.ts';
 import type { ClientContext, Perform } from '../../../core/seams/workload.ts';
 import { shown } from '../../../core/text/shown.ts';
+import { traceparentFor } from '../../../core/wire/tags.ts';
 import {
   type Exchange,
   HttpError,
@@ -52,8 +53,9 @@ export function actionsClient(state: RunState, session: object, context: ClientC
     const call = new StrictCall((problem) =>
       note('workload-error', { message: `the action ${action} ${problem}` }),
     );
+    const trace = rules.wireLayer && { traceparent: traceparentFor(id) };
     const http = connections.http({
-      headers: { [actionHeader]: String(id), ...headers },
+      headers: { [actionHeader]: String(id), ...trace, ...headers },
       signal,
       exchanges: own,
       rules,

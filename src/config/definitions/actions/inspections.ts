@@ -24,7 +24,13 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
     ...Object.entries(invariants).map(([title, given]) => {
       const { check, during = false } = typeof given === 'object' ? given : { check: given };
       return typeof check === 'string'
-        ? new InvariantInspection(title, invariantQuery(state, title, check), during, anonymous)
+        ? new InvariantInspection(
+            title,
+            invariantQuery(state, title, check),
+            during,
+            anonymous,
+            check,
+          )
         : new InvariantInspection(title, check, during, loggedIn);
     }),
   ];

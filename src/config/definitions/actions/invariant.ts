@@ -1,5 +1,6 @@
 /** The inspection of one invariant: classifies what its function returned or threw. */
 import { routeOf } from '../../../../checkers/actions/read-backs.ts';
+import { present } from '../../../core/data/present.ts';
 import type { FailedAssertion } from '../../../core/model/action-marks.ts';
 import type {
   Inspection,
@@ -18,16 +19,18 @@ export class InvariantInspection implements Inspection {
   readonly #title: string;
   readonly #check: Check;
   readonly #call: Call;
+  readonly #query: string | undefined;
   /** The routes that have worked, with their instances. A 404 from any other may be a typo. */
   readonly #routes = new Set<string>();
   #wasBlankAtFirst: boolean | undefined;
 
-  constructor(title: string, check: Check, during: boolean, call: Call) {
+  constructor(title: string, check: Check, during: boolean, call: Call, query?: string) {
     this.name = `the invariant "${title}"`;
     this.underLoad = during;
     this.#title = title;
     this.#check = check;
     this.#call = call;
+    this.#query = query;
   }
 
   async inspect(context: InspectionContext): Promise<InspectionResult> {
@@ -79,7 +82,9 @@ export class InvariantInspection implements Inspection {
     const failure = failedAssertionOf(thrown);
     // Under load, errors in a response are as expected as a 500.
     const isFinal = this.underLoad && reportedError(exchanges) === undefined;
-    if (failure !== undefined) return this.#failed(isFinal ? 'broken' : 'late', failure);
+    const source = present({ query: rules.wireLayer ? this.#query : undefined });
+    if (failure !== undefined)
+      return this.#failed(isFinal ? 'broken' : 'late', { ...failure, ...source });
     if (!rules.strictChecks) return mistakeOf(thrown);
     if (isOwnError(thrown))
       return { state: 'unread', problem: `threw: ${withOrigin(thrown)}`, isSuspect: true };

@@ -1,9 +1,10 @@
 /** Small histories of a service with two instances, a worker and a database. Times are in ms. */
 import type { Entry } from '../../../core/history/entry.ts';
-import type { SimulatedRecord } from '../../../core/model/simulated-record.ts';
 import { serviceNodes, topologyOf } from '../../../core/model/topology.ts';
 import { traceOf } from '../../../core/model/trace.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
+import type { Exchange, WireLog } from '../../../core/wire/exchange.ts';
+import type { StoryInput } from '../story-input.ts';
 import { actionTeller } from './action-story.ts';
 
 type Row = Omit<Entry, 'index' | 'node'> & { node?: string };
@@ -61,23 +62,54 @@ export function lostReplies(...lost: readonly Lost[]): Row[] {
   return fault('lost-reply', 0, 9000, {}, { lostReplies: replies });
 }
 
-/** A finding of this type about the deposits `ids`, with its story. */
-export function told(
-  type: string,
-  ids: readonly number[],
-  rows: readonly (readonly Row[])[],
-  simulated: SimulatedRecord = {},
-  details?: object,
-): Finding | undefined {
+/** A statement of api-1 that is answered within half a millisecond. */
+export const sql = (
+  connection: number,
+  ms: number,
+  text: string,
+  more: Partial<Exchange> = {},
+): Exchange => ({
+  protocol: 'postgresql',
+  from: 'api-1',
+  to: 'db',
+  connection,
+  text,
+  parameters: [],
+  arrivedNs: ms * 1e6,
+  endedNs: (ms + 0.5) * 1e6,
+  result: 'OK',
+  ...more,
+});
+
+export const logOf = (...exchanges: readonly Exchange[]): WireLog => ({
+  unread: [],
+  between: (fromNs, toNs) =>
+    exchanges
+      .filter(({ arrivedNs }) => fromNs <= arrivedNs && arrivedNs <= toNs)
+      .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
+});
+
+export function inputOf(rows: readonly (readonly Row[])[]): StoryInput {
   const entries = rows
     .flat()
     .toSorted((a, b) => a.timeNs - b.timeNs)
     .map((row, index) => Object.assign({ index }, row) as Entry);
   const header = { format: 'dsp-history', version: 1, originNs, startedAt: '' } as const;
   const history = { header, entries, torn: false };
-  const input = { history, trace: traceOf([]), nodes: serviceNodes(topology), topology };
-  const named = ids.map((id) => entries.findIndex(({ process }) => process === id));
-  return actionTeller({ ...input, ...simulated })({
+  return { history, trace: traceOf([]), nodes: serviceNodes(topology), topology };
+}
+
+/** A finding of this type about the deposits `ids`, with its story. */
+export function told(
+  type: string,
+  ids: readonly number[],
+  rows: readonly (readonly Row[])[],
+  recorded: Pick<StoryInput, 'wire' | 'injected'> = {},
+  details?: object,
+): Finding | undefined {
+  const input = inputOf(rows);
+  const named = ids.map((id) => input.history.entries.findIndex(({ process }) => process === id));
+  return actionTeller({ ...input, ...recorded })({
     type,
     kind: 'safety',
     summary: '',

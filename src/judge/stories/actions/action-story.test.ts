@@ -1,6 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { ActionCall } from '../../../core/model/simulated-record.ts';
-import { clockNs, deposit, fault, kill, lostReplies, told } from './action-story.fixture.ts';
+import type { Exchange } from '../../../core/wire/exchange.ts';
+import {
+  clockNs,
+  deposit,
+  fault,
+  kill,
+  logOf,
+  lostReplies,
+  sql,
+  told,
+} from './action-story.fixture.ts';
 
 const own = deposit(17, 'api-1', [100, 112]);
 const request = 'Client 17 at api-1: POST /deposits → 201, acknowledged after 12 ms.';
@@ -43,7 +52,7 @@ describe('without its calls', () => {
   ])('another request in flight at %s puts the lost reply in doubt: %s', (node, isInDoubt) => {
     const rows = [own, deposit(18, node, [103, 108]), lostReplies([105, 'api-1', 'db', 'COMMIT'])];
     const { story } = told('took-effect-twice', [17], rows)!;
-    expect(story![1]!.includes('1 other request was in flight at api-1')).toBe(isInDoubt);
+    expect(story!.join().includes('1 other request was in flight at api-1')).toBe(isInDoubt);
   });
 
   describe('by the ids in the lost request', () => {
@@ -51,7 +60,9 @@ describe('without its calls', () => {
       deposit(18, 'api-1', [103, 108]).map((row) => Object.assign(row, { key }));
     const story = (key: number, numbers: number[]) => {
       const lost = lostReplies([105, 'api-1', 'db', 'COMMIT', numbers]);
-      return told('took-effect-twice', [17], [own, onKey(key), lost])!.story![1];
+      return told('took-effect-twice', [17], [own, onKey(key), lost])!
+        .story!.slice(1)
+        .join(' ');
     };
 
     test('its own reply is not in doubt', () => {
@@ -78,7 +89,7 @@ describe('without its calls', () => {
   test('a lost action names the first fault of its node afterwards, also behind lost replies', () => {
     const lost = lostReplies([115, 'api-1', 'db', 'SELECT 1'], [120, 'api-1', 'db', 'COMMIT']);
     const rows = [own, lost, kill('api-2', 113), kill('api-1', 200), kill('db', 300)];
-    expect(told('acknowledged-but-lost', [17], rows)!.story![1]).toBe(
+    expect(told('acknowledged-but-lost', [17], rows)!.story!.slice(1).join(' ')).toBe(
       `${quiet} First on its path afterwards: ${commit}, 8 ms later; kill of api-1, 88 ms later.`,
     );
   });
@@ -143,7 +154,9 @@ describe('without its calls', () => {
     const story = (type: string, found: number[], ...faults: (typeof all)[number][]) => {
       const value = { action: 'deposit', ids: found };
       const mark = { timeNs: 10e9, process: 'phase', type: 'info', f: 'once', value } as const;
-      return told(type, [17], [...all, ...faults, [mark]])!.story![1];
+      return told(type, [17], [...all, ...faults, [mark]])!
+        .story!.slice(1)
+        .join(' ');
     };
 
     test('the fault that only the failed ones met is named alone', () => {
@@ -206,25 +219,13 @@ describe('without its calls', () => {
   });
 });
 
-/** A call of api-1 that is answered within a millisecond. */
-const call = (words: string, ms: number, line: number, more = {}): ActionCall => ({
-  action: 17,
-  from: 'api-1',
-  to: 'db',
-  request: words,
-  place: `server.js:${line}`,
-  sentNs: ms * 1e6,
-  arrivedNs: ms * 1e6 + 4e5,
-  answeredNs: ms * 1e6 + 5e5,
-  end: 'replied',
-  endedNs: (ms + 1) * 1e6,
-  ...more,
-});
+const call = (text: string, ms: number, line: number, more = {}): Exchange =>
+  sql(1, ms, text, { action: 17, frames: [`server.js:${line}`], endedNs: (ms + 1) * 1e6, ...more });
 
 describe('with its calls', () => {
-  const retried = (more = {}): ActionCall[] => [
+  const retried = (more = {}): Exchange[] => [
     call('BEGIN', 101, 40),
-    call('COMMIT', 103, 42, { end: 'reset', ...more }),
+    call('COMMIT', 103, 42, { isReplyLost: true, ...more }),
     call('BEGIN', 107, 40),
     call('COMMIT', 109, 42),
   ];
@@ -232,7 +233,7 @@ describe('with its calls', () => {
 
   test('a duplicate names the lost reply and the line that ran the transaction again', () => {
     const rows = [own, lostReplies([104, 'api-1', 'db', 'COMMIT'])];
-    expect(told('took-effect-twice', [17], rows, { calls: retried() })!.story).toEqual([
+    expect(told('took-effect-twice', [17], rows, { wire: logOf(...retried()) })!.story).toEqual([
       'api-1 sent COMMIT to db, and the reply was lost (lost-reply api-1 → db).',
       again,
       request,
@@ -241,31 +242,38 @@ describe('with its calls', () => {
 
   test('a reset of the simulator is its fault too', () => {
     const injected = { slowShare: 0, resets: [{ atNs: 104e6, from: 'api-1', to: 'db' }] };
-    expect(told('took-effect-twice', [17], [own], { calls: retried(), injected })!.story![0]).toBe(
+    expect(
+      told('took-effect-twice', [17], [own], { wire: logOf(...retried()), injected })!.story![0],
+    ).toBe(
       'api-1 sent COMMIT to db, and the reply was lost (the simulator reset the connection api-1 → db).',
     );
   });
 
-  test('a request that did not arrive has no lost reply', () => {
-    const calls = retried({ arrivedNs: undefined, answeredNs: undefined });
-    expect(told('took-effect-twice', [17], [own], { calls })!.story![0]).toBe(
-      'api-1 sent COMMIT to db, and the request did not arrive.',
+  test('a request that was not answered has no lost reply', () => {
+    const calls = retried({ result: undefined, endedNs: undefined });
+    expect(told('took-effect-twice', [17], [own], { wire: logOf(...calls) })!.story![0]).toBe(
+      'api-1 sent COMMIT to db, and db did not reply.',
     );
   });
 
   test('a reply that another action lost is not named', () => {
     const rows = [own, lostReplies([105, 'api-1', 'db', 'COMMIT'])];
     const calls = [call('BEGIN', 101, 40), call('COMMIT', 109, 42)];
-    expect(told('assertion-failed', [17], rows, { calls })!.story).toEqual([request, quiet]);
+    expect(told('assertion-failed', [17], rows, { wire: logOf(...calls) })!.story).toEqual([
+      request,
+      quiet,
+    ]);
   });
 
   test('of many calls, those around the lost reply are drawn', () => {
-    const reads = Array.from({ length: 50 }, (_, i) => call('SELECT 1', i, 30));
+    const reads = Array.from({ length: 50 }, (_, i) =>
+      call('SELECT 1', 100 + i / 100, 30, { endedNs: undefined }),
+    );
     const { sequence } = told('took-effect-twice', [17], [own], {
-      calls: [...reads, ...retried()],
+      wire: logOf(...reads, ...retried()),
     })!;
     expect(sequence!.length).toBeLessThan(17);
-    expect(sequence![0]).toMatchObject({ kind: 'note', text: '41 more steps' });
+    expect(sequence!.find(({ kind }) => kind === 'note')!.text).toMatch(/^4\d more steps/);
     expect(sequence!.filter(({ stressed }) => stressed).map(({ kind }) => kind)).toEqual([
       'request',
       'lost',

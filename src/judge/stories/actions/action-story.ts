@@ -1,119 +1,181 @@
 /**
- * The story and the picture of a finding about actions. They open on the request that did it, not
- * on the check that noticed. They state recorded facts, and never claim a cause.
+ * The story and the picture of a finding about actions, from the history and the wire log. They
+ * open on the request that did it, not on the check that noticed, and never claim a cause.
  */
-import { durationText } from '../../../core/text/duration.ts';
+import { fields } from '../../../core/data/fields.ts';
+import { present } from '../../../core/data/present.ts';
+import { actionFindings, type SequenceStep } from '../../../core/findings/sequence.ts';
+import type { Finding } from '../../../core/findings/verdict.ts';
 import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../../core/history/performed-actions.ts';
-import { present } from '../../../core/data/present.ts';
-import type { SequenceStep } from '../../../core/findings/sequence.ts';
-import type { ActionCall } from '../../../core/model/simulated-record.ts';
-import type { Finding } from '../../../core/findings/verdict.ts';
+import { durationText } from '../../../core/text/duration.ts';
 import type { StoryInput } from '../story-input.ts';
 import {
   type Action,
   actionsOf,
+  copySentence,
+  outcomeWords,
   overlapNs,
   requestSentence,
   requestsText,
-  copySentence,
-  outcomeWords,
 } from './action.ts';
-import { callStory, strikeAt } from './call-story.ts';
 import { commonFault } from './common-fault.ts';
-import { interleavingOf } from './interleaving.ts';
-import { neighboursOf } from './neighbours.ts';
 import { type Outlook, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
-import { arranged, stepOfStrike, stepsOfCalls, stepsOfHistory } from './steps.ts';
+import { arranged, stepOfStrike, stepsOfHistory, stepsOfStatements } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
-import { workerSentence } from './worker-story.ts';
+import { type Culprits, culpritsOf, rivalOf } from './wire/culprits.ts';
+import { interleavingOf, nameIn } from './wire/interleaving.ts';
+import { leadingMisses } from './wire/relevance.ts';
+import { subjectsOf } from './wire/subject.ts';
+import { periodNs, type Traffic, trafficReader } from './wire/traffic.ts';
+import {
+  doubtStory,
+  raceSentences,
+  repeatStory,
+  strikeAt,
+  type WireStory,
+} from './wire/wire-story.ts';
+
+interface Run {
+  readonly input: StoryInput;
+  readonly performed: readonly PerformedAction[];
+  readonly trafficAt: (atNs: number) => Traffic;
+}
+
+const lineLengthMax = 160;
+/** For the first finding of each kind, and for the others. */
+const [firstRowsMax, otherRowsMax] = [120, 24];
 
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
-  let performed: readonly PerformedAction[] | undefined;
-  let strikes: readonly Strike[] | undefined;
-  // The comparison reads the whole history, so only the first finding of each type gets it.
-  const firsts = new Map<string, number | undefined>();
-  return (finding) => {
-    const actions = actionsOf(finding, input.history, input.statements);
+  let run: Run | undefined;
+  const strikes = new WeakMap<Traffic, readonly Strike[]>();
+  const firsts = new Map<string, string>();
+  return (given) => {
+    if (!actionFindings.has(given.type)) return undefined;
+    const performed = run?.performed ?? actionsIn(eachEntry(input.history));
+    run ??= { input, performed, trafficAt: trafficReader(input, performed) };
+    const culprits = given.type === 'invariant-broken' ? culpritsIn(given, run) : undefined;
+    const entries = culprits?.actions.map(({ index }) => index) ?? given.entries;
+    const finding = { ...given, entries };
+    const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
-    const all = (performed ??= actionsIn(eachEntry(input.history)));
-    strikes ??= withOwners(strikesIn(input), all);
-    const { type, entries } = finding;
-    if (!firsts.has(type)) firsts.set(type, entries[0]);
-    const { story, steps } = storyOfFinding(
-      finding,
-      actions,
-      strikes,
-      input,
-      firsts.get(type) === entries[0],
-    );
-    const interleaving =
-      input.statements &&
-      interleavingOf(
-        actions.map(({ id }) => id),
-        neighboursOf(finding, actions, all),
-        input.statements,
-        steps,
-        (id) => nameOf(id, all),
-      );
-    const doubt = unknownOutcomesSentence(finding, actions, all, input.history);
-    if (doubt !== undefined) story.push(doubt);
-    return { ...finding, story, sequence: arranged(steps), ...present({ interleaving }) };
+    const traffic = run.trafficAt(actions[0]!.fromNs);
+    if (!strikes.has(traffic))
+      strikes.set(traffic, withOwners(strikesIn(input), performed, traffic.all));
+    const kind = `${given.type} ${given.title}`;
+    if (!firsts.has(kind)) firsts.set(kind, given.summary);
+    const isFirst = firsts.get(kind) === given.summary;
+    const scene = { ...run, finding, actions, traffic, strikes: strikes.get(traffic)!, isFirst };
+    return tell(scene, culprits);
   };
 }
 
-/** `deposit 17`. */
-const nameOf = (id: number, performed: readonly PerformedAction[]): string =>
-  `${performed.find((each) => each.id === id)?.action ?? 'action'} ${id}`;
+/** Of equal evidence the earliest is taken, because the fewest faults precede it. */
+function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Culprits | undefined {
+  const { wire, history } = input;
+  if (wire === undefined || performed.length === 0) return undefined;
+  const subjects = subjectsOf(finding, history);
+  const markIndex = Number(fields(finding.details)['markIndex']);
+  const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
+  const found: Culprits[] = [];
+  for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
+    found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), markIndex)));
+  // The culprit may have come after the end of the log, so only a race counts then.
+  return found
+    .filter(({ hasRaced }) => hasRaced || wire.fullAtNs === undefined)
+    .toSorted((a, b) => b.score - a.score || a.actions[0]!.index - b.actions[0]!.index)[0];
+}
 
-/** The terminal shows three sentences, so there are no more. */
-function storyOfFinding(
-  finding: Finding,
-  actions: readonly Action[],
-  strikes: readonly Strike[],
-  input: StoryInput,
-  isFirst: boolean,
-): { story: string[]; steps: SequenceStep[] } {
-  const { type } = finding;
+interface Scene extends Run {
+  readonly finding: Finding;
+  readonly actions: readonly Action[];
+  readonly traffic: Traffic;
+  readonly strikes: readonly Strike[];
+  /** It is the first finding of its kind, and worth a pass over the whole history. */
+  readonly isFirst: boolean;
+}
+
+function tell(scene: Scene, culprits: Culprits | undefined): Finding {
+  const { finding, actions, traffic, performed, input, isFirst } = scene;
+  const [{ id }, other] = actions as [Action, Action?];
+  const subject = culprits?.subject ?? { tables: [], columns: [], values: [String(id)] };
+  const mayHaveRival = !/took-effect/.test(finding.type) && traffic.actions.has(id);
+  const orWriter = finding.type === 'assertion-failed';
+  const second =
+    other?.id ?? (mayHaveRival ? rivalOf(traffic.actions.get(id)!, traffic, orWriter) : undefined);
+  const ids = second === undefined ? [id] : [id, second];
+  const misses = leadingMisses(
+    ids.map((each) => traffic.statementsOf(each)),
+    subject,
+  );
+  const race = raceSentences(misses, (each) => nameIn(traffic, each));
+  const own = other === undefined ? ownStory(scene) : undefined;
+  const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
+  const { story, faults } = storyOf(scene, own, race);
+  const doubt =
+    race.length > 0
+      ? undefined
+      : unknownOutcomesSentence(finding, actions, performed, input.history);
+  const steps = actions.flatMap((action) => {
+    const [requests, inner] = [traffic.requestsOf(action.id), traffic.statementsOf(action.id)];
+    const logged = stepsOfStatements(action, [...requests, ...inner], central, scene.strikes);
+    return requests.length > 0 ? logged : stepsOfHistory(action).concat(logged);
+  });
+  const rowsMax = isFirst ? firstRowsMax : otherRowsMax;
+  const across = faults.filter(({ kind }) => kind === 'fault');
+  const interleaving = interleavingOf({ ids, subject, central, faults: across, rowsMax }, traffic);
+  return {
+    ...finding,
+    story: [...story, doubt ?? ''].filter(Boolean).flatMap(linesOf),
+    sequence: arranged([...steps, ...faults]),
+    ...present({ interleaving }),
+  };
+}
+
+/** What went wrong among the statements of a single action. */
+function ownStory({ finding, actions, traffic, strikes }: Scene): WireStory | undefined {
+  const { id, copy } = actions[0]!;
+  const all = [...traffic.requestsOf(id), ...traffic.statementsOf(id), ...traffic.mentionsOf(id)];
+  const doubt = doubtStory(all, strikes);
+  if (finding.type !== 'took-effect-twice' || doubt?.named.length === 2 || copy) return doubt;
+  return repeatStory(all, id) ?? doubt;
+}
+
+function storyOf(
+  { finding, actions, traffic, strikes, input, isFirst }: Scene,
+  own: WireStory | undefined,
+  race: readonly string[],
+): { story: string[]; faults: SequenceStep[] } {
   const [action, other] = actions as [Action, Action?];
-  const calls = actions.map(({ id }) => (input.calls ?? []).filter((call) => call.action === id));
-  const own = other === undefined ? callStory(calls[0]!, strikes) : undefined;
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
   const copied = actions.flatMap(({ name, copy }) =>
     copy === undefined ? [] : [copySentence(other === undefined ? 'it' : name, copy)],
   );
-  const steps = actions.flatMap((each, i) =>
-    calls[i]!.length === 0
-      ? stepsOfHistory(each)
-      : stepsOfCalls(each, calls[i]!, own?.calls ?? [], strikes),
+  const isRepeat = finding.type === 'took-effect-twice' && own?.named.length === 2;
+  const story = isRepeat
+    ? [...own.sentences, request, ...copied]
+    : [request, ...race, ...copied, ...(own?.sentences ?? [])];
+  if (isRepeat && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
+  const logged = actions.flatMap(({ id }) =>
+    traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );
-  const ofWorker =
-    type === 'took-effect-twice' && workerSentence(action.id, input.statements ?? []);
-  if (ofWorker) return { story: [ofWorker, [request, ...copied].join(' ')], steps };
-  if (type === 'took-effect-twice' && own?.calls.length === 2)
-    return { story: [...own.sentences, [request, ...copied].join(' ')], steps };
-  const ofCalls = new Set(calls.flat().map((call) => strikeAt(call, strikes)));
-  // Where the calls are known, so are the connections that broke and were those of other actions.
-  const isOfOthers = (strike: Strike): boolean =>
-    strike.connection !== undefined && !ofCalls.has(strike);
-  const relevant = calls.every((each) => each.length > 0)
-    ? strikes.filter((strike) => !isOfOthers(strike) || isBehind(strike, calls.flat()))
-    : strikes;
-  const isCompared = isFirst && other === undefined && own === undefined && copied.length === 0;
+  const drawn = new Set(logged.map((each) => strikeAt(each, strikes)));
+  // Where its statements are certain, a connection that broke without any of them was another's.
+  const senders = new Set(logged.map(({ from }) => from));
+  for (const { from, isGuess } of logged) if (isGuess) senders.delete(from);
+  const relevant = strikes.filter(
+    (strike) => drawn.has(strike) || !senders.has(strike.connection?.from ?? ''),
+  );
+  const isCompared = isFirst && !other && (!own || isRepeat) && copied.length === 0;
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
-    pathStory(actions, relevant, outlookOf(type, actions), input);
-  const between = [...copied, ...(own?.sentences ?? [])].join(' ');
-  const undrawn = onPath.strikes.filter(
-    (strike) => strike.connection === undefined || !ofCalls.has(strike),
-  );
-  return {
-    story: [request, between, onPath.sentence].filter(Boolean),
-    steps: [...steps, ...undrawn.map(stepOfStrike)],
-  };
+    pathStory(actions, relevant, outlookOf(finding.type, actions), input);
+  const connections = new Set([...drawn].flatMap((strike) => strike?.connection ?? []));
+  const undrawn = onPath.strikes.filter(({ connection }) => !connections.has(connection!));
+  return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfStrike) };
 }
 
 /** What a node or a worker does after the reply, or without one, may be lost or done twice. */
@@ -123,17 +185,24 @@ function outlookOf(type: string, actions: readonly Action[]): Outlook {
   return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';
 }
 
-/** A worker has no action's context, so a connection of a node that made no call may matter. */
-const isBehind = ({ connection }: Strike, calls: readonly ActionCall[]): boolean =>
-  !calls.some(({ from, to }) => from === connection?.from || to === connection?.from);
-
 function pairSentence(one: Action, other: Action): string {
   const sharedNs = overlapNs(one, other);
-  return sharedNs >= 0
-    ? `${named(one)} and ${named(other)} ran at the same time, for ${durationText(sharedNs)}.`
-    : `${named(one)} had ended ${durationText(-sharedNs)} before ${named(other)} began.`;
+  const sentence = (detail: (action: Action) => string): string => {
+    const [a, b] = [one, other].map(
+      (each) => `${each.name}${each.node ? ` at ${each.node}` : ''} (${detail(each)})`,
+    );
+    return sharedNs >= 0
+      ? `${a} and ${b} ran at the same time, for ${durationText(sharedNs)}.`
+      : `${a} had ended ${durationText(-sharedNs)} before ${b} began.`;
+  };
+  const full = sentence(({ requests, outcome }) => requestsText(requests) || outcomeWords[outcome]);
+  return full.length <= lineLengthMax ? full : sentence(({ outcome }) => outcomeWords[outcome]);
 }
 
-/** `award 7 at api-1 (POST /wallets/3/points → 201)`. */
-const named = ({ name, node, requests, outcome }: Action): string =>
-  `${name}${node === undefined ? '' : ` at ${node}`} (${requestsText(requests) || outcomeWords[outcome]})`;
+/** Breaks a long entry between sentences, or else between clauses or words. */
+function linesOf(text: string): string[] {
+  if (text.length <= lineLengthMax) return [text];
+  const ends = ['. ', '; ', ' '].map((mark) => text.lastIndexOf(mark, lineLengthMax - 1) + 1);
+  const end = ends.find((at) => at > 0) ?? lineLengthMax;
+  return [text.slice(0, end).trim(), ...linesOf(text.slice(end).trim())];
+}

@@ -3,10 +3,8 @@ import { durationText } from '../../../core/text/duration.ts';
 import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../../core/history/entry.ts';
 import { actionFindings } from '../../../core/findings/sequence.ts';
-import type { Statement } from '../../../core/findings/statements.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import { answerTo } from '../circumstances.ts';
-import { haveRaced } from './race.ts';
 
 export interface Action {
   readonly invoke: Entry;
@@ -40,10 +38,16 @@ export interface Copy {
   readonly requests: readonly Request[];
 }
 
+/** The ids of the actions in the pictures of a finding that has been told. */
+export function shownIds({ sequence = [], interleaving }: Finding): number[] {
+  const names = [...sequence.map(({ action }) => action), ...(interleaving?.columns ?? [])];
+  return [...new Set(names.flatMap((name) => / (\d+)$/.exec(name ?? '')?.[1] ?? []).map(Number))];
+}
+
 const candidatesMax = 50;
 
 /** All that the finding names, of which `actionsOf` chooses. */
-export function candidatesOf({ type, entries }: Finding, history: History): Action[] {
+function candidatesOf({ type, entries }: Finding, history: History): Action[] {
   if (!actionFindings.has(type)) return [];
   const named = entries
     .slice(0, candidatesMax)
@@ -51,24 +55,14 @@ export function candidatesOf({ type, entries }: Finding, history: History): Acti
   return type === 'invariant-broken' ? named : named.slice(0, 1);
 }
 
-/**
- * One action, or two that overlapped, or none for other findings. Where the statements are known,
- * two that raced in the database come first.
- */
-export function actionsOf(
-  finding: Finding,
-  history: History,
-  statements: readonly Statement[] = [],
-): Action[] {
+/** One action, or two that overlapped, or none for other findings. */
+export function actionsOf(finding: Finding, history: History): Action[] {
   const named = candidatesOf(finding, history);
   const pairs = named.flatMap((one, i) =>
     named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
   );
   const acknowledged = pairs.filter((both) => both.every(({ outcome }) => outcome === 'ok'));
-  const pair =
-    acknowledged.find(([one, other]) => haveRaced(one!.id, other!.id, statements)) ??
-    acknowledged[0] ??
-    pairs[0];
+  const pair = acknowledged[0] ?? pairs[0];
   return (pair ?? named.slice(0, 2)).toSorted((a, b) => a.invoke.index - b.invoke.index);
 }
 

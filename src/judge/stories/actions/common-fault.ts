@@ -19,8 +19,8 @@ import { asMetBy } from './reply-owners.ts';
 import {
   endsProcess,
   familyOf,
-  isHandshake,
   isOn,
+  kindOfWords,
   overlaps,
   pathOf,
   type Strike,
@@ -207,7 +207,9 @@ function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryI
     const { from, to, request = '' } = strike.connection;
     if (from === clientsHost || !isOn(strike, path)) return [];
     const link = `${strike.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
-    return [...(isHandshake(request) ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
+    // A new connection follows a lost reply, and loses some replies of its handshake.
+    const isHandshake = kindOfWords(request) === 'session';
+    return [...(isHandshake ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
   }
   // Another instance may have taken the action's work from a queue, so its faults count too.
   return [...(strike.touched ?? [])].flatMap((touched) => {

@@ -5,15 +5,15 @@
 import { durationText, offsetText } from '../../../core/text/duration.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
 import { nsPerSecond } from '../../../core/time.ts';
-import { delayStory, isRead } from '../injected-story.ts';
+import { delayStory } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
 import { asMetBy } from './reply-owners.ts';
 import {
   endsProcess,
   familyOf,
-  isHandshake,
   isOn,
+  kindOfWords,
   overlaps,
   pathOf,
   type Strike,
@@ -95,9 +95,9 @@ function mayBeOwn({ connection, fromNs }: Strike, actions: readonly Action[]): b
 /** A lost reply to a write says more than one to a read, and a commit is the write that counts. */
 function weightOf({ connection, whose }: Strike): number {
   if (connection === undefined) return 2;
-  if (connection.request === undefined || isRead(connection.request)) return 0;
-  if (isHandshake(connection.request) || whose === 'same key') return 0;
-  return /^COMMIT/i.test(connection.request) ? 3 : 1;
+  if (connection.request === undefined || whose === 'same key') return 0;
+  const kind = kindOfWords(connection.request);
+  return kind === 'commit' ? 3 : Number(kind === 'write' || kind === 'other');
 }
 
 /** Connections break hundreds of times in a run, which must not hide the next fault of a node. */

@@ -1,11 +1,14 @@
 /**
- * Whose reply was lost, where calls are not traced. A request belongs to an action if it contains
+ * Whose reply was lost. Unless the wire log knows, a request belongs to an action if it contains
  * the action's id, and that action was running at one end of the connection or has ended lately.
  */
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { nsPerSecond } from '../../../core/time.ts';
 import type { Strike } from './strikes.ts';
+import type { Statement } from './wire/statement.ts';
+import { valuesOf } from './wire/values.ts';
+import { strikeAt } from './wire/wire-story.ts';
 
 /** How long a worker may take to get to an action. A match with an older id may be chance. */
 const backlogNs = 10 * nsPerSecond;
@@ -13,13 +16,20 @@ const backlogNs = 10 * nsPerSecond;
 export function withOwners(
   strikes: readonly Strike[],
   actions: readonly PerformedAction[],
+  statements: readonly Statement[],
 ): Strike[] {
+  const lost = statements.filter(({ isReplyLost }) => isReplyLost);
+  const byStrike = new Map(lost.map((each) => [strikeAt(each, strikes), each]));
   const byId = new Map(actions.map((action) => [action.id, action]));
   const keys = new Set(actions.map(({ key }) => Number(key)));
   const owned = (strike: Strike): Strike => {
     const { connection, fromNs } = strike;
-    if (connection?.numbers === undefined) return strike;
-    const { from, to, numbers } = connection;
+    if (connection === undefined) return strike;
+    const { action, isGuess, transaction = [] } = byStrike.get(strike) ?? {};
+    const owner = isGuess ? undefined : byId.get(action!);
+    if (owner !== undefined) return { ...strike, connection: { ...connection, owners: [owner] } };
+    const sent = isGuess ? [] : transaction.flatMap((each) => valuesOf(each).sent);
+    const { from, to, numbers = sent.map(([, value]) => Number(value)) } = connection;
     const named = numbers.flatMap((number) => byId.get(number) ?? []);
     const running = named.filter(
       ({ node, callNs, returnNs }) =>

@@ -1,11 +1,12 @@
-/** The steps of the picture of actions: from their calls if known, or else from the history. */
+/** The steps of the picture of actions: from the wire log, or else from the history. */
 import { clientsHost } from '../../../core/model/ids.ts';
 import { present } from '../../../core/data/present.ts';
 import type { SequenceStep } from '../../../core/findings/sequence.ts';
-import type { ActionCall } from '../../../core/model/simulated-record.ts';
+import { shortened } from '../../../core/text/visible-text.ts';
 import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
-import { fateOf } from './call-story.ts';
 import type { Strike } from './strikes.ts';
+import { brief, endNs, sentNs, type Statement } from './wire/statement.ts';
+import { fateOf, framesOf } from './wire/wire-story.ts';
 
 /** What fits on the first screen. */
 const stepsMax = 14;
@@ -56,25 +57,28 @@ export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike)
 }
 
 /** A good reply shares the row of its request, unless other calls of the action lie between. */
-export function stepsOfCalls(
+export function stepsOfStatements(
   { name: action, client }: Action,
-  calls: readonly ActionCall[],
-  stressed: readonly ActionCall[],
+  statements: readonly Statement[],
+  stressed: readonly Statement[],
   strikes: readonly Strike[],
 ): SequenceStep[] {
-  return calls.flatMap((call, i): SequenceStep[] => {
-    const { to, request, place, sentNs, arrivedNs, answeredNs, reply, end, endedNs } = call;
-    const from = call.from === clientsHost ? client : call.from;
-    const own = { action, ...(stressed.includes(call) && { stressed: true as const }) };
-    const sent = { ...own, ...present({ place }), timeNs: sentNs, from, to };
-    if (arrivedNs === undefined)
-      return [{ ...sent, kind: 'lost', text: `${request}: ${fateOf(call, strikes)}` }];
-    const back = { ...own, timeNs: endedNs ?? answeredNs ?? arrivedNs, from: to, to: from };
-    const step = { ...sent, kind: 'request', text: request } as const;
-    if (end !== 'replied') return [step, { ...back, kind: 'lost', text: fateOf(call, strikes) }];
-    if (from === client || (calls[i + 1]?.sentNs ?? Infinity) < back.timeNs)
-      return [step, { ...back, kind: 'reply', text: reply ?? 'reply' }];
-    return [{ ...step, text: reply === undefined ? request : `${request} → ${reply}` }];
+  return statements.flatMap((each, i): SequenceStep[] => {
+    const { to, result, isReplyLost, isGuess } = each;
+    const from = each.from === clientsHost ? client : each.from;
+    const own = {
+      ...(!isGuess && { action }),
+      ...(stressed.includes(each) && { stressed: true as const }),
+    };
+    const sent = { ...own, ...present({ place: framesOf(each)[0] }), timeNs: sentNs(each) };
+    const step = { ...sent, from, to, kind: 'request', text: brief(each) } as const;
+    const back = { ...own, timeNs: endNs(each), from: to, to: from };
+    if (isReplyLost || result === undefined)
+      return [step, { ...back, kind: 'lost', text: fateOf(each, strikes) }];
+    const reply = each.protocol === 'http' ? result.slice(0, 3) : shortened(result, 30);
+    if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < back.timeNs)
+      return [step, { ...back, kind: 'reply', text: reply || 'reply' }];
+    return [{ ...step, text: reply === '' ? step.text : `${step.text} → ${reply}` }];
   });
 }
 

@@ -12,6 +12,7 @@ import { present } from '../../../core/data/present.ts';
 import { type RecordedShutdown, shutdownsIn } from '../../../core/faults/restarts.ts';
 import type { InjectedReset } from '../../../core/model/simulated-record.ts';
 import { nsPerMs } from '../../../core/time.ts';
+import { type Access, accessOf } from '../../../core/wire/access.ts';
 import { faultInWords } from '../circumstances.ts';
 import { resetText } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
@@ -134,8 +135,8 @@ export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean 
 export const endsProcess = ({ name }: Strike): boolean =>
   /^(kill|restart|power-loss|vanish) /.test(name);
 
-/** A new connection follows a lost reply, and loses some of its own. */
-export const isHandshake = (request: string): boolean =>
-  /^(a request|login|AUTH|HELLO|INFO|CLIENT|PING)\b/.test(request);
+/** What a request that lost its reply does. `a request` stands for bytes without a text. */
+export const kindOfWords = (request: string): Access['kind'] =>
+  /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
 
 export const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;

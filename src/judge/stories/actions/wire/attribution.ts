@@ -1,0 +1,166 @@
+/**
+ * Which action each statement belongs to. A transaction is attributed as a whole, by the first of:
+ *
+ * 1. A tag: from the simulator, an HTTP header, or a `traceparent` in a SQL comment.
+ * 2. The id of exactly one of the actions that its node was serving, among its values.
+ * 3. A guess among those actions, which is marked.
+ *
+ * What a node sends while it serves no request, as a worker does, belongs to no action.
+ */
+import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { clientsHost } from '../../../../core/model/ids.ts';
+import { tagsOf } from '../../../../core/wire/tags.ts';
+import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
+import { type Cell, hasValue, valuesOf, wordsIn } from './values.ts';
+
+/** The time in which a node serves one request. A hook's request has no action. */
+interface Span {
+  readonly action: PerformedAction | undefined;
+  readonly node: string | undefined;
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly request: Statement | undefined;
+  readonly values: readonly Cell[];
+  /** The transactions that it has got so far. */
+  readonly own: Transaction[];
+}
+
+type Transaction = readonly Statement[];
+
+/** Sets `action` and `isGuess`. `sendsId` has the names of the actions that pass their id on. */
+export function attribute(
+  all: readonly Statement[],
+  performed: readonly PerformedAction[],
+  sendsId: ReadonlySet<string>,
+): void {
+  const transactions = [...new Set(all.map(({ transaction }) => transaction))];
+  transactions.forEach(spreadTags);
+  const tagged = new Set(all.filter(({ action }) => action !== undefined).map(linkOf));
+  // Where tags are in use, a statement without one is background work.
+  const untagged = transactions.filter(([first]) => !tagged.has(linkOf(first!)));
+  const seenBy = new Map<string, Set<unknown>>();
+  const assign = (transaction: Transaction, span: Span, isGuess: boolean): void => {
+    span.own.push(transaction);
+    for (const value of allValues(transaction))
+      seenBy.set(value, (seenBy.get(value) ?? new Set()).add(span.action ?? span));
+    const action = span.action?.id ?? span.request?.action;
+    if (action === undefined) return;
+    for (const each of transaction) Object.assign(each, { action }, isGuess && { isGuess });
+  };
+  const rest: [Transaction, Span[]][] = [];
+  for (const [transaction, spans] of withSpans(untagged, spansOf(all, performed))) {
+    const named = spans.filter((span) => isNamed(span, transaction, spans, sendsId));
+    if (new Set(named.map(({ action }) => action)).size === 1)
+      assign(transaction, named[0]!, false);
+    else if (spans.length > 0) rest.push([transaction, named.length > 0 ? named : spans]);
+  }
+  for (const [transaction, spans] of rest)
+    assign(transaction, likeliest(transaction, spans, seenBy), true);
+}
+
+const linkOf = ({ from, to }: Statement): string => `${from} ${to}`;
+
+/** Drivers send `BEGIN` and `COMMIT` without a comment. */
+function spreadTags(transaction: Transaction): void {
+  const tags = transaction.map((each) => each.action ?? tagsOf(each.text).action);
+  const first = tags.find((tag) => tag !== undefined);
+  if (first !== undefined) transaction.forEach((each, at) => (each.action = tags[at] ?? first));
+}
+
+/** The history stands in for requests that are not in the log, and for those that were given up. */
+function spansOf(all: readonly Statement[], performed: readonly PerformedAction[]): Span[] {
+  const byId = new Map(performed.map((action) => [action.id, action]));
+  const requests = all.filter(({ protocol }) => protocol === 'http');
+  const logged = new Set(requests.map(({ action }) => action));
+  const ofRequests = requests.map((request): Span => {
+    const action = byId.get(request.action!);
+    const { to: node, arrivedNs: fromNs, endedNs: toNs = action?.returnNs ?? fromNs } = request;
+    const values = [...valuesOf(request).sent, ...valuesOf(request).returned];
+    return { action, node, fromNs, toNs, request, values, own: [] };
+  });
+  const ofHistory = performed
+    .filter(({ id }) => !logged.has(id))
+    .map((action): Span => {
+      const { node, callNs: fromNs, returnNs: toNs, key } = action;
+      const values = wordsIn([key, ...action.requests].join(' '));
+      return { action, node, fromNs, toNs, request: undefined, values, own: [] };
+    });
+  return [...ofRequests, ...ofHistory].toSorted((a, b) => a.fromNs - b.fromNs);
+}
+
+/** Each transaction, with the requests that its node was serving when it began. */
+function* withSpans(
+  transactions: readonly Transaction[],
+  spans: readonly Span[],
+): Generator<[Transaction, Span[]]> {
+  let open: Span[] = [];
+  let next = 0;
+  for (const transaction of transactions.toSorted((a, b) => sentNs(a[0]!) - sentNs(b[0]!))) {
+    const [atNs, { from }] = [sentNs(transaction[0]!), transaction[0]!];
+    while (next < spans.length && spans[next]!.fromNs <= atNs) open.push(spans[next++]!);
+    open = open.filter(({ toNs }) => toNs >= atNs);
+    const isSender = ({ node, request }: Span): boolean =>
+      from === clientsHost ? request === undefined : node === from;
+    yield [transaction, open.filter(isSender)];
+  }
+}
+
+/** A number that is also a key in use says nothing. */
+const isNamed = (
+  { action }: Span,
+  transaction: Transaction,
+  spans: readonly Span[],
+  sendsId: ReadonlySet<string>,
+): boolean =>
+  action !== undefined &&
+  sendsId.has(action.action) &&
+  transaction.some((each) => hasValue(valuesOf(each).sent, action.id)) &&
+  !spans.some((span) => String(span.action?.key) === String(action.id));
+
+const allValues = (transaction: Transaction): Set<string> =>
+  new Set(
+    transaction
+      .flatMap((each) => valuesOf(each).sent.concat(valuesOf(each).returned))
+      .map(([, value]) => value),
+  );
+
+/**
+ * A request usually runs one transaction at a time, each once, and ends them before it replies.
+ * Among equals the one that replies first is taken, which leaves the others the most room.
+ */
+function likeliest(
+  transaction: Transaction,
+  spans: readonly Span[],
+  seenBy: ReadonlyMap<string, ReadonlySet<unknown>>,
+): Span {
+  const [first, last] = [transaction[0]!, transaction.at(-1)!];
+  const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
+  const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
+  const hasWritten = transaction.some(tookEffect);
+  const scoreOf = (span: Span): number => {
+    const { action, request, toNs, values } = span;
+    const own = span.own.slice(-recentMax);
+    const given = new Set(values.map(([, value]) => value)).intersection(sent).size;
+    // A session or an order's code, which only this action has come across.
+    const learned = seen.filter((by) => by.size === 1 && by.has(action ?? span)).length;
+    const isBusy = own.some(
+      (each) => sentNs(each[0]!) < endNs(last) && sentNs(first) < endNs(each.at(-1)!),
+    );
+    const isRepeat = own.some(
+      (each) => each[0]!.text === first.text && each[1]?.text === transaction[1]?.text,
+    );
+    return (
+      3 * Math.min(given, 3) +
+      Math.min(learned, 4) / 2 +
+      Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
+      2.5 * Number(isRepeat) -
+      (transaction.length > 1 ? 6 : 2) * Number(isBusy) -
+      4 * Number(hasWritten && request?.result?.startsWith('4') === true) -
+      12 * Number(last.arrivedNs > toNs && request?.isError !== true && action?.outcome !== 'info')
+    );
+  };
+  const scored = spans.map((span) => ({ span, score: scoreOf(span) }));
+  return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
+}
+
+const recentMax = 50;

@@ -1,0 +1,61 @@
+/**
+ * How the statements of two actions conflict. A read has missed a write if it covers the written
+ * row, and ended before the write was committed. If each action has missed a write of the other,
+ * no serial order explains them: a lost update, a write skew, or a check before an insert.
+ */
+import { endNs, type Statement, tookEffect } from './statement.ts';
+import { isColumn, valuesOf } from './values.ts';
+
+export interface Miss {
+  readonly read: Statement;
+  readonly write: Statement;
+  /** Of `overlapOf`. */
+  readonly overlap: number;
+}
+
+/** 2 for the same row or key, 1 if that is not known, 0 for different rows or tables. */
+export function overlapOf(one: Statement, write: Statement): number {
+  const { reads, writes } = one.access;
+  const isShared = (name: string): boolean => reads.includes(name) || writes.includes(name);
+  if (one.to !== write.to || !write.access.writes.some(isShared)) return 0;
+  if (write.protocol === 'redis' || write.protocol === 'http') return 2;
+  const { rows, returned } = valuesOf(one);
+  const written = Map.groupBy(valuesOf(write).rows, ([column]) => column);
+  const agreementWith = (cells: typeof rows, isSame: typeof isColumn): boolean[] =>
+    [...written].flatMap(([column, own]) => {
+      const others = cells.filter(([name]) => isSame(name, column));
+      if (others.length === 0) return [];
+      return others.some((other) => own.some((cell) => cell[1] === other[1]));
+    });
+  const asked = agreementWith(rows, (a, b) => a === b);
+  if (asked.length > 0) return asked.every(Boolean) ? 2 : 0;
+  // A new row is in no result, but an updated one would be.
+  const got = write.access.assigns?.length ? agreementWith(returned, isColumn) : [];
+  return got.length === 0 ? 1 : got.every(Boolean) ? 2 : 0;
+}
+
+/** The reads of `reader` that missed a write of `writer`, and after which it went on to write. */
+export function missesOf(reader: readonly Statement[], writer: readonly Statement[]): Miss[] {
+  const lastNs = reader.findLast(tookEffect)?.arrivedNs ?? -Infinity;
+  const reads = reader.filter(
+    (each) => each.access.kind === 'read' && !each.isError && each.arrivedNs <= lastNs,
+  );
+  return writer.filter(tookEffect).flatMap((write) => {
+    const commit = write.transaction.at(-1)!;
+    // A read that waited for the writer's lock has seen its write.
+    const isBefore = (read: Statement): boolean =>
+      endNs(read) < commit.arrivedNs ||
+      (read.arrivedNs < endNs(commit) && !read.waitedFor && !read.access.locks);
+    return reads
+      .filter(isBefore)
+      .map((read) => ({ read, write, overlap: overlapOf(read, write) }))
+      .filter(({ overlap }) => overlap > 0);
+  });
+}
+
+/** The misses of both, if each has missed a write of the other. */
+export function raceOf(one: readonly Statement[], other: readonly Statement[]): Miss[] {
+  const there = missesOf(one, other);
+  const back = there.length === 0 ? [] : missesOf(other, one);
+  return back.length === 0 ? [] : [...there, ...back];
+}

@@ -1,0 +1,125 @@
+/** The statements behind a finding, with a column for each action that took part. */
+import { present } from '../../../../core/data/present.ts';
+import type { SequenceStep } from '../../../../core/findings/sequence.ts';
+import type { Interleaving, InterleavingRow } from '../../../../core/findings/statements.ts';
+import { rankStatements, ranks } from './relevance.ts';
+import { requestRows, statementRows } from './rows.ts';
+import { endNs, type Statement } from './statement.ts';
+import type { Subject } from './subject.ts';
+import type { Traffic } from './traffic.ts';
+
+/** What a picture is about. */
+export interface Focus {
+  readonly ids: readonly number[];
+  readonly subject: Subject;
+  /** The statements that the story names. */
+  readonly central: readonly Statement[];
+  readonly faults: readonly SequenceStep[];
+  /** Besides those that count what is left out. */
+  readonly rowsMax: number;
+}
+
+interface Column {
+  readonly name: string;
+  readonly statements: readonly Statement[];
+  readonly requests?: readonly Statement[];
+}
+
+const columnsMax = 3;
+
+/** `deposit 17`. */
+export const nameIn = ({ actions }: Traffic, id: number): string =>
+  `${actions.get(id)?.action ?? 'action'} ${id}`;
+
+/** Undefined if the actions have no statements in a protocol that dsp reads. */
+export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | undefined {
+  const { subject, central, faults, rowsMax } = focus;
+  const columns = columnsOf(focus, traffic);
+  const statements = columns.map((column) => column.statements);
+  if (!statements.flat().some(({ protocol }) => protocol !== undefined)) return undefined;
+  const ranked = rankStatements(statements, central, subject);
+  const columnOf = new Map(statements.flatMap((own, at) => own.map((each) => [each, at] as const)));
+  const assigned = central.flatMap(({ access }) => access.assigns ?? []);
+  const wanted = [...assigned.map((name) => name.toLowerCase()), ...subject.columns];
+  const rowsOf = (statement: Statement): InterleavingRow[] => {
+    const column = columnOf.get(statement);
+    if (column === undefined) return [];
+    const { action, from = 'another client' } = holderOf(statement, traffic) ?? {};
+    const holder = action === undefined ? from : nameIn(traffic, action);
+    return statementRows(statement, { column, relevance: ranked.get(statement)! }, holder, wanted);
+  };
+  const ofRequests = columns.flatMap(({ requests = [] }, column) =>
+    requests.flatMap((request) => {
+      const { arrivedNs, endedNs = Infinity } = request;
+      const best = statements[column]!.filter(
+        (each) => arrivedNs <= each.arrivedNs && each.arrivedNs <= endedNs,
+      ).reduce((most, each) => Math.max(most, ranked.get(each)!), 0);
+      const isFrame = requests.length === 1 || best === ranks.central || central.includes(request);
+      return requestRows(request, { column, relevance: isFrame ? ranks.frame : ranks.context });
+    }),
+  );
+  const ofFaults = faults.map(({ timeNs, text }) => ({ timeNs, text, relevance: ranks.evidence }));
+  const rows = [...ofRequests, ...traffic.all.flatMap(rowsOf), ...ofFaults];
+  const guesses = statements.map((own) =>
+    own.some(({ isGuess }) => isGuess) ? 'matched by values, node and time' : '',
+  );
+  return {
+    columns: columns.map(({ name }) => name),
+    rows: limited(inOrder(rows), rowsMax),
+    ...present({ guesses: guesses.some(Boolean) ? guesses : undefined }),
+  };
+}
+
+function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
+  const ofAction = (id: number): Column => ({
+    name: nameIn(traffic, id),
+    statements: traffic.statementsOf(id),
+    requests: traffic.requestsOf(id),
+  });
+  const workers = ids.flatMap((id) =>
+    Array.from(
+      Map.groupBy(traffic.mentionsOf(id), ({ from }) => from),
+      ([from, statements]) => ({ name: `${from}, with the value ${id}`, statements }),
+    ),
+  );
+  // Beside two actions that raced, one that only delayed them would be a bystander.
+  const holders = (ids.length > 1 ? [] : traffic.statementsOf(ids[0]!))
+    .flatMap((waiter) => holderOf(waiter, traffic) ?? [])
+    .map(({ action, from, transaction }) =>
+      action === undefined ? { name: from, statements: transaction } : ofAction(action),
+    );
+  const all = [...ids.map(ofAction), ...workers, ...holders];
+  return [...new Map(all.map((column) => [column.name, column])).values()].slice(0, columnsMax);
+}
+
+const holderOf = (waiter: Statement, { all }: Traffic): Statement | undefined =>
+  waiter.waitedFor &&
+  all.findLast(
+    (each) => each.connection === waiter.waitedFor!.connection && each.arrivedNs <= endNs(waiter),
+  );
+
+/** In one instant, a waiter resumes after the statement or the error that has released its lock. */
+function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
+  const rank = ({ kind, connection, trouble }: InterleavingRow): number =>
+    kind === 'reply' ? 3 : connection === undefined ? (trouble ? 1 : 2) : 0;
+  return rows.toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b));
+}
+
+/** Keeps the most relevant rows, and among equals those nearest to the best. */
+function limited(rows: readonly InterleavingRow[], rowsMax: number): InterleavingRow[] {
+  const byRelevance = (a: number, b: number): number => rows[b]!.relevance! - rows[a]!.relevance!;
+  const best = [...rows.keys()].toSorted(byRelevance).slice(0, 4);
+  const distance = (at: number): number => Math.min(...best.map((each) => Math.abs(each - at)));
+  const kept = [...rows.keys()]
+    .toSorted((a, b) => byRelevance(a, b) || distance(a) - distance(b))
+    .slice(0, rowsMax)
+    .toSorted((a, b) => a - b);
+  return [...kept, rows.length].flatMap((at, i) => {
+    const from = (kept[i - 1] ?? -1) + 1;
+    const omitted = at - from;
+    if (omitted < 2) return rows.slice(from, at + 1);
+    const text = `${omitted} more statements`;
+    const gap: InterleavingRow = { timeNs: rows[from]!.timeNs, text, relevance: 0, omitted };
+    return [gap].concat(rows.slice(at, at + 1));
+  });
+}

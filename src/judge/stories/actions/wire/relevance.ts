@@ -1,0 +1,107 @@
+/** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
+import { type Miss, missesOf, overlapOf } from './conflicts.ts';
+import { isInDoubt, type Statement, tookEffect } from './statement.ts';
+import { isOnTables, matchOf, type Subject } from './subject.ts';
+import { isColumn, valuesOf } from './values.ts';
+
+export const ranks = {
+  folded: 0,
+  context: 1,
+  /** Other conflicts, and the start of a transaction that is `central`. */
+  related: 2,
+  /** The request and the commit around what is `central`. */
+  frame: 3,
+  /** Writes of the finding's data, and errors. */
+  evidence: 4,
+  /** The race, the lost reply, or the repetition. */
+  central: 5,
+};
+
+/** An action with no more statements than this is shown whole. */
+const fewMax = 8;
+
+/** How well a miss explains the subject. `all` has the misses of both actions. */
+export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): number {
+  const { read, write, overlap } = miss;
+  const { writes, assigns = [] } = write.access;
+  const isMutual = all.some(
+    (back) => back.write.action === read.action && back.write.access.writes[0] === writes[0],
+  );
+  const readsAssigned = valuesOf(read).returned.some(([name]) =>
+    assigns.some((column) => isColumn(name, column.toLowerCase())),
+  );
+  return (
+    3 * overlap +
+    3 * Number(isMutual) +
+    2 * Number(isOnTables(write, subject)) +
+    Math.min(3, matchOf([read, write], subject)) +
+    Number(readsAssigned) +
+    // A check names one table. A join that includes it usually only loads an object.
+    1 / read.access.reads.length
+  );
+}
+
+/** For each action, the miss that explains most, and of equal ones that of its last read. */
+export function leadingMisses(
+  [one = [], other = []]: readonly (readonly Statement[])[],
+  subject: Subject,
+): Miss[] {
+  const sides = [missesOf(one, other), missesOf(other, one)];
+  const all = sides.flat();
+  return sides.flatMap((misses, side) => {
+    const own = (side === 0 ? one : other).filter(tookEffect);
+    // A read after the action's own write of that table has not led to it.
+    const hasLed = ({ read, write }: Miss): boolean =>
+      own.some((each) => each.arrivedNs >= read.arrivedNs && isAlike(each, write));
+    return misses
+      .map((miss) => ({ miss, weight: weightOf(miss, all, subject) + 2 * Number(hasLed(miss)) }))
+      .toSorted((a, b) => b.weight - a.weight || b.miss.read.arrivedNs - a.miss.read.arrivedNs)
+      .slice(0, 1)
+      .map(({ miss }) => miss);
+  });
+}
+
+const isAlike = (a: Statement, b: Statement): boolean =>
+  String([a.access.writes, a.access.assigns]) === String([b.access.writes, b.access.assigns]);
+
+/** `central` are the statements that the story names. */
+export function rankStatements(
+  columns: readonly (readonly Statement[])[],
+  central: readonly Statement[],
+  subject: Subject,
+): Map<Statement, number> {
+  const ranked = new Map<Statement, number>();
+  const raise = (statement: Statement | undefined, rank: number): void => {
+    if (statement) ranked.set(statement, Math.max(rank, ranked.get(statement) ?? 0));
+  };
+  for (const own of columns) {
+    const others = columns.flatMap((each) => (each === own ? [] : each.filter(tookEffect)));
+    const texts = new Set<string>();
+    for (const each of own) {
+      const isWrite = each.access.kind === 'write';
+      const conflicts = others.some((write) => overlapOf(each, write) === 2);
+      const isAbout = subject.tables.length === 0 || isOnTables(each, subject);
+      const hasValue = isAbout && matchOf([each], subject) > 0;
+      const isNew = !texts.has(each.text);
+      texts.add(each.text);
+      const isContext = own.length <= fewMax || isWrite || (isNew && (conflicts || hasValue));
+      raise(each, isContext ? ranks.context : ranks.folded);
+      if (isNew && conflicts && (isWrite || own.length <= fewMax)) raise(each, ranks.related);
+      if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
+      if (isInDoubt(each)) raise(each, ranks.evidence);
+    }
+    const writes = own.filter(
+      (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),
+    );
+    const matches = writes.map((each) => matchOf([each], subject));
+    const best = Math.max(subject.tables.length > 0 ? 0 : 1, ...matches);
+    for (const each of writes.filter((_, at) => matches[at] === best).slice(0, 2))
+      raise(each, ranks.evidence);
+  }
+  for (const each of central) {
+    raise(each, ranks.central);
+    raise(each.transaction[0], ranks.related);
+    raise(each.transaction.at(-1), ranks.frame);
+  }
+  return ranked;
+}

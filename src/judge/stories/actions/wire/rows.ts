@@ -1,0 +1,95 @@
+/** The rows of one statement or request in an interleaving. */
+import { present } from '../../../../core/data/present.ts';
+import type { InterleavingRow } from '../../../../core/findings/statements.ts';
+import { durationText } from '../../../../core/text/duration.ts';
+import { shortened } from '../../../../core/text/visible-text.ts';
+import { foldedText } from '../../../../core/wire/folded.ts';
+import { ranks } from './relevance.ts';
+import { endNs, type Statement } from './statement.ts';
+import { isColumn, resultCells } from './values.ts';
+import { framesOf } from './wire-story.ts';
+
+type Position = Required<Pick<InterleavingRow, 'column' | 'relevance'>>;
+
+const [textLengthMax, foldedLengthMax, resultLengthMax] = [4000, 600, 80];
+
+export function requestRows(request: Statement, position: Position): InterleavingRow[] {
+  const { from, to, arrivedNs, endedNs, result, isReplyLost } = request;
+  const text = shortened([request.text, ...request.parameters].join(' ').trim(), 160);
+  const connection = `${from} → ${to}`;
+  const start = { ...position, kind: 'request', timeNs: arrivedNs, text, connection } as const;
+  if (endedNs === undefined || result === undefined) return [{ ...start, trouble: 'no reply' }];
+  const end = { kind: 'reply', timeNs: endedNs, text: shortened(result, resultLengthMax) } as const;
+  const outcome = isReplyLost
+    ? { trouble: 'the client never got this reply' }
+    : { relevance: Math.min(position.relevance, ranks.related) };
+  return [start, { ...position, ...end, ...outcome }];
+}
+
+/**
+ * A statement that has waited for `holder` gets a second row, without a connection, for its
+ * result. A long result is reduced to the `wanted` columns.
+ */
+export function statementRows(
+  statement: Statement,
+  position: Position,
+  holder: string,
+  wanted: readonly string[],
+): InterleavingRow[] {
+  const { from, to, arrivedNs, heldNs, waitedFor, isGuess } = statement;
+  const lengthMax = position.relevance > ranks.context ? textLengthMax : foldedLengthMax;
+  const text = shortened(foldedText(statement), textLengthMax);
+  const [place, ...callers] = framesOf(statement);
+  const parameters = statement.parameters.map((value, i) => `$${i + 1} = ${value}`).join(', ');
+  const notes = [
+    heldNs && `held back for ${durationText(heldNs)} by dsp`,
+    waitedFor && `waits for ${holder} (connection ${waitedFor.connection})`,
+  ];
+  const first = {
+    ...position,
+    timeNs: arrivedNs,
+    text,
+    connection: `${from} → ${to}, connection ${statement.connection}`,
+    ...present({
+      fullText: text === statement.text ? undefined : shortened(statement.text, lengthMax),
+      parameters: shortened(parameters, lengthMax) || undefined,
+      note: notes.filter(Boolean).join('; ') || undefined,
+      callers: callers.length > 0 ? callers : undefined,
+      place,
+      isGuess,
+    }),
+  };
+  const outcome = outcomeOf(statement, wanted);
+  if (waitedFor === undefined) return [{ ...first, ...outcome }];
+  const until = waitedFor.until === 'deadlock' ? '' : `, at the other's ${waitedFor.until}`;
+  const note = `resumes after ${durationText(endNs(statement) - arrivedNs)}${until}`;
+  const again = { timeNs: endNs(statement), text: `${/\S*/.exec(text)![0]} …`, note };
+  return [first, { ...position, ...again, ...outcome }];
+}
+
+function outcomeOf(
+  { from, text, result, isError, isReplyLost }: Statement,
+  wanted: readonly string[],
+): Pick<InterleavingRow, 'result' | 'trouble'> {
+  if (result === undefined) return { trouble: 'no reply' };
+  const troubles = [isError && `error ${result}`, isReplyLost && `${from} never got this reply`];
+  // PostgreSQL answers BEGIN with BEGIN.
+  const isEcho = text.toUpperCase().startsWith(result) && !/\d/.test(result);
+  return present({
+    result: isError ? undefined : isEcho ? 'OK' : reduced(result, wanted),
+    trouble: troubles.filter(Boolean).join('; ') || undefined,
+  });
+}
+
+function reduced(result: string, wanted: readonly string[]): string {
+  if (result.length <= resultLengthMax) return result;
+  const cells = resultCells(result).flatMap(([name, value]) => {
+    const column = wanted.find((each) => isColumn(name.toLowerCase(), each));
+    return column === undefined ? [] : `${name.slice(-column.length)}=${value}`;
+  });
+  if (cells.length === 0) return shortened(result, 1.5 * resultLengthMax);
+  // Every update of an ORM assigns a timestamp, which says least.
+  const telling = cells.filter((cell) => !/='\d{4}-\d\d-\d\d/.test(cell));
+  const kept = (telling.length > 0 ? telling : cells).join(', ');
+  return shortened(`${/^\d+ rows: /.exec(result)?.[0] ?? ''}${kept}, …`, 1.5 * resultLengthMax);
+}

@@ -1,0 +1,49 @@
+/** An exchange of the wire log, with what it does and the transaction that it is part of. */
+import { type Access, accessOf } from '../../../../core/wire/access.ts';
+import { briefOf } from '../../../../core/wire/brief.ts';
+import type { Exchange } from '../../../../core/wire/exchange.ts';
+
+export interface Statement extends Exchange {
+  readonly access: Access;
+  /** In order. Outside of a transaction, only the statement itself. */
+  readonly transaction: readonly Statement[];
+  action?: number;
+  /** Its action follows only from its values, node and time. */
+  isGuess?: true;
+}
+
+export function statementsOf(exchanges: readonly Exchange[]): Statement[] {
+  const open = new Map<number, Statement[]>();
+  return exchanges.flatMap((exchange) => {
+    const { text, connection, protocol } = exchange;
+    const access = accessOf(protocol, text);
+    const transaction = open.get(connection) ?? [];
+    // Within a transaction, a `SET` may choose the isolation level.
+    if (access.kind === 'session' && transaction.length === 0) return [];
+    if (access.transaction === 'open') open.set(connection, transaction);
+    if (access.transaction === 'closed') open.delete(connection);
+    const statement = { ...exchange, access, transaction };
+    transaction.push(statement);
+    return statement;
+  });
+}
+
+export const sentNs = ({ arrivedNs, heldNs = 0 }: Exchange): number => arrivedNs - heldNs;
+
+export const endNs = ({ arrivedNs, endedNs = arrivedNs }: Exchange): number => endedNs;
+
+export const brief = ({ protocol, text }: Exchange): string =>
+  protocol === undefined ? text : briefOf(protocol, text);
+
+/** A write that may have changed something, and was not rolled back. */
+export const tookEffect = ({ access, isError, result = '', transaction }: Statement): boolean =>
+  access.kind === 'write' &&
+  !isError &&
+  !/^((INSERT|UPDATE|DELETE) 0|0 rows|nil)$/.test(result) &&
+  transaction.at(-1)!.access.kind !== 'rollback' &&
+  !transaction.at(-1)!.isError;
+
+/** Its sender cannot know whether it took effect. */
+export const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
+  ['write', 'commit', 'other'].includes(access.kind) &&
+  (isReplyLost === true || result === undefined || (protocol === 'http' && result.startsWith('5')));

@@ -1,0 +1,85 @@
+/** The attributed statements of a run, one period at a time, so that memory stays bounded. */
+import { marksIn } from '../../../../core/history/entry-columns.ts';
+import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { actionMarks } from '../../../../core/model/action-marks.ts';
+import { clientsHost } from '../../../../core/model/ids.ts';
+import { nsPerSecond } from '../../../../core/time.ts';
+import type { StoryInput } from '../../story-input.ts';
+import { attribute } from './attribution.ts';
+import { type Statement, statementsOf } from './statement.ts';
+import { hasValue, valuesOf } from './values.ts';
+
+export interface Traffic {
+  /** In the order of their arrival. */
+  readonly all: readonly Statement[];
+  readonly actions: ReadonlyMap<number, PerformedAction>;
+  /** The HTTP requests of an action's client. */
+  requestsOf(id: number): readonly Statement[];
+  /** What was sent to serve them. */
+  statementsOf(id: number): readonly Statement[];
+  /** The first transactions of no action that write its id, such as a worker's. */
+  mentionsOf(id: number): readonly Statement[];
+}
+
+export const periodNs = 60 * nsPerSecond;
+/** A queue may hand a stalled job to another worker after half a minute. */
+const [beforeNs, afterNs] = [10 * nsPerSecond, 45 * nsPerSecond];
+const mentionsMax = 4;
+
+/** Returns a function that gives the traffic around a time. Without a log that is empty. */
+export function trafficReader(
+  { wire, history }: StoryInput,
+  performed: readonly PerformedAction[],
+): (atNs: number) => Traffic {
+  const startNs = performed[0]?.callNs ?? 0;
+  const withOnce = actionMarks(marksIn(history), 'once').map(({ action = '' }) => action);
+  let last: { period: number; traffic: Traffic } | undefined;
+  return (atNs) => {
+    const period = Math.floor((atNs - startNs) / periodNs);
+    if (last?.period === period) return last.traffic;
+    const fromNs = startNs + Math.max(0, period * periodNs - beforeNs);
+    const toNs = startNs + (period + 1) * periodNs + afterNs;
+    const actions = performed.filter(({ callNs }) => fromNs <= callNs && callNs <= toNs);
+    const all = statementsOf(wire?.between(fromNs, toNs) ?? []);
+    last = { period, traffic: trafficOf(all, actions, withOnce) };
+    return last.traffic;
+  };
+}
+
+export const isRequest = ({ from, protocol }: Statement): boolean =>
+  from === clientsHost && protocol === 'http';
+
+function trafficOf(
+  all: readonly Statement[],
+  performed: readonly PerformedAction[],
+  withOnce: readonly string[],
+): Traffic {
+  const requests = Map.groupBy(all.filter(isRequest), ({ action }) => action);
+  // An action that does not send its id could only match a serial number by chance.
+  const sendsId = new Set(withOnce);
+  for (const [name, alike] of Map.groupBy(performed, ({ action }) => action)) {
+    const sent = alike.flatMap(
+      ({ id }) => requests.get(id)?.some((each) => hasValue(valuesOf(each).sent, id)) ?? [],
+    );
+    if (sent.filter(Boolean).length > 0.8 * sent.length) sendsId.add(name);
+  }
+  attribute(all, performed, sendsId);
+  const inner = all.filter((each) => !isRequest(each));
+  const statements = Map.groupBy(inner, ({ action }) => action);
+  const actions = new Map(performed.map((action) => [action.id, action]));
+  return {
+    all,
+    actions,
+    requestsOf: (id) => requests.get(id) ?? [],
+    statementsOf: (id) => statements.get(id) ?? [],
+    mentionsOf(id) {
+      const { action = '', callNs = 0 } = actions.get(id) ?? {};
+      if (!sendsId.has(action)) return [];
+      // Queues in Redis number their jobs, and those numbers look like ids.
+      const found = (statements.get(undefined) ?? [])
+        .filter((each) => each.arrivedNs >= callNs && each.protocol !== 'redis')
+        .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));
+      return [...new Set(found.map(({ transaction }) => transaction))].slice(0, mentionsMax).flat();
+    },
+  };
+}

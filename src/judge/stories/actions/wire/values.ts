@@ -1,0 +1,84 @@
+/** The values in a statement and its result, which show what rows and actions it is about. */
+import { memoize } from '../../../../core/data/memoize.ts';
+import type { Exchange } from '../../../../core/wire/exchange.ts';
+import { splitTags } from '../../../../core/wire/tags.ts';
+import { type Dialect, sqlTokens, unquoted } from '../../../../core/wire/tokens.ts';
+
+/** The column is in lower case, or empty if it is not known. */
+export type Cell = readonly [column: string, value: string];
+
+export interface Values {
+  readonly sent: readonly Cell[];
+  /** Those that identify its rows: the equalities after `WHERE`, or what an `INSERT` adds. */
+  readonly rows: readonly Cell[];
+  readonly returned: readonly Cell[];
+}
+
+const cache = new WeakMap<Exchange, Values>();
+
+export function valuesOf(exchange: Exchange): Values {
+  if (!cache.has(exchange)) cache.set(exchange, parse(exchange));
+  return cache.get(exchange)!;
+}
+
+export const hasValue = (cells: readonly Cell[], value: unknown): boolean =>
+  cells.some((cell) => cell[1] === String(value));
+
+/** ORMs prefix the columns of a result with their table: `Order_id`. */
+export const isColumn = (alias: string, column: string): boolean =>
+  column !== '' && (alias === column || alias.endsWith(`_${column}`));
+
+export const wordsIn = (text: string): Cell[] =>
+  (text.match(/[\w@.-]+/g) ?? []).map((word) => ['', word]);
+
+function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
+  if (protocol !== 'postgresql' && protocol !== 'mysql') {
+    const sent = wordsIn([text, ...parameters].join(' ')).slice(1);
+    return { sent, rows: [], returned: wordsIn(result).slice(protocol === 'http' ? 1 : 0) };
+  }
+  const cellsOf = (slots: readonly Slot[]): Cell[] =>
+    slots
+      .map(([column, at]): Cell => [column, typeof at === 'string' ? at : (parameters[at] ?? '')])
+      .filter(([, literal]) => !/^(NULL|true|false|''|)$/.test(literal))
+      .map(([column, literal]) => [column.toLowerCase(), unquoted(literal)]);
+  const { sent, rows } = slotsOf[protocol](splitTags(text)[1]);
+  return { sent: cellsOf(sent), rows: cellsOf(rows), returned: cellsOf(resultCells(result)) };
+}
+
+/** As they are written: `Order_state` and `'paid'`. */
+export const resultCells = (result: string): Cell[] =>
+  Array.from(result.matchAll(/\b(\w+)=('[^']*(?:''[^']*)*'|[^,;]*)/g), (cell) => [
+    cell[1]!,
+    cell[2]!,
+  ]);
+
+/** A column with a literal, or with the index of a parameter. */
+type Slot = readonly [column: string, value: string | number];
+
+const slotsOf = {
+  postgresql: memoize((sql) => slotsIn(sql, 'postgresql')),
+  mysql: memoize((sql) => slotsIn(sql, 'mysql')),
+};
+
+function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } {
+  const [sent, rows]: [Slot[], Slot[]] = [[], []];
+  const inserted: string[] = [];
+  let [clause, name, column] = ['', '', ''];
+  let [depth, position, marks] = [0, 0, 0];
+  for (const { kind, text, key } of sqlTokens(sql, dialect)) {
+    if (kind === 'parameter' || kind === 'string' || kind === 'number') {
+      const value =
+        kind !== 'parameter' ? text : text === '?' ? marks++ : Number(text.slice(1)) - 1;
+      const slot = [clause === 'VALUES' ? (inserted[position] ?? '') : column, value] as const;
+      if (clause !== 'LIMIT') sent.push(slot);
+      if (slot[0] !== '' && (clause === 'VALUES' || clause === 'WHERE')) rows.push(slot);
+    } else if (key === '(') position = depth++ === 0 ? 0 : position;
+    else if (key === ')') depth -= 1;
+    else if (key === ',') position += Number(depth === 1);
+    else if (key === '=' || key === 'IN') column = name;
+    else if (/^(INSERT|VALUES|SET|WHERE|LIMIT|RETURNING)$/.test(key)) clause = key;
+    else if (clause === 'INSERT' && depth === 1) inserted.push(unquoted(text));
+    else [name, column] = [kind === 'sign' ? '' : unquoted(text), ''];
+  }
+  return { sent, rows };
+}
