@@ -112,6 +112,7 @@ async function filesOf(folder: string): Promise<ReportFile[]> {
       ),
     runFiles.toxiproxyLog,
     runFiles.messages,
+    runFiles.wire,
     runFiles.log,
     runFiles.history,
     runFiles.verdict,

@@ -88,8 +88,15 @@ function ofHttp({ text, parameters }: Redactable): Redacted {
 const contentColumn =
   /^\W?(?:id|(?:\w+_)?(?:key|value|data|payload|content|hash|digest|code))\W?$/i;
 
+const none = new Map<never, never>();
+
 function redactStatement(sql: string, dialect: Dialect): Statement {
   const { names } = redactor();
+  // Drivers that inline their parameters defeat the cache, and most statements name no secret.
+  if (!names.mayOccurIn(sql) && !/identified|crypt/i.test(sql)) {
+    const secrecyOf = names.secrecyOf.bind(names);
+    return { text: inText(sql), parameters: none, aliases: none, hidden: [], secrecyOf };
+  }
   const { reads, writes } = accessOf(dialect, sql);
   const isSecretTable = names.secrecyOf(writes[0] ?? reads[0] ?? '') !== undefined;
   const secrecyOf = (column: string): Secrecy =>
@@ -167,8 +174,8 @@ function ofRedis({ text, connection, result }: Redactable): Redacted {
   const shown = words.map((word, i) => {
     if (i === 0) return inText(word);
     if (keys.includes(unquoted(word))) return named[i] ? inKey(word) : inText(word);
-    // A script's number of keys is needed to find them.
-    if (i === 2 && /^(?:EVAL|FCALL)/.test(text)) return word;
+    // A script's hash and its number of keys are no secrets.
+    if (i <= 2 && /^(?:EVAL|FCALL)/.test(text)) return inText(word);
     return redactor().literal(word, strictest([ofAll, named[i - 1], ofKeys]));
   });
   const { queued } = state();
@@ -177,6 +184,7 @@ function ofRedis({ text, connection, result }: Redactable): Redacted {
   const secrecy = strictest([ofAll, earlier, ...named]);
   if (transaction === 'closed') queued.delete(connection);
   else if (isQueued && secrecy) queued.set(connection, secrecy);
+  const isCount = kind === 'write' && result?.length === 1;
   let previous: Secrecy;
   const inValue = (value: string): string => {
     // The value of a hash's field follows its name.
@@ -187,7 +195,7 @@ function ofRedis({ text, connection, result }: Redactable): Redacted {
   return {
     text: shown.join(' '),
     parameters: [],
-    inResult: (reply) => inText(reply.replace(literals, inValue)),
+    inResult: (reply) => (isCount ? reply : inText(reply.replace(literals, inValue))),
     hidden: words.map((word, i) => [word, shown[i]!]),
   };
 }

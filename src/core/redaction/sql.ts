@@ -44,6 +44,7 @@ export function redactSql(
     if (start > end + 2) rewrite(end, start);
     end = start + word.length;
     const [before = '', after] = [words[i - 1], words[i + 1]];
+    if (word === '.' || (after === '.' && (kind === 'name' || kind === 'word'))) continue;
     const secrecy = positional.get(i) ?? named ?? comparedWith(words, i, names);
     // MySQL has strings in double quotes, PostgreSQL names.
     const isString =
@@ -60,7 +61,10 @@ export function redactSql(
     else if (kind === 'parameter') {
       const index = word === '?' ? questionMarks++ : Number(word.slice(1)) - 1;
       if (secrecy !== undefined) parameters.set(index, secrecy);
-    } else if (isString || kind === 'number') {
+    } else if (
+      isString ||
+      (kind === 'number' && (dialect === 'log' || !Number.isNaN(Number(word))))
+    ) {
       rewrite(start, end, secrecy);
       // As in `set_config('app.secret', 'x')`.
       if (named === undefined && after === ',' && /^'[\w.]+'$/.test(word))

@@ -86,20 +86,25 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   const byName = Map.groupBy(uses, ({ name }) => name);
   const byAlias = Map.groupBy(uses, ({ name, alias }) => alias ?? name);
   const main = uses.filter(({ clause }) => clause !== 'JOIN');
+  const only = main.length === 1 ? main[0] : undefined;
   const qualifiers = new Map<string, string>();
   for (const use of uses) {
     const { name, alias = name, start, at, end } = use;
     replace(pieces.slice(start, at));
-    const isOnly = main.length === 1 && use === main[0];
     // A self-join needs its aliases, and one that a person chose is shorter than the name.
     const isAmbiguous = byName.get(name)!.length > 1 || byAlias.get(alias)!.length > 1;
-    if (uses.length > 1 && (alias.length <= 2 || (isAmbiguous && !isOnly))) continue;
+    if (uses.length > 1 && (alias.length <= 2 || (isAmbiguous && use !== only))) continue;
     replace(pieces.slice(at + 1, end));
-    qualifiers.set(alias, isOnly ? '' : pieces[at]!.shown);
+    qualifiers.set(alias, pieces[at]!.shown);
   }
+  const [joinsStart, joinsEnd] = only ? [only.end, endOf(pieces, only.end, clauses)] : [0, 0];
   for (const [i, piece] of pieces.entries()) {
     if (pieces[i + 1]?.shown !== '.') continue;
-    const qualifier = pieces[i + 3]?.key === '.' ? '' : qualifiers.get(nameOf(piece));
+    const isObvious =
+      nameOf(piece) === (only?.alias ?? only?.name) &&
+      qualifiers.has(nameOf(piece)) &&
+      (i < joinsStart || i > joinsEnd);
+    const qualifier = isObvious || pieces[i + 3]?.key === '.' ? '' : qualifiers.get(nameOf(piece));
     if (qualifier !== undefined) replace(pieces.slice(i, i + 2), qualifier && `${qualifier}.`);
   }
 }

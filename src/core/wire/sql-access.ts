@@ -51,7 +51,7 @@ const controls: readonly (readonly [RegExp, Access['kind'], Access['transaction'
   [/^(ROLLBACK|ABORT) .*AND CHAIN/, 'rollback', 'open'],
   [/^((XA )?COMMIT|END|PREPARE TRANSACTION)\b/, 'commit', 'closed'],
   [/^((XA )?ROLLBACK|ABORT)\b/, 'rollback', 'closed'],
-  [/^(SET(?! STATEMENT\b)|RESET|SHOW|USE|DISCARD|(UN)?LISTEN|LOGIN|PING|QUIT)\b/, 'session'],
+  [/^(SET|RESET|SHOW|USE|DISCARD|(UN)?LISTEN|LOGIN|PING|QUIT)\b/, 'session'],
   [/^(SAVEPOINT|RELEASE|PREPARE|DEALLOCATE|CLOSE|DESC|DESCRIBE)\b/, 'session'],
   [/^EXPLAIN(?!.* ANALYZE)/, 'session'],
 ];
@@ -71,19 +71,25 @@ const harmless = keywords(`NOW VERSION DATABASE SCHEMA USER LAST_INSERT_ID LASTV
 
 function statementAccess(tokens: readonly Token[]): Access {
   const first = tokens[0]!.key;
+  if (first === 'SET' && tokens[1]?.key === 'STATEMENT') {
+    const inner = tokens.slice(endOf(tokens, 0, keywords('FOR')) + 1);
+    if (inner[0] && inner[0].key !== 'SET') return statementAccess(inner);
+  }
   if (first !== 'SELECT' && !changes.has(first)) {
     const head = tokens.slice(0, 9).map(({ key, text }) => key || text.slice(0, 1));
     const [, kind, transaction] = controls.find(([words]) => words.test(head.join(' '))) ?? [];
     if (kind) return { kind, reads: [], writes: [], ...(transaction && { transaction }) };
   }
-  const { temporary, assigns, locks, callsWriter, callsUnknown } = scan(tokens);
+  const { temporary, targets, locks, callsWriter, callsUnknown } = scan(tokens);
+  const assigns = targets.map(({ column }) => column);
   const uses = tablesIn(tokens);
   const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
   const [reads, writes]: [string[], string[]] = [[], []];
-  for (const { name, clause } of uses)
-    if (clause === 'DELETE') writes.push(uses.find(({ alias }) => alias === name)?.name ?? name);
+  for (const { name, alias = name, clause } of uses)
+    if (clause === 'DELETE') writes.push(uses.find((use) => use.alias === name)?.name ?? name);
     else if (verbs.has(clause) || clause === 'INTO' || isImport) writes.push(name);
     else if (clause === 'TABLE' && changes.has(first)) writes.push(name);
+    else if (targets.some(({ table }) => table === alias)) writes.push(name);
     else if (!temporary.has(name)) reads.push(name);
   // `SELECT transfer(1, 2)` is how PostgreSQL's functions are called.
   const isWrite =
@@ -97,17 +103,22 @@ function statementAccess(tokens: readonly Token[]): Access {
   };
 }
 
+interface Target {
+  readonly table: string | undefined;
+  readonly column: string;
+}
+
 interface Scanned {
   /** The names that `WITH` defines. */
   readonly temporary: ReadonlySet<string>;
-  readonly assigns: readonly string[];
+  readonly targets: readonly Target[];
   readonly locks: boolean;
   readonly callsWriter: boolean;
   readonly callsUnknown: boolean;
 }
 
 function scan(tokens: readonly Token[]): Scanned {
-  const [temporary, assigns] = [new Set<string>(), [] as string[]];
+  const [temporary, targets] = [new Set<string>(), [] as Target[]];
   let [locks, callsWriter, callsUnknown, isUpdate] = [false, false, false, false];
   for (let i = 0; i < tokens.length; i++) {
     const { key, kind } = tokens[i]!;
@@ -118,7 +129,7 @@ function scan(tokens: readonly Token[]): Scanned {
       for (const [one, two] of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1)))
         temporary.add(one && two ? nameOf(one.key === ',' ? two : one) : '');
     else if (key === 'SET' ? isUpdate : key === 'UPDATE' && tokens[i - 2]?.key === 'DUPLICATE')
-      for (const item of listAt(tokens, i + 1)) assigns.push(...assigned(item));
+      for (const item of listAt(tokens, i + 1)) targets.push(...assigned(item));
     else if (key === 'FOR' || key === 'IN') locks ||= /^(UPDATE|SHARE|NO|KEY)$/.test(after);
     else if (after !== '(') continue;
     else if (lockFunction.test(key)) locks = true;
@@ -126,13 +137,14 @@ function scan(tokens: readonly Token[]): Scanned {
     else if (before === 'SELECT' || before === 'FROM' || before === '.')
       callsUnknown ||= !builtIn.test(key) && !harmless.has(key);
   }
-  return { temporary, assigns, locks, callsWriter, callsUnknown };
+  return { temporary, targets, locks, callsWriter, callsUnknown };
 }
 
 /** The columns of `t.a = 1` or `(a, b) = (1, 2)`. */
-function assigned(item: readonly Token[]): string[] {
+function assigned(item: readonly Token[]): Target[] {
   const end = item.findIndex(({ key }) => key === '=' || key === '[');
+  const table = end > 2 && item[end - 2]!.key === '.' ? nameOf(item[end - 3]!) : undefined;
   return item
     .filter(({ kind }, i) => i < end && kind !== 'sign' && item[i + 1]!.key !== '.')
-    .map(nameOf);
+    .map((token) => ({ table, column: nameOf(token) }));
 }

@@ -25,13 +25,11 @@ export function actionOfTraceparent(traceparent: string): number | undefined {
 
 /** Tags differ from request to request, so caches use the statement between them. */
 export function splitTags(sql: string): [before: string, statement: string, after: string] {
+  if (!sql.includes('/*')) return ['', sql, ''];
   const start = /^(?:\s*\/\*(?:(?!\/\*).){0,4096}?\*\/)*/s.exec(sql)![0].length;
   let end = sql.length;
   while (/\*\/[\s;]*$/.test(sql.slice(Math.max(start, end - 16), end))) {
-    // Not at any `/*`: a route may have one.
-    let open = end;
-    do open = sql.lastIndexOf('/*', open - 1);
-    while (open > start && !/^\s?[\w-]+[=:]/.test(sql.slice(open + 2, open + 50)));
+    const open = sql.lastIndexOf('/*', end - 4);
     if (open <= start || !/^[\s;]*$/.test(sql.slice(sql.indexOf('*/', open) + 2, end))) break;
     end = open;
   }
