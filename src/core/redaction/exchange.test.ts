@@ -45,6 +45,8 @@ test.each<[Protocol, string]>([
   ['postgresql', "SELECT 1 /*route='/a',api_key='«x»'*/"],
   ['mysql', 'UPDATE u SET `password` = "«a b»", n = ? WHERE api_key = ? | 1 | \'«x»\''],
   ['mysql', String.raw`INSERT INTO log VALUES ('{\"password\":\"«x»\"}')`],
+  ['postgresql', "WITH v (n, sid) AS (VALUES ($1, $2)) SELECT 1 | 'ab12cd34' | '«Zk39dkQx»'"],
+  ['postgresql', "WITH v AS (SELECT n FROM access_tokens) SELECT '1 week' FROM v"],
   ['redis', 'AUTH «ann» «abc» → OK'],
   ['redis', 'HSET user:7 name ann password «abc» → 2'],
   ['redis', "HGETALL user:7 → ['name', 'ann', 'password', «1234», 'n', 5]"],

@@ -101,9 +101,13 @@ function byPosition(words: readonly string[], names: Names): Map<number, Secrecy
   const found = new Map<number, Secrecy>();
   for (let i = 0, open = 0; i < words.length; i++) {
     if (words[i] === '(') open = i;
-    if (words[i] !== ')' || !/^(?:values?|select|overriding|=|in)$/i.test(words[i + 1] ?? ''))
-      continue;
-    const list = words.slice(open + 1, i).join('');
+    if (words[i] !== ')') continue;
+    const close = i;
+    // As in `WITH t (a, b) AS (VALUES`.
+    if (/^as\(values$/i.test(words.slice(i + 1, i + 4).join(''))) i += 2;
+    if (!/^(?:values?|select|overriding|=|in)$/i.test(words[i + 1] ?? '')) continue;
+    if (/^select$/i.test(words[open + 1]!)) continue;
+    const list = words.slice(open + 1, close).join('');
     const columns = list.split(',').map((name) => names.secrecyOf(name));
     const ofAny = strictest(columns);
     open = i;

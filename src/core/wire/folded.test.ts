@@ -34,6 +34,13 @@ test.each([
     "insert into cart (description, customer_id, total, …) values ('paid', 7, 5, …), … 2 rows on conflict (id) do nothing",
   ],
   [
+    'SQLAlchemy',
+    'UPDATE t SET n=$1::INTEGER WHERE t.a = $2::VARCHAR AND t.b > $2::INTERVAL',
+    "UPDATE t SET n=7 WHERE a = 'paid' AND b > 'paid'::INTERVAL",
+  ],
+  ['an entity', `SELECT "createdAt", ${columns('%')} FROM t`, 'SELECT … FROM t'],
+  ['a relation', 'SELECT "t"."id" AS "id" FROM "t"', 'SELECT id FROM t'],
+  [
     'a subquery among columns',
     `SELECT ${columns('%')}, sum(n), (SELECT 1 FROM u WHERE u.a = t.a) FROM t`,
     'SELECT id, …, sum(n), (SELECT 1 FROM u WHERE u.a = t.a) FROM t',

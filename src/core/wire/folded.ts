@@ -34,10 +34,11 @@ export function foldedSql(tokens: readonly Token[], parameters: readonly string[
   const uses = tablesIn(tokens);
   if (/^(SELECT|INSERT|UPDATE|DELETE|WITH|MERGE|REPLACE|\()$/.test(tokens[0]?.key ?? ''))
     foldAliases(pieces, uses);
-  for (const [i, { key, shown }] of pieces.entries())
+  for (const [i, { kind, key, shown }] of pieces.entries())
     if (shown === '' || pieces[i - 1]?.key === '.') continue;
     else if (key === 'SELECT' || key === 'RETURNING') foldColumns(pieces, i + 1);
     else if (key === 'BY' && pieces[i - 1]?.key === 'GROUP') foldColumns(pieces, i + 1);
+    else if (kind === 'parameter' && pieces[i + 2]?.key === ':') foldCast(pieces, i + 1);
     else if (key === 'FROM') foldJoins(pieces, i + 1, uses);
     else if (key === 'WHERE') foldParentheses(pieces, i + 1);
   for (const { clause, end } of uses) if (clause === 'INSERT') foldRows(pieces, end);
@@ -109,19 +110,32 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   }
 }
 
-/** A long list keeps its first column and first computed one, as in `id, …, sum(n)`. */
+/** A long list keeps its first column, unless that is bookkeeping, and its first computed one. */
 function foldColumns(pieces: readonly Piece[], start: number): void {
   const items = listAt(pieces, start);
-  if (textOf(items.flat()).length <= listCharsMax) return;
-  for (const item of items) if (item.at(-2)?.key === 'AS') fold(item.slice(-2), '');
+  const isLong = textOf(items.flat()).length > listCharsMax;
+  for (const item of items)
+    if (item.at(-2)?.key === 'AS' && (isLong || item.at(-1)!.text === item.at(-3)?.text))
+      fold(item.slice(-2), '');
   if (textOf(items.flat()).length <= listCharsMax) return;
   const computed = items.find((item) => item.some(({ key }) => key === '('));
   let isFolding = false;
-  for (const item of items.slice(1)) {
-    const stays = item === computed || item.some(({ isKept }) => isKept);
-    if (!stays) replace(item, isFolding ? '' : ', …');
+  for (const [i, item] of items.entries()) {
+    const isLeading = i === 0 && !/^created_?at$/i.test(textOf(item));
+    const stays = isLeading || item === computed || item.some(({ isKept }) => isKept);
+    if (!stays) replace(item, isFolding ? '' : i === 0 ? '…' : ', …');
     isFolding = !stays;
   }
+}
+
+const plainCast =
+  /^: : ((SMALL|BIG)?INT(EGER|\d)?|VARCHAR|TEXT|UUID|BOOLEAN|JSONB?|TIMESTAMP WITH\w* TIME ZONE)\b(?! [([.])/;
+
+/** SQLAlchemy casts every parameter to the type of its column: `$1::INTEGER`. */
+function foldCast(pieces: readonly Piece[], start: number): void {
+  const next = pieces.slice(start, start + 7);
+  const cast = plainCast.exec(next.map(({ key }) => key).join(' '))?.[0];
+  if (cast !== undefined) replace(next.slice(0, cast.split(' ').length));
 }
 
 const joinEnds = conditionEnds.union(joins).union(keywords(', CONFLICT DUPLICATE'));
@@ -175,7 +189,7 @@ function foldRows(pieces: readonly Piece[], start: number): void {
   const [names, texts] = [columns.map(itemText), values.map(itemText)];
   let chars = 0;
   const kept = [...texts.keys()]
-    .filter((i) => !/^(DEFAULT|NULL)$/i.test(texts[i]!))
+    .filter((i) => !/^(DEFAULT|NULL|''|'\{\}'|'\[\]')$/i.test(texts[i]!))
     .toSorted((a, b) => texts[a]!.length - texts[b]!.length)
     .filter((i) => (chars += names[i]!.length + texts[i]!.length + 4) <= rowCharsMax)
     .toSorted((a, b) => a - b);
