@@ -19,6 +19,7 @@ export type Need =
   | 'ext4'
   | 'go'
   | 'histories'
+  | 'java'
   | 'mongodb'
   | 'mysql'
   | 'namespaces'

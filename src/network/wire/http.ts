@@ -1,5 +1,6 @@
 /** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
+import { actionOfTraceparent } from '../../core/wire/tags.ts';
 import { isBinary, startOf } from './literals.ts';
 import { Queue } from './queue.ts';
 import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
@@ -46,7 +47,9 @@ export class HttpReader implements ProtocolReader {
     // A request to a proxy names the whole URL, which may have a password.
     const text = `${method} ${startOf(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
     const id = headerOf(head, 'x-dsp-action');
-    const action = /^\d{1,15}$/.test(id) ? Number(id) : undefined;
+    const action = /^\d{1,15}$/.test(id)
+      ? Number(id)
+      : actionOfTraceparent(headerOf(head, 'traceparent'));
     const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
     this.#pending.push({ method, finish: this.#listener.began(sent, offset) });
   }

@@ -1,6 +1,7 @@
 /** Values as SQL writes them. Redaction parses these, so their quoting must be unambiguous. */
 
-const valueCharsMax = 100;
+/** Enough for the id of an action in the JSON of a job or an event. */
+const valueCharsMax = 250;
 /** No more of a value is looked at. */
 export const valueBytesMax = 4 * valueCharsMax + 4;
 
@@ -26,3 +27,19 @@ export function startOf(text: string, charsMax: number): string {
   while (end > 0 && /[\w+/%.-]/.test(text[end - 1]!)) end--;
   return `${text.slice(0, end).toWellFormed()}…`;
 }
+
+/** Stands for a value in the part of a message that was skipped. */
+export const skipped = "'…'";
+
+export const float32Text = (value: number): string => String(Number(value.toPrecision(7)));
+
+/** `03:04:05.25`. The hours may pass 24. */
+export function timeText(totalUs: number): string {
+  const us = Math.abs(totalUs);
+  const parts = [us / 3.6e9, (us / 6e7) % 60, (us / 1e6) % 60].map((part) => padded(part, 2));
+  const fraction = `.${padded(us % 1e6, 6)}`.replace(/\.?0*$/, '');
+  return `${totalUs < 0 ? '-' : ''}${parts.join(':')}${fraction}`;
+}
+
+export const padded = (value: number, digits: number): string =>
+  String(Math.floor(value)).padStart(digits, '0');

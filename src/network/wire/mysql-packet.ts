@@ -1,71 +1,124 @@
 /** The fields of one packet of the MySQL protocol, in their order. */
-import { valueText } from './reader.ts';
+import { Fields, Frames } from './frames.ts';
+import { float32Text, literalOf, padded, skipped, timeText, valueBytesMax } from './literals.ts';
+import type { Result } from './reader.ts';
+import { columnName } from './rows.ts';
 
 /** The size of a binary integer, by the code of its type. */
 const integerBytes: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
-const [floatType, doubleType, nullType] = [4, 5, 6];
-const dateTypes = new Set([7, 10, 12]);
+const types = {
+  float: 4,
+  double: 5,
+  null: 6,
+  timestamp: 7,
+  date: 10,
+  time: 11,
+  datetime: 12,
+  bit: 16,
+};
+const framing = {
+  headerBytes: 4,
+  sizeOf: (bytes: Buffer, start: number) => 4 + bytes.readUIntLE(start, 3),
+};
 
 export interface ValueType {
   readonly code: number;
   readonly isUnsigned: boolean;
 }
 
-export class Packet {
-  readonly bytes: Buffer;
-  #at = 0;
+export interface Column extends ValueType {
+  readonly name: string;
+}
 
-  constructor(bytes: Buffer) {
-    this.bytes = bytes;
-  }
+/** A payload of 16 MB or more continues in further packets, which are skipped. */
+export function packets(handle: (packet: Packet) => void): Frames {
+  let continues = false;
+  return new Frames(framing, (bytes, start, size) => {
+    if (!continues) handle(new Packet(bytes, start, size));
+    continues = size === 4 + 0xff_ff_ff;
+  });
+}
 
-  take(length: number): Buffer {
-    if (this.#at + length > this.bytes.length) throw new RangeError('a packet ends too soon');
-    return this.bytes.subarray(this.#at, (this.#at += length));
-  }
-
-  rest(): string {
-    return this.take(this.bytes.length - this.#at).toString();
-  }
+export class Packet extends Fields {
+  readonly sequence = this.bytes[this.skip(4) + 3]!;
+  /** The first byte. */
+  readonly mark = this.at < this.end ? this.bytes[this.at] : undefined;
+  readonly isError = this.mark === 0xff;
+  /** A row that begins with a value of 16 MB has the mark of EOF too. */
+  readonly endsRows = this.isError || (this.mark === 0xfe && !this.isCut);
 
   integer(length: number): number {
-    return this.take(length).readUIntLE(0, Math.min(length, 6));
+    return this.bytes.readUIntLE(this.skip(length), Math.min(length, 6));
   }
 
   /** A length-encoded integer; -1 for the mark of NULL. */
   count(): number {
-    const first = this.integer(1);
+    const first = this.byte();
     if (first <= 0xfb) return first === 0xfb ? -1 : first;
     return this.integer([2, 3, 8][first - 0xfc] ?? 8);
   }
 
-  /** A length-encoded string. */
-  string(): Buffer | undefined {
-    const length = this.count();
-    return length === -1 ? undefined : this.take(length);
-  }
-
   /** The bitmap of NULLs that comes before binary values. That of a row begins at its third bit. */
   nulls(count: number, firstBit: number): (index: number) => boolean {
-    const bitmap = this.take((count + firstBit + 7) >> 3);
-    return (index) => (bitmap[(index + firstBit) >> 3]! & (1 << ((index + firstBit) & 7))) !== 0;
+    const at = this.skip((count + firstBit + 7) >> 3);
+    return (i) => (this.bytes[at + ((i + firstBit) >> 3)]! & (1 << ((i + firstBit) & 7))) !== 0;
   }
 
-  binaryValue({ code, isUnsigned }: ValueType): string {
+  types(length: number, haveNames: boolean): ValueType[] {
+    return Array.from({ length: Math.min(length, 0xff_ff) }, () => {
+      const type = { code: this.byte(), isUnsigned: this.byte() >= 0x80 };
+      if (haveNames) this.skip(this.count());
+      return type;
+    });
+  }
+
+  column(): Column {
+    // The catalogue, the schema, and the table twice.
+    for (let i = 0; i < 4; i++) this.skip(this.count());
+    const { bytes, end } = this;
+    const name = columnName(bytes.toString('utf8', this.skip(this.count()), this.at));
+    return { name, code: bytes[end - 6]!, isUnsigned: (bytes[end - 5]! & 0x20) !== 0 };
+  }
+
+  error(): Result {
+    this.skip(1);
+    const code = this.integer(2);
+    const text = `${code}: ${this.rest().replace(/^#\w{5}/, '')}`;
+    // An error has no status, but a deadlock always rolls the transaction back.
+    return { text, isError: true, transaction: code === 1213 ? 'closed' : undefined };
+  }
+
+  textValue(code?: number): string {
+    if (this.lacks(9 + valueBytesMax)) return skipped;
+    const size = this.count();
+    // Hibernate stores a boolean as BIT(1).
+    if (code === types.bit && size === 1) return String(this.byte());
+    return size === -1 ? 'NULL' : literalOf(this.bytes, this.skip(size), size);
+  }
+
+  binaryValue(type: ValueType | undefined): string {
+    if (type === undefined || this.lacks(9 + valueBytesMax)) return skipped;
+    const [{ code, isUnsigned }, { bytes }] = [type, this];
     const size = integerBytes[code];
     if (size !== undefined) {
-      const bits = BigInt(`0x${Buffer.from(this.take(size).toReversed()).toString('hex')}`);
+      const bits = size === 8 ? bytes.readBigUInt64LE(this.skip(8)) : BigInt(this.integer(size));
       return String(isUnsigned ? bits : BigInt.asIntN(8 * size, bits));
     }
-    if (code === floatType) return String(Number(this.take(4).readFloatLE().toPrecision(7)));
-    if (code === doubleType) return String(this.take(8).readDoubleLE());
-    if (code === nullType) return 'NULL';
-    return dateTypes.has(code) ? dateText(this.string()!) : valueText(this.string());
+    if (code === types.float) return float32Text(bytes.readFloatLE(this.skip(4)));
+    if (code === types.double) return String(bytes.readDoubleLE(this.skip(8)));
+    if (code === types.null) return 'NULL';
+    if (code !== types.timestamp && (code < types.date || code > types.datetime))
+      return this.textValue(code);
+    // Trailing parts that are zero are not sent.
+    return `'${temporalText(code, Buffer.concat([bytes.subarray(this.skip(this.byte()), this.at)], 12))}'`;
   }
 }
 
-function dateText(given: Buffer): string {
-  const bytes = Buffer.concat([given], 7);
-  const [month, day, ...time] = [...bytes.subarray(2)].map((part) => String(part).padStart(2, '0'));
-  return `'${bytes.readUInt16LE()}-${month}-${day} ${time.join(':')}'`;
+function temporalText(code: number, bytes: Buffer): string {
+  const usAt = (at: number): number =>
+    (bytes[at]! * 3600 + bytes[at + 1]! * 60 + bytes[at + 2]!) * 1e6 + bytes.readUInt32LE(at + 3);
+  if (code === types.time)
+    return timeText((bytes[0] ? -1 : 1) * (bytes.readUInt32LE(1) * 864e8 + usAt(5)));
+  const date = `${padded(bytes.readUInt16LE(), 4)}-${padded(bytes[2]!, 2)}-${padded(bytes[3]!, 2)}`;
+  return code === types.date ? date : `${date} ${timeText(usAt(4))}`;
 }

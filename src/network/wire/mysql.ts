@@ -1,171 +1,183 @@
 /** Reads statements and their results from the protocol of MySQL and MariaDB. */
-import { Packet, type ValueType } from './mysql-packet.ts';
-import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
-import { Rows } from './rows.ts';
+import { sqlTokens } from '../../core/wire/tokens.ts';
+import { skipped } from './literals.ts';
+import { type Packet, packets, type ValueType } from './mysql-packet.ts';
+import { type Reply, Session, type Statement } from './mysql-session.ts';
+import { Queue } from './queue.ts';
+import { type Listener, type ProtocolReader, Unreadable } from './reader.ts';
+import { parametersMax } from './rows.ts';
+import { StatementCache, unknownStatement } from './statement-cache.ts';
 
-const commands = { query: 0x03, prepare: 0x16, execute: 0x17 };
-/** COM_QUIT, COM_STMT_SEND_LONG_DATA and COM_STMT_CLOSE. */
-const unanswered = new Set([0x01, 0x18, 0x19]);
-const capabilities = { compress: 1 << 5, tls: 1 << 11, noEof: 1 << 24, attributes: 1 << 27 };
-const [okMark, eofMark, errorMark] = [0x00, 0xfe, 0xff];
-const moreResults = 0x08;
+const commands = {
+  query: 0x03,
+  fieldList: 0x04,
+  changeUser: 0x11,
+  binlog: 0x12,
+  prepare: 0x16,
+  execute: 0x17,
+  longData: 0x18,
+  close: 0x19,
+  fetch: 0x1c,
+  binlogByGtid: 0x1e,
+  bulk: 0xfa,
+};
+/** MariaDB's drivers execute the last statement by this id, before they have its real one. */
+const lastPrepared = 0xff_ff_ff_ff;
+const progressCode = 0xff_ff;
 
-interface Prepared {
-  readonly sql: string;
-  readonly count: number;
+interface Prepared extends Statement {
+  /** Of its parameters, once the server has reported it. */
+  count?: number;
   /** A client sends them only when they change. */
-  types: ValueType[];
+  types: readonly ValueType[];
+  /** The parameters that were sent ahead of the next execution. */
+  streamed?: Set<number> | undefined;
 }
-
-/** Gets the packets of the reply to one command, and returns after the last. */
-type Reply = Generator<void, void, Packet>;
 
 export class MysqlReader implements ProtocolReader {
   readonly #listener: Listener;
-  readonly #client = new Unread();
-  readonly #server = new Unread();
-  readonly #prepared = new Map<number, Prepared>();
-  readonly #replies: Reply[] = [];
-  #isInReply = false;
+  readonly #client = packets((packet) => this.#request(packet));
+  readonly #server = packets((packet) => this.#reply(packet));
+  readonly #session = new Session();
+  readonly #prepared = new StatementCache<number, Prepared>();
+  readonly #replies = new Queue<Reply>();
   #hasGreeted = false;
-  #offered = 0;
-  #agreed: number | undefined;
+  #hasAccepted = false;
 
   constructor(listener: Listener) {
     this.#listener = listener;
   }
 
-  fromClient(bytes: Uint8Array): void {
+  fromClient(bytes: Buffer): void {
     this.#client.add(bytes);
-    for (const [sequence, packet] of packetsIn(this.#client)) {
-      this.#agreed ??= packet.integer(4) & this.#offered;
-      if (this.#has('tls') || this.#has('compress')) throw new Error('the packets are encoded');
-      const reply = sequence === 0 ? this.#command(packet) : undefined;
-      if (reply?.next().done === false) this.#replies.push(reply);
-    }
   }
 
-  fromServer(bytes: Uint8Array): void {
+  fromServer(bytes: Buffer): void {
     this.#server.add(bytes);
-    for (const [sequence, packet] of packetsIn(this.#server)) {
-      if (!this.#hasGreeted) this.#greeting(packet);
-      // A reply begins with the number 1. What follows the part that is read is skipped.
-      else if (this.#replies.length > 0 && (this.#isInReply || sequence === 1)) {
-        this.#isInReply = this.#replies[0]!.next(packet).done !== true;
-        if (!this.#isInReply) this.#replies.shift();
+  }
+
+  #request(packet: Packet): void {
+    const session = this.#session;
+    if (!this.#hasAccepted) {
+      this.#hasAccepted = true;
+      session.accept(packet);
+      this.#expect(session.login());
+    }
+    if (session.isSendingFile) session.isSendingFile = packet.mark !== undefined;
+    else if (packet.sequence === 0) this.#expect(this.#command(packet));
+    else this.#listener.login?.();
+  }
+
+  #expect(reply: Reply | undefined): void {
+    if (reply?.next().done === false) this.#replies.push(reply);
+  }
+
+  #reply(packet: Packet): void {
+    if (!this.#hasGreeted && !packet.isError) {
+      this.#hasGreeted = true;
+      const id = this.#session.offer(packet);
+      return this.#listener.identified?.(id);
+    }
+    // MariaDB reports the progress of a long statement in error packets.
+    if (
+      packet.isError &&
+      packet.end - packet.at > 2 &&
+      packet.bytes.readUInt16LE(packet.at + 1) === progressCode
+    )
+      return;
+    const reply = this.#replies.first;
+    if (reply === undefined && !packet.endsRows) throw new Unreadable();
+    if (reply?.next(packet).done) this.#replies.shift();
+  }
+
+  /** Reads the command at once, so that what awaits the reply does not keep its packet. */
+  #command(packet: Packet): Reply | undefined {
+    const command = packet.byte();
+    switch (command) {
+      case commands.query:
+        if (this.#session.has('attributes')) {
+          const [count] = [packet.count(), packet.count()];
+          this.#values({ types: [] }, count, packet);
+        }
+        return this.#run({ sql: packet.rest(), columns: [] }, [], false);
+      case commands.execute:
+      case commands.bulk: {
+        const prepared = this.#prepared.get(packet.integer(4));
+        if (prepared === undefined)
+          return this.#run({ sql: unknownStatement, columns: [] }, [], true);
+        prepared.count ??= sqlTokens(prepared.sql, 'mysql').filter((t) => t.text === '?').length;
+        const values =
+          command === commands.bulk
+            ? firstOfBatch(prepared, packet)
+            : this.#parameters(prepared, packet);
+        prepared.streamed = undefined;
+        return this.#run(prepared, values.slice(0, Math.min(prepared.count, parametersMax)), true);
       }
+      case commands.prepare:
+        return this.#prepare(packet.rest());
+      case commands.longData: {
+        const prepared = this.#prepared.get(packet.integer(4));
+        if (prepared) (prepared.streamed ??= new Set()).add(packet.integer(2));
+        return undefined;
+      }
+      case commands.close:
+        this.#prepared.delete(packet.integer(4));
+        return undefined;
+      case commands.changeUser:
+        return this.#session.login();
+      case commands.binlog:
+      case commands.binlogByGtid:
+        throw new Unreadable('replication');
+      default:
+        return ignored(command === commands.fetch || command === commands.fieldList);
     }
   }
 
-  #has(capability: keyof typeof capabilities): boolean {
-    return ((this.#agreed ?? 0) & capabilities[capability]) !== 0;
-  }
-
-  #greeting(packet: Packet): void {
-    this.#hasGreeted = true;
-    packet.take(packet.bytes.indexOf(0) + 1);
-    this.#listener.identified?.(packet.integer(4));
-    packet.take(9);
-    const lower = packet.integer(2);
-    packet.take(3);
-    this.#offered = lower | (packet.integer(2) << 16);
-  }
-
-  *#command(packet: Packet): Reply {
-    const command = packet.integer(1);
-    if (command === commands.query) {
-      if (this.#has('attributes')) packet.take(2);
-      yield* this.#run(packet.rest(), [], false);
-    } else if (command === commands.execute) {
-      const prepared = this.#prepared.get(packet.integer(4));
-      packet.take(5);
-      const parameters = prepared === undefined ? [] : this.#parameters(prepared, packet);
-      yield* this.#run(prepared?.sql ?? 'a prepared statement', parameters, true);
-    } else if (command === commands.prepare) {
-      const [sql, reply] = [packet.rest(), yield];
-      if (reply.integer(1) !== okMark) return;
-      const [id, , count] = [reply.integer(4), reply.take(2), reply.integer(2)];
-      this.#prepared.set(id, { sql, count, types: [] });
-    } else if (!unanswered.has(command)) yield;
+  *#prepare(sql: string): Reply {
+    const prepared = this.#prepared.set(lastPrepared, { sql, columns: [], types: [] });
+    this.#listener.prepared?.(sql);
+    const reply = yield;
+    if (reply.isError) return;
+    const [, id, columns, count] = [1, 4, 2, 2].map((size) => reply.integer(size));
+    this.#prepared.set(id!, prepared).count = count!;
+    yield* this.#session.definitions(count!);
+    prepared.columns = yield* this.#session.definitions(columns!);
   }
 
   #parameters(prepared: Prepared, packet: Packet): string[] {
-    if (prepared.count === 0) return [];
-    const length = this.#has('attributes') ? packet.count() : prepared.count;
-    const isNull = packet.nulls(length, 0);
-    if (packet.integer(1) === 1)
-      prepared.types = Array.from({ length }, () => {
-        const type = { code: packet.integer(1), isUnsigned: packet.integer(1) >= 0x80 };
-        if (this.#has('attributes')) packet.string();
-        return type;
-      });
-    return prepared.types.map((type, index) => (isNull(index) ? 'NULL' : packet.binaryValue(type)));
+    if (!prepared.count) return [];
+    packet.skip(5);
+    return this.#values(
+      prepared,
+      this.#session.has('attributes') ? packet.count() : prepared.count,
+      packet,
+    );
   }
 
-  *#run(sql: string, parameters: readonly string[], isBinary: boolean): Reply {
-    const sent = { text: sql, parameters };
-    const finish = this.#listener.began(sent, this.#client.offset);
-    const results: string[] = [];
-    for (let status = moreResults; status & moreResults;) {
-      let last: Packet = yield;
-      const rows = new Rows(sql);
-      const hasRows = last.bytes[0] !== okMark && last.bytes[0] !== errorMark;
-      if (hasRows) last = yield* this.#rows(last.count(), rows, isBinary);
-      if (last.integer(1) === errorMark) return finish(errorOf(last));
-      // An EOF packet has two bytes of warnings where an OK packet has its two counts.
-      const [affected] =
-        hasRows && !this.#has('noEof') ? [last.take(2)] : [last.count(), last.count()];
-      status = last.integer(2);
-      results.push(hasRows ? rows.text : changedText(sql, Number(affected)));
-    }
-    finish({ text: results.join('; ') });
+  #values(owner: Pick<Prepared, 'types' | 'streamed'>, count: number, packet: Packet): string[] {
+    if (count === 0) return [];
+    const isNull = packet.nulls(count, 0);
+    if (packet.byte() === 1) owner.types = packet.types(count, this.#session.has('attributes'));
+    return owner.types.map((type, i) =>
+      owner.streamed?.has(i) ? skipped : isNull(i) ? 'NULL' : packet.binaryValue(type),
+    );
   }
 
-  /** Returns the packet after the last row. */
-  *#rows(count: number, rows: Rows, isBinary: boolean): Generator<void, Packet, Packet> {
-    const columns: Column[] = [];
-    while (columns.length < count) columns.push(columnOf(yield));
-    if (!this.#has('noEof')) yield;
-    const names = columns.map(({ name }) => name);
-    for (;;) {
-      const packet: Packet = yield;
-      if (packet.bytes[0] === eofMark || packet.bytes[0] === errorMark) return packet;
-      rows.add(names, () =>
-        isBinary ? binaryRow(packet, columns) : names.map(() => valueText(packet.string())),
-      );
-    }
+  *#run(statement: Statement, parameters: readonly string[], isBinary: boolean): Reply {
+    const finish = this.#listener.began({ text: statement.sql, parameters }, this.#client.offset);
+    finish(yield* this.#session.result(statement, isBinary));
   }
 }
 
-interface Column extends ValueType {
-  readonly name: string;
+function* ignored(hasRows: boolean): Reply {
+  for (let packet = yield; !packet.endsRows; packet = yield) if (!hasRows) return;
 }
 
-function columnOf(packet: Packet): Column {
-  // The catalogue, the schema, the table twice, and the column twice.
-  const name = Array.from({ length: 6 }, () => String(packet.string()))[4]!;
-  const fixed = packet.bytes.subarray(-12);
-  return { name, code: fixed[6]!, isUnsigned: (fixed[7]! & 0x20) !== 0 };
-}
-
-function binaryRow(packet: Packet, columns: readonly Column[]): string[] {
-  packet.take(1);
-  const isNull = packet.nulls(columns.length, 2);
-  return columns.map((column, index) => (isNull(index) ? 'NULL' : packet.binaryValue(column)));
-}
-
-const changedText = (sql: string, count: number): string =>
-  /^\s*(INSERT|UPDATE|DELETE|REPLACE)/i.test(sql) ? `${count} row${count === 1 ? '' : 's'}` : 'OK';
-
-const errorOf = (packet: Packet): Result => ({
-  text: `${packet.integer(2)}: ${packet.rest().replace(/^#\w{5}/, '')}`,
-  isError: true,
-});
-
-function* packetsIn(unread: Unread): Generator<[sequence: number, packet: Packet]> {
-  while (unread.bytes.length >= 4) {
-    const bytes = unread.take(4 + unread.bytes.readUIntLE(0, 3));
-    if (bytes === undefined) return;
-    yield [bytes[3]!, new Packet(bytes.subarray(4))];
-  }
+/** Each value of MariaDB's batches follows an indicator: 0, or NULL, DEFAULT or IGNORE. */
+function firstOfBatch(prepared: Prepared, packet: Packet): string[] {
+  if (packet.integer(2) & 0x80) prepared.types = packet.types(prepared.count!, false);
+  return prepared.types.map((type) => {
+    const indicator = packet.lacks(1) ? 0 : packet.byte();
+    return indicator === 0 ? packet.binaryValue(type) : indicator === 1 ? 'NULL' : 'DEFAULT';
+  });
 }

@@ -1,196 +1,215 @@
-/** Reads statements and their results from PostgreSQL's protocol, versions 3.0 and 3.2. */
-import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
-import { Rows } from './rows.ts';
+/**
+ * Reads statements and their results from PostgreSQL's protocol, versions 3.0 and 3.2.
+ *
+ * A statement that a Sync follows ends with ReadyForQuery, not with CommandComplete: the Sync
+ * commits it, so `INSERT 0 1` can still be followed by the error of a deferred constraint.
+ */
+import { Frames } from './frames.ts';
+import { type Column, framingOf, Message } from './postgres-message.ts';
+import { Queue } from './queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
+import { parametersMax, Results } from './rows.ts';
+import { StatementCache, unknownStatement } from './statement-cache.ts';
 
-/** A message of the client that the server will answer. */
-type Pending = Running | { readonly type: 'describe'; readonly sql: string } | { type: 'sync' };
-
-interface Running {
-  /** A simple query may have several statements, and ends with ReadyForQuery. */
-  readonly type: 'query' | 'execute';
+interface Statement {
   readonly sql: string;
-  readonly finish: (result: Result) => void;
-  readonly results: string[];
-  rows: Rows;
-  error?: Result;
+  /** Of its parameters. */
+  types: readonly number[];
+  columns: readonly Column[];
 }
 
+interface Portal {
+  readonly sql: string;
+  readonly statement: Statement;
+  readonly parameters: readonly string[];
+  /** Of its columns. Absent for a simple query, and if the end of its Bind was skipped. */
+  readonly formats?: readonly number[] | undefined;
+}
+
+/** A message that the server will respond to: a Describe, a lone Sync, or one that runs SQL. */
+interface Pending {
+  readonly statement?: Statement | undefined;
+  readonly run?: { portal: Portal; results: Results; finish: (result: Result) => void };
+  endsWithReady: boolean;
+}
+
+const [clientFraming, serverFraming] = [
+  framingOf('\0BCDEFHPQSXcdfp'),
+  framingOf('123ACDEGHIKNRSTVWZcdnstv'),
+];
 /** The codes that stand in place of a version in SSLRequest and GSSENCRequest. */
 const encryptionRequests = new Set([80_877_103, 80_877_104]);
+const notRun: Result = { text: 'skipped after the error', isError: true };
 
 export class PostgresReader implements ProtocolReader {
   readonly #listener: Listener;
-  readonly #client = new Unread();
-  readonly #server = new Unread();
-  readonly #prepared = new Map<string, string>();
-  readonly #portals = new Map<string, { sql: string; parameters: string[] }>();
-  /** By statement, because a prepared one is described only once. */
-  readonly #columns = new Map<string, string[]>();
-  readonly #pending: Pending[] = [];
-  #hasStarted = false;
+  readonly #client = new Frames(clientFraming, (bytes, at, size) =>
+    this.#request(new Message(bytes, at, size)),
+  );
+  readonly #server = new Frames(serverFraming, (bytes, at, size) =>
+    this.#reply(new Message(bytes, at, size)),
+  );
+  readonly #prepared = new StatementCache<string, Statement>();
+  /** By their SQL: a driver may describe a statement once, and parse it again for each use. */
+  readonly #described = new StatementCache<string, Statement>();
+  readonly #portals = new StatementCache<string, Portal>();
+  readonly #pending = new Queue<Pending>();
   #awaitsOneByte = false;
+  #error: Result | undefined;
+  #isInTransaction = false;
+  /** A write outside of a transaction has had its result, and the next Sync commits it. */
+  #isCommitDue = false;
 
   constructor(listener: Listener) {
     this.#listener = listener;
   }
 
-  fromClient(bytes: Uint8Array): void {
-    const unread = this.#client;
-    unread.add(bytes);
-    while (!this.#hasStarted) {
-      const first = unread.bytes.length < 8 ? undefined : unread.take(unread.bytes.readUInt32BE(0));
-      if (first === undefined) return;
-      this.#awaitsOneByte = encryptionRequests.has(first.readUInt32BE(4));
-      this.#hasStarted = !this.#awaitsOneByte;
-    }
-    for (const [type, body] of messagesIn(unread)) this.#request(type, body);
+  fromClient(bytes: Buffer): void {
+    this.#client.add(bytes);
   }
 
-  fromServer(bytes: Uint8Array): void {
-    this.#server.add(bytes);
-    if (this.#awaitsOneByte && this.#server.take(1)?.toString() !== 'N')
-      throw new Error('the connection is encrypted');
+  fromServer(bytes: Buffer): void {
+    if (!this.#awaitsOneByte || bytes.length === 0) return this.#server.add(bytes);
     this.#awaitsOneByte = false;
-    for (const [type, body] of messagesIn(this.#server)) this.#reply(type, body);
+    const response = bytes.toString('latin1', 0, 1);
+    if (response === 'S' || response === 'G') throw new Unreadable('TLS');
+    this.#server.add(response === 'N' ? bytes.subarray(1) : bytes);
   }
 
-  #request(type: string, body: Body): void {
-    if (type === 'Q') this.#run('query', body.string(), []);
-    else if (type === 'P') this.#prepared.set(body.string(), body.string());
-    else if (type === 'B') {
-      const [portal, sql = unknown] = [body.string(), this.#prepared.get(body.string())];
-      const formats = body.list(() => body.int16());
-      const parameters = body.list((index) => body.value((formats[index] ?? formats[0]) === 1));
-      this.#portals.set(portal, { sql, parameters });
-    } else if (type === 'D') {
-      const [kind, name] = [body.letter(), body.string()];
-      const sql = kind === 'S' ? this.#prepared.get(name) : this.#portals.get(name)?.sql;
-      this.#pending.push({ type: 'describe', sql: sql ?? unknown });
-    } else if (type === 'E') {
-      const { sql = unknown, parameters = [] } = this.#portals.get(body.string()) ?? {};
-      this.#run('execute', sql, parameters);
-    } else if (type === 'S') this.#pending.push({ type: 'sync' });
+  closed(): void {
+    if (this.#error !== undefined) this.#ready(undefined);
   }
 
-  #run(type: Running['type'], sql: string, parameters: readonly string[]): void {
-    const sent = { text: sql, parameters };
-    const finish = this.#listener.began(sent, this.#client.offset);
-    this.#pending.push({ type, sql, finish, results: [], rows: new Rows(sql) });
+  #request(message: Message): void {
+    const type = message.type();
+    if (type === 'Q') this.#run(portalOf(message.string()), true);
+    else if (type === 'B') this.#bind(message);
+    else if (type === 'E')
+      this.#run(this.#portals.get(message.string()) ?? portalOf(unknownStatement), false);
+    else if (type === 'S') this.#sync();
+    else if (type === 'P') this.#parse(message);
+    else if (type === 'D' || type === 'C') {
+      const [isPortal, name] = [message.byte() === 0x50, message.string()];
+      if (type === 'C') return (isPortal ? this.#portals : this.#prepared).delete(name);
+      const statement = isPortal ? this.#portals.get(name)?.statement : this.#prepared.get(name);
+      if (statement && !isPortal) this.#described.set(statement.sql, statement);
+      this.#pending.push({ statement, endsWithReady: false });
+    } else if (type === 'F') this.#pending.push({ endsWithReady: true });
+    else if (type === 'p') this.#listener.login?.();
+    else if (type === '\0') {
+      this.#awaitsOneByte = encryptionRequests.has(message.int32());
+      if (!this.#awaitsOneByte) this.#pending.push({ endsWithReady: true });
+      this.#listener.login?.();
+    }
   }
 
-  #reply(type: string, body: Body): void {
-    const [first] = this.#pending;
-    if (type === 'K') this.#listener.identified?.(body.int32());
-    else if (type === 'E') this.#failed(body);
-    else if (type === 'Z') this.#ready();
-    else if (first === undefined || first.type === 'sync') return;
+  #parse(message: Message): void {
+    const [name, sql, given] = [message.string(), message.string(), message.integers(4)];
+    const previous = this.#prepared.get(name);
+    const known = this.#described.get(sql) ?? (previous?.sql === sql ? previous : undefined);
+    const types = known?.types.map((type, i) => given[i] || type) ?? [];
+    this.#prepared.set(name, {
+      sql,
+      types: types.concat(given.slice(types.length)),
+      columns: known?.columns ?? [],
+    });
+    this.#listener.prepared?.(sql);
+  }
+
+  #bind(message: Message): void {
+    const [name, statement] = [message.string(), this.#prepared.get(message.string())];
+    if (statement === undefined) return this.#portals.delete(name);
+    const [given, count] = [message.integers(2), message.int16()];
+    const parameters: string[] = [];
+    for (let i = 0; i < count; i++)
+      if (i < parametersMax)
+        parameters.push(message.value(statement.types[i], given[i] ?? given[0]));
+      else message.skip(Math.max(0, message.int32()));
+    const formats = message.isCut ? undefined : message.integers(2);
+    this.#portals.set(name, { sql: statement.sql, statement, parameters, formats });
+  }
+
+  #run(portal: Portal, endsWithReady: boolean): void {
+    const { sql: text, statement, parameters } = portal;
+    const finish = this.#listener.began({ text, parameters }, this.#client.offset);
+    this.#pending.push({
+      statement,
+      run: { portal, results: new Results(), finish },
+      endsWithReady,
+    });
+  }
+
+  #sync(): void {
+    const { last } = this.#pending;
+    if (last?.endsWithReady === false) last.endsWithReady = true;
+    else if (last === undefined && this.#isCommitDue) {
+      this.#run(portalOf('COMMIT /* implicit */'), true);
+      this.#pending.last!.run!.results.complete('COMMIT');
+    } else this.#pending.push({ endsWithReady: true });
+  }
+
+  #reply(message: Message): void {
+    const type = message.type();
+    const { first } = this.#pending;
+    if (type === 'Z') this.#ready(message.byte() === 0x49 ? 'closed' : 'open');
+    else if (type === 'K') this.#listener.identified?.(message.int32());
+    else if (type === 'W') throw new Unreadable('replication');
+    else if (type === 'E') {
+      const { error, isFatal } = message.error();
+      this.#error ??= error;
+      if (isFatal) this.#ready('closed');
+    } else if (first === undefined) return;
+    else if (type === 't' && first.statement) first.statement.types = message.integers(4);
     else if (type === 'T' || type === 'n') {
-      if (type === 'T')
-        this.#columns.set(
-          first.sql,
-          body.list(() => body.columnName()),
-        );
-      if (first.type === 'describe') this.#pending.shift();
-    } else if (first.type !== 'describe') this.#progressed(first, type, body);
+      if (first.statement) first.statement.columns = type === 'T' ? message.columns() : [];
+      if (!first.run && !first.endsWithReady) this.#pending.shift();
+    } else this.#progress(first, type, message);
   }
 
-  #progressed(running: Running, type: string, body: Body): void {
-    const { sql, rows, results } = running;
-    if (type === 'D') rows.add(this.#columns.get(sql) ?? [], () => body.list(() => body.value()));
+  #progress(pending: Pending, type: string, message: Message): void {
+    if (pending.run === undefined) return;
+    const { portal, results, finish } = pending.run;
+    const {
+      formats,
+      statement: { columns },
+    } = portal;
+    if (type === 'D')
+      return results.addRow(message.int16(), columns, (i) =>
+        message.value(columns[i]?.type, formats ? (formats[i] ?? formats[0]) : columns[i]?.format),
+      );
+    // During COPY FROM STDIN the server ignores the Sync that came with the Execute.
+    if (type === 'G' && formats) pending.endsWithReady = false;
     // CommandComplete, EmptyQueryResponse and PortalSuspended.
-    if (!'CIs'.includes(type)) return;
-    const tag = type === 'C' ? body.string().replace(/^INSERT 0/, 'INSERT') : 'SELECT';
-    if (/^(SELECT|SHOW|FETCH)/.test(tag)) results.push(rows.text);
-    else results.push(rows.count === 0 ? tag : `${tag}: ${rows.text}`);
-    running.rows = new Rows(sql);
-    if (running.type === 'query') return;
+    if (type !== 'C' && type !== 'I' && type !== 's') return;
+    const tag = type === 'C' ? message.string().replace('INSERT 0', 'INSERT') : 'SELECT';
+    const isRead = /^(?:SELECT|SHOW|FETCH)/.test(tag);
+    results.complete(
+      isRead ? results.rows : results.rowCount === 0 ? tag : `${tag}: ${results.rows}`,
+    );
+    if (pending.endsWithReady) return;
+    this.#isInTransaction ||= tag === 'BEGIN' || tag === 'START TRANSACTION';
+    this.#isCommitDue = !this.#isInTransaction && (this.#isCommitDue || !isRead);
     this.#pending.shift();
-    running.finish({ text: results[0]! });
+    finish({ text: results.text });
   }
 
   /** After an error the server skips all messages up to the next Sync. */
-  #failed(body: Body): void {
-    const fields = new Map<string, string>();
-    for (let field; (field = body.string()) !== '';) fields.set(field[0]!, field.slice(1));
-    const blocker = /blocked by process (\d+)/.exec(fields.get('D') ?? '')?.[1];
-    let error: Result = {
-      text: `${fields.get('C')}: ${fields.get('M')}`,
-      isError: true,
-      blockedBy: blocker === undefined ? undefined : Number(blocker),
-    };
-    const isFatal = fields.get('V') !== 'ERROR';
-    for (let first; (first = this.#pending[0]) !== undefined && first.type !== 'sync';) {
-      if (first.type === 'query' && !isFatal) return void (first.error = error);
-      this.#pending.shift();
-      if (first.type === 'describe') continue;
-      first.finish(error);
-      error = { text: 'skipped after the error', isError: true };
+  #ready(transaction: Result['transaction']): void {
+    let error = this.#error;
+    this.#error = undefined;
+    this.#isInTransaction = transaction === 'open';
+    this.#isCommitDue = false;
+    for (let pending; (pending = this.#pending.shift());) {
+      const { run, endsWithReady } = pending;
+      run?.finish(error ? { ...error, transaction } : { text: run.results.text, transaction });
+      if (run && error) error = notRun;
+      if (endsWithReady) return;
     }
   }
-
-  #ready(): void {
-    const ended = this.#pending.shift();
-    if (ended?.type === 'query') ended.finish(ended.error ?? { text: ended.results.join('; ') });
-  }
 }
 
-const unknown = 'a prepared statement';
-
-function* messagesIn(unread: Unread): Generator<[type: string, body: Body]> {
-  while (unread.bytes.length >= 5) {
-    const message = unread.take(1 + Math.max(4, unread.bytes.readUInt32BE(1)));
-    if (message === undefined) return;
-    yield [String.fromCodePoint(message[0]!), new Body(message.subarray(5))];
-  }
-}
-
-/** The fields of one message, in their order. */
-class Body {
-  readonly #bytes: Buffer;
-  #at = 0;
-
-  constructor(bytes: Buffer) {
-    this.#bytes = bytes;
-  }
-
-  letter(): string {
-    return this.#take(1).toString();
-  }
-
-  int16(): number {
-    return this.#take(2).readUInt16BE();
-  }
-
-  int32(): number {
-    return this.#take(4).readInt32BE();
-  }
-
-  string(): string {
-    const end = this.#bytes.indexOf(0, this.#at);
-    if (end === -1) throw new RangeError('a string has no end');
-    return this.#take(end + 1 - this.#at)
-      .toString('utf8')
-      .slice(0, -1);
-  }
-
-  list<T>(read: (index: number) => T): T[] {
-    return Array.from({ length: this.int16() }, (_, index) => read(index));
-  }
-
-  /** A binary value cannot be read without its type, so a short one is shown in hexadecimal. */
-  value(isBinary = false): string {
-    const length = this.int32();
-    const bytes = length < 0 ? undefined : this.#take(length);
-    return isBinary && bytes && length <= 16 ? `\\x${bytes.toString('hex')}` : valueText(bytes);
-  }
-
-  columnName(): string {
-    const name = this.string();
-    this.#take(18);
-    return name;
-  }
-
-  #take(length: number): Buffer {
-    return this.#bytes.subarray(this.#at, (this.#at += length));
-  }
-}
+const portalOf = (sql: string): Portal => ({
+  sql,
+  statement: { sql, types: [], columns: [] },
+  parameters: [],
+});

@@ -12,8 +12,12 @@ export class Queue<Item> {
     return this.#first?.item;
   }
 
+  get last(): Item | undefined {
+    return this.#first && this.#last!.item;
+  }
+
   push(item: Item): void {
-    if (++this.#length > lengthMax) throw new Unreadable('too many unanswered requests');
+    if (++this.#length > lengthMax) throw new Unreadable('requests without replies');
     const entry = { item, next: undefined };
     if (this.#first === undefined) this.#first = entry;
     else this.#last!.next = entry;

@@ -30,18 +30,19 @@ export type UnreadReason =
   | 'TLS'
   | 'compression'
   | 'HTTP/2'
+  | 'replication'
   | 'an unknown protocol'
   | 'bytes that were not understood'
-  | 'too many unanswered requests';
+  | 'requests without replies';
 
 /** Reads both directions of one connection, in any chunks. It never throws, and keeps no chunk. */
 export interface Reader {
   /** Undefined until the first bytes have shown it. */
-  readonly protocol?: Protocol | undefined;
+  readonly protocol: Protocol | undefined;
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
   /** The server has closed the connection, which ends an HTTP response without a length. */
-  closed?(): void;
+  closed(): void;
 }
 
 /** The part of a reader that knows one protocol. It throws on bytes that it cannot read. */
@@ -58,37 +59,4 @@ export class Unreadable extends Error {
     super(reason);
     this.reason = reason;
   }
-}
-
-/** The unread bytes of one direction. */
-export class Unread {
-  bytes: Buffer = Buffer.alloc(0);
-  /** How many were taken before them. */
-  offset = 0;
-
-  add(more: Uint8Array): void {
-    this.bytes = Buffer.concat([this.bytes, more]);
-  }
-
-  /** Undefined if fewer have arrived. */
-  take(length: number): Buffer | undefined {
-    if (this.bytes.length < length) return undefined;
-    const taken = this.bytes.subarray(0, length);
-    this.bytes = this.bytes.subarray(length);
-    this.offset += length;
-    return taken;
-  }
-}
-
-const valueCharsMax = 100;
-
-/** Numbers as they are, other text in quotes, and binary data by its size. */
-export function valueText(bytes: Buffer | undefined): string {
-  if (bytes === undefined) return 'NULL';
-  const text = bytes.toString('utf8', 0, 8 * valueCharsMax);
-  if (/^-?\d{1,40}(\.\d{1,40})?$/.test(text)) return text;
-  // oxlint-disable-next-line no-control-regex -- these are what makes a text binary
-  if (/[\u0000-\u0008\u000e-\u001f]|\ufffd./.test(text)) return `(${bytes.length} bytes)`;
-  const start = text.slice(0, valueCharsMax).toWellFormed();
-  return `'${start}${text.length > valueCharsMax ? '…' : ''}'`;
 }

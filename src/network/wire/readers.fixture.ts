@@ -1,95 +1,87 @@
-/** Conversations in the three protocols, built from their documentation. */
-import { redactionScope } from '../../core/redaction/current.ts';
-import type { SteppedServer } from '../../core/seams/role.ts';
-import { readers } from '../../simulator/stepped/recorder.ts';
+/** Builds the messages of the four protocols, and shows what a reader makes of them. */
+import type { Reader } from './reader.ts';
+import { readerFor } from './readers.ts';
 
-/** What the client sends, and what the server answers. */
-export type Exchange = readonly [client: Buffer, server: Buffer];
+/** What the client sends, and then the server. One character is one byte. */
+export type Turn = readonly [client: string, server: string];
 
-/** Each statement as `text [parameters] → result`. The bytes arrive in chunks of this size. */
-export function readAll(
-  protocol: SteppedServer['protocol'],
-  exchanges: readonly Exchange[],
-  chunkBytes = Infinity,
-): string[] {
-  using _ = redactionScope();
-  const lines: string[] = [];
-  const reader = new readers[protocol]({
-    identified() {},
-    began({ text, parameters }) {
-      const at = lines.push(`${text} [${parameters.join(', ')}]`) - 1;
-      return (result) => void (lines[at] += ` → ${result.isError ? '!' : ''}${result.text}`);
+/** Adds each request as `text [parameters] → result (transaction)`, with `!` before an error. */
+export const readerInto = (lines: string[], offsets: number[] = []): Reader =>
+  readerFor({
+    began({ text, parameters, action }, endOffset) {
+      const values = parameters.length > 0 ? ` [${parameters.join(', ')}]` : '';
+      const at = lines.push(`${action === undefined ? '' : `#${action} `}${text}${values}`) - 1;
+      offsets.push(endOffset);
+      return (result) => {
+        const state = result.transaction === 'open' ? ' (open)' : '';
+        lines[at] += ` → ${result.isError ? '!' : ''}${result.text}${state}`;
+      };
     },
+    unreadable: (reason) => void lines.push(`unread: ${reason}`),
   });
-  const chunksOf = (bytes: Buffer): Buffer[] => {
-    const size = Math.min(chunkBytes, bytes.length) || 1;
-    const length = Math.ceil(bytes.length / size);
-    return Array.from({ length }, (_, i) => bytes.subarray(i * size, (i + 1) * size));
-  };
-  for (const [client, server] of exchanges) {
-    for (const chunk of chunksOf(client)) reader.fromClient(chunk);
-    for (const chunk of chunksOf(server)) reader.fromServer(chunk);
-  }
-  return lines;
+
+/** The bytes arrive in chunks of these sizes, in turn. */
+export function readAll(
+  turns: readonly Turn[],
+  sizes: readonly number[] = [Infinity],
+): { lines: string[]; offsets: number[] } {
+  const read = { lines: [], offsets: [] };
+  const reader = readerInto(read.lines, read.offsets);
+  let count = 0;
+  for (const turn of turns)
+    for (const [side, text] of turn.entries())
+      for (let at = 0; at < text.length;) {
+        const chunk = Buffer.from(text.slice(at, (at += sizes[count++ % sizes.length]!)), 'latin1');
+        reader[side === 0 ? 'fromClient' : 'fromServer'](chunk);
+        // A socket may use its buffer again.
+        chunk.fill(0x21);
+      }
+  reader.closed();
+  return read;
 }
 
-const bytes = (...parts: readonly string[]): Buffer => Buffer.from(parts.join(''), 'latin1');
-const byte = (value: number): string => String.fromCodePoint(value);
-const int32 = (value: number): string => `\0\0\0${byte(value)}`;
+export const byte = (value: number): string => String.fromCodePoint(value & 0xff);
+export const int32 = (value: number): string =>
+  [24, 16, 8, 0].map((n) => byte(value >> n)).join('');
 
-const pg = (type: string, body = ''): string => `${type}${int32(4 + body.length)}${body}`;
-const values = (...all: readonly string[]): string =>
+export const pg = (type: string, body = ''): string => `${type}${int32(4 + body.length)}${body}`;
+export const values = (...all: readonly string[]): string =>
   `\0${byte(all.length)}${all.map((value) => int32(value.length) + value).join('')}`;
-const columns = (...names: readonly string[]): string =>
-  pg('T', `\0${byte(names.length)}${names.map((name) => name + '\0'.repeat(19)).join('')}`);
-const execute = (name: string, ...all: readonly string[]): string =>
-  pg('B', `\0${name}\0\0\0${values(...all)}\0\0`) + pg('E', `\0${int32(0)}`);
-const ready = pg('Z', 'I');
-
-export const ofPostgres: readonly Exchange[] = [
-  [bytes(int32(8), '\x04\xd2\x16\x2f'), bytes('N')],
-  [bytes(int32(9), '\0\x03\0\0\0'), bytes(pg('R', int32(3)))],
-  [bytes(pg('p', 'known\0')), bytes(pg('K', int32(101) + int32(0)), ready)],
-  [bytes(pg('Q', 'BEGIN; DELETE\0')), bytes(pg('C', 'BEGIN\0'), pg('C', 'DELETE 2\0'), ready)],
-  [
-    bytes(pg('P', 's\0SELECT *\0\0\0'), pg('D', 'Ss\0'), pg('S')),
-    bytes(pg('1'), pg('t', '\0\0'), columns('name', 'password'), ready),
-  ],
-  [
-    bytes(execute('s', '7', 'a b'), pg('S')),
-    bytes(pg('2'), pg('N', '\0'), pg('D', values('ann', 'x')), pg('C', 'SELECT 1\0'), ready),
-  ],
-  [
-    bytes(execute('s'), execute('s'), pg('S')),
-    bytes(pg('E', 'VERROR\0C40P01\0Mdeadlock detected\0\0'), ready),
-  ],
+export const columns = (type: number, ...names: readonly string[]): string =>
+  pg(
+    'T',
+    `\0${byte(names.length)}${names.map((name) => name + '\0'.repeat(7) + int32(type) + '\0'.repeat(8)).join('')}`,
+  );
+export const parse = (sql: string): string => pg('P', `\0${sql}\0\0\0`);
+/** With binary parameters and results. */
+export const execute = (...all: readonly string[]): string =>
+  pg('B', `\0\0\0\x01\0\x01${values(...all)}\0\x01\0\x01`) + pg('E', `\0${int32(0)}`);
+export const [sync, ready] = [pg('S'), pg('Z', 'I')];
+export const postgresLogin: readonly Turn[] = [
+  [pg('', int32(80_877_103)), 'N'],
+  [pg('', '\0\x03\0\0\0'), pg('R', int32(3))],
+  [pg('p', 'hunter2\0'), pg('K', int32(101) + int32(0)) + ready],
 ];
 
-const my = (sequence: number, body: string): string =>
-  `${byte(body.length)}\0\0${byte(sequence)}${body}`;
-const column = (name: string, type: number): string =>
+export const my = (sequence: number, ...bodies: readonly string[]): string =>
+  bodies
+    .map(
+      (body, i) =>
+        [0, 8, 16].map((n) => byte(body.length >> n)).join('') + byte(sequence + i) + body,
+    )
+    .join('');
+export const column = (name: string, type: number): string =>
   `\x03def\0\0\0${byte(name.length)}${name}\0\x0c\0\0\0\0\0\0${byte(type)}\0\0\0\0\0`;
-const eof = '\xfe\0\0\x02\0';
-const resultSet = (type: number, row: string): Buffer =>
-  bytes(...['\x01', column('n', type), eof, row, eof].map((body, i) => my(i + 1, body)));
-
-export const ofMysql: readonly Exchange[] = [
-  [bytes(), bytes(my(0, `\n10.11\0\x05\0\0\0${'s'.repeat(8)}\0\0\x02\0\0\0\0\0`))],
-  [bytes(my(1, '\0\x02\0\0known')), bytes(my(2, '\0\0\0\x02\0\0\0'))],
-  [bytes(my(0, '\x03UPDATE t')), bytes(my(1, '\0\x02\0\x02\0\0\0'))],
-  [bytes(my(0, '\x03SELECT n')), resultSet(3, '\x0242')],
-  [bytes(my(0, '\x16SELECT ?')), bytes(my(1, '\0\x01\0\0\0\x01\0\x01\0'), my(2, column('?', 3)))],
-  [bytes(my(0, '\x17\x01\0\0\0\0\x01\0\0\0\0\x01\x02\0\xfe\xff')), resultSet(1, '\0\0\x07')],
-  [bytes(my(0, '\x19\x01\0\0\0'), my(0, '\x03COMMIT')), bytes(my(1, '\xff\xbd\x04#40001Deadlock'))],
+export const [ok, eof] = ['\0\0\0\x02\0\0\0', '\xfe\0\0\x02\0'];
+/** The server offers everything. */
+export const mysqlLogin = (capabilities = '\0\x02\0\0', extended = '\0'): Turn[] => [
+  ['', my(0, `\n10.11\0\x05\0\0\0saltsalt\0\xfe\xff\0\0\0\xff\xff${'\0'.repeat(7)}\xff\0\0\0`)],
+  [my(1, `${capabilities}${'\0'.repeat(24)}${extended}\0\0\0root\0`), my(2, '\xfeclear\0')],
+  [my(3, 'hunter2'), my(4, ok)],
 ];
 
-const command = (...words: readonly string[]): string =>
-  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
-
-export const ofRedis: readonly Exchange[] = [
-  [bytes(command('auth', 'x'), 'PING\r\n'), bytes('+OK\r\n+PONG\r\n')],
-  [bytes(command('set', 'a:1', 'b c'), command('get', 'b')), bytes('-OOM full\r\n>0\r\n_\r\n')],
-  [bytes(command('hset', 'u', 'password', 'x')), bytes(':1\r\n')],
-  [bytes(command('hgetall', 'u')), bytes('%2\r\n$8\r\npassword\r\n$1\r\nx\r\n$1\r\nn\r\n:1\r\n')],
-  [bytes(command('subscribe', 'c')), bytes('*1\r\n:1\r\n', command('message', 'c', 'm'))],
-];
+export const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
+export const commands = (...lines: readonly string[]): string =>
+  lines
+    .map((line) => `*${line.split(' ').length}\r\n${line.split(' ').map(bulk).join('')}`)
+    .join('');

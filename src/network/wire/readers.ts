@@ -13,7 +13,7 @@ const readers = {
   http: HttpReader,
 } satisfies Record<Protocol, new (listener: Listener) => ProtocolReader>;
 
-export const readerFor = (listener: Listener, protocol?: Protocol): Required<Reader> =>
+export const readerFor = (listener: Listener, protocol?: Protocol): Reader =>
   new ConnectionReader(listener, protocol);
 
 /** The shortest first message, `PING\r\n`, has this many. */

@@ -1,124 +1,99 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
-import { redactor } from '../../core/redaction/current.ts';
-import { strictest, type Secrecy } from '../../core/redaction/names.ts';
-import { type Listener, type ProtocolReader, type Result, Unread, valueText } from './reader.ts';
+import { Queue } from './queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
+import { type Collection, textOf, Values } from './redis-values.ts';
 
-interface Value {
-  /** The first byte, such as `*`. */
-  readonly type: string;
-  /** Absent for a null, and for a collection. */
-  readonly bytes?: Buffer;
-  readonly items?: readonly Value[];
+/** How many words are recorded of the commands whose arguments or replies may be passwords. */
+const publicWords = new Map(
+  Object.entries({ AUTH: 1, HELLO: 1, MIGRATE: 1, ACL: 2, CONFIG: 2, SENTINEL: 2 }),
+);
+const parameters: readonly string[] = [];
+
+interface Pending {
+  readonly name: string;
+  readonly finish: (result: Result) => void;
+  readonly isPrivate: boolean;
+  /** SUBSCRIBE and its relatives get a confirmation for each argument. */
+  unconfirmed: number;
 }
-
-/** Any argument of these may be a password. */
-const withPasswords = /^(AUTH|HELLO|MIGRATE|ACL|CONFIG|SENTINEL)$/;
-const [argumentsMax, itemsMax] = [24, 8];
 
 export class RedisReader implements ProtocolReader {
   readonly #listener: Listener;
-  readonly #client = new Unread();
-  readonly #server = new Unread();
-  readonly #pending: { readonly finish: (result: Result) => void; secrecy: Secrecy }[] = [];
-  /** After SUBSCRIBE or MONITOR, what the server sends is not a reply to the next command. */
-  #isSubscribed = false;
+  readonly #client = new Values(true, (_, value) => this.#command(value));
+  readonly #server = new Values(false, (type, value) => this.#reply(type, value));
+  readonly #pending = new Queue<Pending>();
+  /** By the command's prefix: to channels, patterns and shard channels. */
+  #subscriptions = { '': 0, p: 0, s: 0 };
+  /** In RESP2 a subscriber gets its messages as arrays. RESP3 has a type for them. */
+  #arraysAreMessages = false;
+  #isMonitor = false;
   /** The reply to EXEC has those of the queued commands. */
-  #queuedSecrecy: Secrecy;
+  #hasQueuedPrivate = false;
 
   constructor(listener: Listener) {
     this.#listener = listener;
   }
 
-  fromClient(bytes: Uint8Array): void {
+  fromClient(bytes: Buffer): void {
     this.#client.add(bytes);
-    for (const { items, bytes: line } of valuesIn(this.#client)) {
-      const words = items?.map((item) => item.bytes) ?? line!.toString().split(' ').map(toBuffer);
-      if (!this.#isSubscribed && words[0]?.length) this.#command(words);
-    }
   }
 
-  fromServer(bytes: Uint8Array): void {
+  fromServer(bytes: Buffer): void {
     this.#server.add(bytes);
-    for (const value of valuesIn(this.#server)) {
-      // A push or an attribute comes beside the replies.
-      if ('>|'.includes(value.type) && !this.#isSubscribed) continue;
-      const { finish, secrecy } = this.#pending.shift() ?? {};
-      const isError = '-!'.includes(value.type);
-      finish?.({ text: this.#textOf(value, 0, secrecy), isError });
+  }
+
+  #command(value: string | Collection): void {
+    if (typeof value === 'string') return;
+    const { items, length } = value;
+    const name = (items[0] = items[0]!.toUpperCase());
+    if (name === 'PSYNC' || name === 'SYNC') throw new Unreadable('replication');
+    const words = publicWords.get(name);
+    const isPrivate = words !== undefined || (name === 'EXEC' && this.#hasQueuedPrivate);
+    this.#hasQueuedPrivate = name !== 'MULTI' && (this.#hasQueuedPrivate || isPrivate);
+    const text = (words === undefined ? items : items.slice(0, words)).join(' ');
+    if (name === 'CLIENT' && /^CLIENT REPLY (?:OFF|SKIP)/i.test(text))
+      throw new Unreadable('requests without replies');
+    const finish = this.#listener.began({ text, parameters }, this.#client.offset);
+    this.#pending.push({ name, finish, isPrivate, unconfirmed: length - 1 });
+  }
+
+  #reply(type: string, value: string | Collection): void {
+    const isEvent =
+      typeof value === 'string'
+        ? this.#isMonitor && /^\d+\.\d+ \[/.test(value)
+        : this.#readEvent(value);
+    if (isEvent || type === '>') return;
+    const pending = this.#pending.shift();
+    const isError = type === '-' || type === '!';
+    if (pending === undefined) {
+      if (isError) return;
+      throw new Unreadable();
     }
+    const { name, isPrivate, finish } = pending;
+    if (name === 'MONITOR') this.#isMonitor = true;
+    if (name === 'RESET')
+      [this.#subscriptions, this.#arraysAreMessages] = [{ '': 0, p: 0, s: 0 }, false];
+    const text = textOf(value);
+    // Even an error may quote the arguments, so only its code is kept.
+    finish({ text: isPrivate ? (/^[A-Z]+/.exec(text)?.[0] ?? '…') : text, isError });
   }
 
-  #command([first, ...rest]: readonly (Buffer | undefined)[]): void {
-    const name = first!.toString().slice(0, 40).toUpperCase();
-    const values = rest.map(valueText);
-    const ofAll = withPasswords.test(name) ? 'always' : undefined;
-    const named = values.map(secrecyOf);
-    const shown = values.slice(0, argumentsMax).map((value, index) =>
-      redactor()
-        // A value belongs to the field before it, or to the command's key.
-        .literal(value, ofAll ?? (index === 0 ? undefined : (named[index - 1] ?? named[0])))
-        .replace(/^'([\w:./{}[\]-]+)'$/, '$1'),
-    );
-    const text = [name, ...shown, ...(values.length > argumentsMax ? ['…'] : [])].join(' ');
-    const sent = { text, parameters: [] };
-    const secrecy = name === 'EXEC' ? this.#queuedSecrecy : strictest([ofAll, ...named]);
-    this.#queuedSecrecy = name === 'MULTI' ? undefined : strictest([this.#queuedSecrecy, secrecy]);
-    this.#pending.push({ finish: this.#listener.began(sent, this.#client.offset), secrecy });
-    this.#isSubscribed = /^([PS]?SUBSCRIBE|MONITOR)$/.test(name);
+  /** Returns whether the value is a message or a confirmation, and not the next reply. */
+  #readEvent(value: Collection): boolean {
+    const { type, items } = value;
+    const { first } = this.#pending;
+    if (type !== '>' && !this.#arraysAreMessages && !first?.name.endsWith('SUBSCRIBE'))
+      return false;
+    const [, name, prefix] = /^'(([ps]?)(?:message|(?:un)?subscribe))'$/.exec(items[0]!) ?? [];
+    if (name === undefined || name.endsWith('message')) return name !== undefined;
+    const [counts, kind] = [this.#subscriptions, prefix as '' | 'p' | 's'];
+    // The server counts channels and patterns together.
+    counts[kind] = Number(items[2]) - { '': counts.p, p: counts[''], s: 0 }[kind];
+    this.#arraysAreMessages = type === '*' && counts[''] + counts.p + counts.s > 0;
+    if (first?.name !== name.toUpperCase()) return true;
+    // Without arguments, UNSUBSCRIBE is confirmed for each subscription that there was.
+    const left = first.unconfirmed === 0 ? counts[kind] : --first.unconfirmed;
+    if (left === 0) this.#pending.shift()!.finish({ text: textOf(value) });
+    return true;
   }
-
-  #textOf({ type, bytes, items }: Value, depth: number, secrecy: Secrecy): string {
-    if (items === undefined) {
-      if (bytes === undefined) return 'nil';
-      return '$='.includes(type)
-        ? redactor().literal(valueText(bytes), secrecy)
-        : redactor().text(bytes.toString());
-    }
-    if (depth === 3) return '[…]';
-    const shown = items.slice(0, itemsMax).map((item, index) =>
-      // The value of a hash's field follows its name.
-      this.#textOf(item, depth + 1, secrecyOf(valueText(items[index - 1]?.bytes)) ?? secrecy),
-    );
-    return `[${[...shown, ...(items.length > itemsMax ? ['…'] : [])].join(', ')}]`;
-  }
-}
-
-/** Any part of a key may name its content, as in `password:7`. */
-const secrecyOf = (key: string): Secrecy =>
-  /[\s"]/.test(key)
-    ? undefined
-    : strictest(key.split(':').map((part) => redactor().names.secrecyOf(part)));
-
-const toBuffer = (text: string): Buffer => Buffer.from(text);
-
-function* valuesIn(unread: Unread): Generator<Value> {
-  for (let found; (found = valueAt(unread.bytes, 0)) !== undefined;) {
-    unread.take(found.end);
-    yield found.value;
-  }
-}
-
-/** Undefined if it has not arrived whole. A line without a known type is an inline command. */
-function valueAt(all: Buffer, start: number): { value: Value; end: number } | undefined {
-  const lineEnd = all.indexOf('\r\n', start);
-  if (lineEnd === -1) return undefined;
-  const type = String.fromCodePoint(all[start]!);
-  let end = lineEnd + 2;
-  const line = all.subarray('+-:,#(_$=!*%~>|'.includes(type) ? start + 1 : start, lineEnd);
-  if (!'_$=!*%~>|'.includes(type)) return { value: { type, bytes: line }, end };
-  const length = type === '_' ? -1 : Number(line.toString());
-  if (!Number.isInteger(length)) throw new RangeError('a length is not a number');
-  if (length < 0) return { value: { type }, end };
-  if ('$=!'.includes(type)) {
-    const value = { type, bytes: all.subarray(end, end + length) };
-    return end + length + 2 > all.length ? undefined : { value, end: end + length + 2 };
-  }
-  const items: Value[] = [];
-  while (items.length < length * ('%|'.includes(type) ? 2 : 1)) {
-    const item = valueAt(all, end);
-    if (item === undefined) return undefined;
-    items.push(item.value);
-    ({ end } = item);
-  }
-  return { value: { type, items }, end };
 }

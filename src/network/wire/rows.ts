@@ -1,38 +1,43 @@
-/** The rows of a result in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
-import { redactor } from '../../core/redaction/current.ts';
-import { redactSql } from '../../core/redaction/sql.ts';
+/** The results of a request in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
 
-const [rowsMax, columnsMax] = [3, 8];
+/** An ORM reads every column, and the one that matters may come late. */
+export const columnsMax = 48;
+export const parametersMax = 100;
+const [rowsMax, resultsMax] = [3, 20];
 
-export class Rows {
-  count = 0;
-  readonly #shown: string[] = [];
-  readonly #sql: string;
+/** Redaction finds a value's column in the result, so a name has no `=`, comma or quote. */
+export const columnName = (name: string): string => name.replaceAll(/[^\w?]/g, '_') || '_';
 
-  constructor(sql: string) {
-    this.#sql = sql;
+export class Results {
+  /** Of the statements that have completed. */
+  text = '';
+  /** Of the current statement. */
+  rowCount = 0;
+  #rows = '';
+  #count = 0;
+
+  /** `read` is called for the first columns of the first rows, in order. */
+  addRow(
+    length: number,
+    columns: readonly { readonly name: string }[],
+    read: (index: number) => string,
+  ): void {
+    if (++this.rowCount > rowsMax) return;
+    if (this.rowCount > 1) this.#rows += '; ';
+    for (let i = 0; i < Math.min(length, columnsMax); i++)
+      this.#rows += `${i > 0 ? ', ' : ''}${columns[i]?.name ?? '?'}=${read(i)}`;
+    if (length > columnsMax) this.#rows += ', …';
   }
 
-  /** `read` is called for the first rows only. A value whose column is not known is hidden. */
-  add(names: readonly string[], read: () => readonly string[]): void {
-    if (++this.count > rowsMax) return;
-    const values = read();
-    const secretNames = redactor().names;
-    const { aliases } = redactSql(this.#sql, 'log', secretNames, (value) => value);
-    const fields = values.slice(0, columnsMax).map((value, index) => {
-      const name = names[index];
-      const secrecy =
-        name === undefined
-          ? 'always'
-          : (secretNames.secrecyOf(name) ?? aliases.get(name.toLowerCase()));
-      return `${name ?? '?'}=${redactor().literal(value, secrecy)}`;
-    });
-    this.#shown.push([...fields, ...(values.length > columnsMax ? ['…'] : [])].join(', '));
+  get rows(): string {
+    if (this.rowCount <= 1) return this.rowCount === 0 ? 'no rows' : this.#rows;
+    return `${this.rowCount} rows: ${this.#rows}${this.rowCount > rowsMax ? '; …' : ''}`;
   }
 
-  get text(): string {
-    if (this.count === 0) return 'no rows';
-    const rows = [...this.#shown, ...(this.count > rowsMax ? ['…'] : [])].join('; ');
-    return this.count === 1 ? rows : `${this.count} rows: ${rows}`;
+  complete(text: string): void {
+    if (++this.#count === 1) this.text = text;
+    else if (this.#count <= resultsMax) this.text += this.#count < resultsMax ? `; ${text}` : '; …';
+    this.#rows = '';
+    this.rowCount = 0;
   }
 }

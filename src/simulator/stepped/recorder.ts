@@ -10,13 +10,9 @@ import type { Request } from '../stepping/conductor.ts';
 import { causes, type Tracer, type TracedStatement } from '../nodejs/calls/cause.ts';
 import type { Conversation } from '../nodejs/calls/conversation.ts';
 import { takeConversation } from '../nodejs/calls/tracing.ts';
-import { MysqlReader } from '../../network/wire/mysql.ts';
-import { PostgresReader } from '../../network/wire/postgres.ts';
 import type { Reader, Result, Sent } from '../../network/wire/reader.ts';
 import { redactStatement } from '../../core/redaction/statement.ts';
-import { RedisReader } from '../../network/wire/redis.ts';
-
-export const readers = { postgresql: PostgresReader, mysql: MysqlReader, redis: RedisReader };
+import { readerFor } from '../../network/wire/readers.ts';
 
 const [textCharsMax, resultCharsMax, parametersMax] = [1000, 400, 24];
 
@@ -62,7 +58,7 @@ export class Recorder {
     const { protocol } = this.#server;
     const began = (sent: Sent, endOffset: number) => this.#began(connection, sent, endOffset);
     const identified = (session: number): void => void (connection.session = session);
-    connection.reader = new readers[protocol]({ began, identified });
+    connection.reader = readerFor({ began, identified }, protocol);
     this.#connections.set(id, connection);
   }
 

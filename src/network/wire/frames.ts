@@ -1,0 +1,107 @@
+/** Splits one direction of a connection into messages whose header gives their size. */
+import { startOf } from './literals.ts';
+import { Unreadable } from './reader.ts';
+
+/** The rest of a longer message is skipped, also if it has arrived in one chunk. */
+const keptBytesMax = 256 * 1024;
+
+export interface Framing {
+  readonly headerBytes: number;
+  /** Including the header. */
+  sizeOf(bytes: Buffer, start: number): number;
+}
+
+export class Frames {
+  /** Where the last complete message ends. */
+  offset = 0;
+  readonly #framing: Framing;
+  readonly #handle: (bytes: Buffer, start: number, size: number) => void;
+  /** The start of a message that spans chunks; only its header, until the size is known. */
+  #kept: Buffer | undefined;
+  #size: number | undefined;
+  #arrived = 0;
+
+  constructor(framing: Framing, handle: (bytes: Buffer, start: number, size: number) => void) {
+    this.#framing = framing;
+    this.#handle = handle;
+  }
+
+  add(bytes: Buffer): void {
+    for (let at = 0; at < bytes.length;) {
+      const hasHeader = this.#arrived === 0 && at + this.#framing.headerBytes <= bytes.length;
+      const size = hasHeader ? this.#framing.sizeOf(bytes, at) : Infinity;
+      if (at + size > bytes.length) at += this.#addPart(bytes, at);
+      else {
+        this.offset += size;
+        this.#handle(bytes, at, size);
+        at += size;
+      }
+    }
+  }
+
+  /** Returns how many bytes it took. */
+  #addPart(bytes: Buffer, at: number): number {
+    const { headerBytes } = this.#framing;
+    const taken = Math.min((this.#size ?? headerBytes) - this.#arrived, bytes.length - at);
+    this.#kept ??= Buffer.alloc(headerBytes);
+    if (this.#arrived < keptBytesMax) bytes.copy(this.#kept, this.#arrived, at, at + taken);
+    this.#arrived += taken;
+    if (this.#arrived === headerBytes) {
+      this.#size = this.#framing.sizeOf(this.#kept, 0);
+      this.#kept = Buffer.concat([this.#kept], Math.min(this.#size, keptBytesMax));
+    }
+    if (this.#arrived === this.#size) {
+      this.offset += this.#size;
+      this.#handle(this.#kept, 0, this.#size);
+      [this.#kept, this.#size, this.#arrived] = [undefined, undefined, 0];
+    }
+    return taken;
+  }
+}
+
+/** A position in one message. It makes no slices, which would cost more than all the reading. */
+export class Fields {
+  readonly bytes: Buffer;
+  at: number;
+  /** Of the part that was kept. */
+  readonly end: number;
+  readonly isCut: boolean;
+
+  constructor(bytes: Buffer, start: number, size: number) {
+    this.bytes = bytes;
+    this.at = start;
+    this.end = start + Math.min(size, keptBytesMax);
+    this.isCut = size > keptBytesMax;
+  }
+
+  /** Whether some of the next bytes were skipped. */
+  lacks(length: number): boolean {
+    return this.isCut && this.at + length > this.end;
+  }
+
+  /** Moves past a field, and returns where it starts. */
+  skip(length: number): number {
+    if (length < 0 || (this.at + length > this.end && !this.isCut)) throw new Unreadable();
+    return (this.at += length) - length;
+  }
+
+  byte(): number {
+    return this.bytes[this.skip(1)]!;
+  }
+
+  /** A string that ends with a zero byte. */
+  string(): string {
+    const { bytes, at } = this;
+    const end = bytes[at] === 0 ? at : bytes.indexOf(0, at);
+    if (this.isCut && (end === -1 || end >= this.end)) return this.rest();
+    if (end === -1) throw new Unreadable();
+    this.skip(end + 1 - at);
+    return bytes.toString('utf8', at, end);
+  }
+
+  rest(): string {
+    const text = this.bytes.toString('utf8', this.at, this.end);
+    this.at = this.end;
+    return this.isCut ? startOf(text, text.length - 1) : text;
+  }
+}

@@ -1,0 +1,129 @@
+/** What a MySQL client and its server have agreed on, and the replies, which depend on that. */
+import { accessOf } from '../../core/wire/access.ts';
+import type { Column, Packet } from './mysql-packet.ts';
+import { type Result, Unreadable } from './reader.ts';
+import { Results } from './rows.ts';
+
+/** Gets the packets of a reply, and returns after the last. */
+export type Reply<Value = void> = Generator<void, Value, Packet>;
+
+export interface Statement {
+  readonly sql: string;
+  /** MariaDB repeats those of a prepared statement only when they change. */
+  columns: readonly Column[];
+}
+
+const capabilities = {
+  mysql: 1,
+  zlib: 1 << 5,
+  tls: 1 << 11,
+  noEof: 1 << 24,
+  optionalColumns: 1 << 25,
+  zstd: 1 << 26,
+  attributes: 1 << 27,
+};
+/** Among MariaDB's extended capabilities. */
+const cachedColumns = 1 << 4;
+const status = { inTransaction: 0x01, moreResults: 0x08, cursor: 0x40 };
+const [okMark, fileMark] = [0x00, 0xfb];
+const tableColumnsMax = 0xff_ff;
+
+export class Session {
+  /** During LOAD DATA LOCAL, whose packets may have the sequence number of a command. */
+  isSendingFile = false;
+  #capabilities = 0;
+  #extended = 0;
+
+  has(capability: keyof typeof capabilities): boolean {
+    return (this.#capabilities & capabilities[capability]) !== 0;
+  }
+
+  /** Reads the greeting, and returns the server's number for the connection. */
+  offer(packet: Packet): number {
+    packet.string();
+    const [id, , lower, , upper] = [4, 9, 2, 3, 2, 7].map((size) => packet.integer(size));
+    this.#capabilities = lower! | (upper! << 16);
+    this.#extended = this.has('mysql') ? 0 : packet.integer(4);
+    return id!;
+  }
+
+  /** Reads the client's first packet, up to where its user name begins. */
+  accept(packet: Packet): void {
+    this.#capabilities &= packet.integer(4);
+    if (this.has('tls')) throw new Unreadable('TLS');
+    if (this.has('zlib') || this.has('zstd')) throw new Unreadable('compression');
+    packet.skip(24);
+    this.#extended &= packet.integer(4);
+  }
+
+  *login(): Reply {
+    for (let packet = yield; packet.mark !== okMark && !packet.isError;) packet = yield;
+  }
+
+  /** The definitions of the parameters or columns of a statement that was prepared. */
+  *definitions(count: number): Reply<Column[]> {
+    const columns = yield* this.#columns(count);
+    if (count > 0 && !this.has('noEof')) yield;
+    return columns;
+  }
+
+  *result(statement: Statement, isBinary: boolean): Reply<Result> {
+    const results = new Results();
+    for (;;) {
+      let last = yield;
+      if (last.mark === fileMark) {
+        this.isSendingFile = true;
+        last = yield;
+      }
+      const hasRows = last.mark !== okMark && !last.isError;
+      if (hasRows) last = yield* this.#rows(last, statement, results, isBinary);
+      if (last.isError) return last.error();
+      last.skip(1);
+      // An EOF packet has two bytes of warnings where an OK packet has its two counts.
+      const [affected] =
+        hasRows && !this.has('noEof') ? [0, last.skip(2)] : [last.count(), last.count()];
+      const flags = last.integer(2);
+      if (!hasRows) results.complete(changedText(statement.sql, affected));
+      else results.complete(flags & status.cursor ? 'a cursor' : results.rows);
+      if (!(flags & status.moreResults))
+        return {
+          text: results.text,
+          transaction: flags & status.inTransaction ? 'open' : 'closed',
+        };
+    }
+  }
+
+  *#columns(count: number): Reply<Column[]> {
+    if (count > tableColumnsMax) throw new Unreadable();
+    const columns: Column[] = [];
+    while (columns.length < count) columns.push((yield).column());
+    return columns;
+  }
+
+  /** Returns the packet after the last row. */
+  *#rows(first: Packet, statement: Statement, results: Results, isBinary: boolean): Reply<Packet> {
+    const count = first.count();
+    const mayOmit = this.has('optionalColumns') || (this.#extended & cachedColumns) !== 0;
+    if (!mayOmit || first.byte() === 1) statement.columns = yield* this.#columns(count);
+    const { columns } = statement;
+    if (!this.has('noEof')) {
+      const eof = yield;
+      if (!eof.endsRows || eof.end - eof.at < 5) throw new Unreadable();
+      if (eof.isError || eof.bytes[eof.at + 3]! & status.cursor) return eof;
+    }
+    for (;;) {
+      const row = yield;
+      if (row.endsRows) return row;
+      if (isBinary) {
+        row.skip(1);
+        const isNull = row.nulls(count, 2);
+        results.addRow(count, columns, (i) => (isNull(i) ? 'NULL' : row.binaryValue(columns[i])));
+      } else results.addRow(count, columns, (i) => row.textValue(columns[i]?.code));
+    }
+  }
+}
+
+const changedText = (sql: string, count: number): string =>
+  count > 0 || accessOf('mysql', sql).kind === 'write'
+    ? `${count} row${count === 1 ? '' : 's'}`
+    : 'OK';

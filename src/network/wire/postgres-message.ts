@@ -1,0 +1,83 @@
+/** The fields of one message of PostgreSQL's protocol, in their order. */
+import { Fields, type Framing } from './frames.ts';
+import { literalOf, skipped, valueBytesMax } from './literals.ts';
+import { binaryLiteral, boolType } from './postgres-values.ts';
+import { type Result, Unreadable } from './reader.ts';
+import { columnName, columnsMax } from './rows.ts';
+
+export interface Column {
+  readonly name: string;
+  readonly type: number;
+  readonly format: number;
+}
+
+/** A client's first messages have no type, and so begin with the zero of their length. */
+export const framingOf = (types: string): Framing => ({
+  headerBytes: 5,
+  sizeOf(bytes, start) {
+    const type = bytes[start]!;
+    const size = type === 0 ? bytes.readInt32BE(start) : 1 + bytes.readInt32BE(start + 1);
+    if (size < 5 || !types.includes(String.fromCodePoint(type))) throw new Unreadable();
+    return size;
+  },
+});
+
+export class Message extends Fields {
+  /** Reads the header. */
+  type(): string {
+    const type = this.byte();
+    this.skip(type === 0 ? 3 : 4);
+    return String.fromCodePoint(type);
+  }
+
+  int16(): number {
+    return this.lacks(2) ? 0 : this.bytes.readUInt16BE(this.skip(2));
+  }
+
+  int32(): number {
+    return this.lacks(4) ? 0 : this.bytes.readInt32BE(this.skip(4));
+  }
+
+  /** A count, and so many integers. */
+  integers(bytes: 2 | 4): number[] {
+    const all: number[] = [];
+    for (let left = this.int16(); left > 0; left--)
+      all.push(bytes === 2 ? this.int16() : this.int32());
+    return all;
+  }
+
+  value(type: number | undefined, format: number | undefined): string {
+    if (this.lacks(4 + valueBytesMax)) return skipped;
+    const size = this.int32();
+    if (size < 0) return 'NULL';
+    const isWhole = !this.lacks(size);
+    const start = this.skip(size);
+    if (format === 1 && isWhole) return binaryLiteral(type, this.bytes.subarray(start, this.at));
+    const literal = literalOf(this.bytes, start, size);
+    const isBool = type === boolType && /^'(?:t|true|f|false)'$/i.test(literal);
+    return isBool ? String(/t/i.test(literal)) : literal;
+  }
+
+  columns(): Column[] {
+    const columns: Column[] = [];
+    for (let left = Math.min(this.int16(), columnsMax); left > 0; left--) {
+      const name = columnName(this.string());
+      const at = this.skip(18);
+      columns.push({ name, type: this.bytes.readInt32BE(at + 6), format: this.bytes[at + 17]! });
+    }
+    return columns;
+  }
+
+  error(): { error: Result; isFatal: boolean } {
+    const fields = new Map<string, string>();
+    for (let field; !this.lacks(1) && (field = this.string()) !== '';)
+      fields.set(field[0]!, field.slice(1));
+    const blockedBy =
+      Number(/blocked by process (\d+)/.exec(fields.get('D') ?? '')?.[1]) || undefined;
+    return {
+      error: { text: `${fields.get('C')}: ${fields.get('M')}`, isError: true, blockedBy },
+      // Poolers send only the localised severity.
+      isFatal: /^(?:FATAL|PANIC)$/.test(fields.get('V') ?? fields.get('S') ?? ''),
+    };
+  }
+}

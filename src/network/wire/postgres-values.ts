@@ -1,0 +1,109 @@
+/** Decodes PostgreSQL's binary values into the literals that their text format would give. */
+import { float32Text, literalOf, padded, quoted, timeText } from './literals.ts';
+
+export const boolType = 16;
+
+/** By the OID of the type. Strings, enums and `json` are the same in both formats. */
+const decoders = new Map<number | undefined, (bytes: Buffer) => string>([
+  [boolType, (bytes) => String(bytes.readUInt8() !== 0)],
+  [17, (bytea) => literalOf(bytea)],
+  [20, (int8) => String(int8.readBigInt64BE())],
+  [21, (int2) => String(int2.readInt16BE())],
+  [23, (int4) => String(int4.readInt32BE())],
+  [26, (oid) => String(oid.readUInt32BE())],
+  [700, (float4) => numberLiteral(float32Text(float4.readFloatBE()))],
+  [701, (float8) => numberLiteral(String(float8.readDoubleBE()))],
+  [1082, (date) => `'${dateText(date.readInt32BE())}'`],
+  [1083, (time) => `'${timeText(Number(time.readBigInt64BE()))}'`],
+  [1114, (timestamp) => `'${timestampText(timestamp, '')}'`],
+  [1184, (timestamptz) => `'${timestampText(timestamptz, '+00')}'`],
+  [1186, (interval) => `'${intervalText(interval)}'`],
+  [1700, (numeric) => numberLiteral(numericText(numeric))],
+  [
+    2950,
+    (uuid) =>
+      `'${uuid.toString('hex', 0, 16).replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}'`,
+  ],
+  [3802, (jsonb) => literalOf(jsonb.subarray(1))],
+]);
+
+export function binaryLiteral(type: number | undefined, bytes: Buffer): string {
+  try {
+    return decoders.get(type)?.(bytes) ?? arrayLiteral(bytes) ?? literalOf(bytes);
+  } catch {
+    // The server rejects a malformed value, and the connection goes on.
+    return `(${bytes.length} bytes)`;
+  }
+}
+
+const numberLiteral = (text: string): string => (/^[-\d.]{1,80}$/.test(text) ? text : quoted(text));
+
+const usPerDay = 86_400_000_000n;
+
+function dateText(daysSince2000: number): string {
+  const date = new Date(Date.UTC(2000, 0, 1 + daysSince2000));
+  if (Number.isNaN(date.getTime())) return daysSince2000 < 0 ? '-infinity' : 'infinity';
+  return date.toISOString().split('T')[0]!;
+}
+
+function timestampText(bytes: Buffer, zone: string): string {
+  const us = bytes.readBigInt64BE();
+  const ofDay = ((us % usPerDay) + usPerDay) % usPerDay;
+  const date = dateText(Number((us - ofDay) / usPerDay));
+  return date.endsWith('infinity') ? date : `${date} ${timeText(Number(ofDay))}${zone}`;
+}
+
+function intervalText(bytes: Buffer): string {
+  const [days, months] = [bytes.readInt32BE(8), bytes.readInt32BE(12)];
+  const time = timeText(Number(bytes.readBigInt64BE()));
+  return [months && `${months} mons`, days && `${days} days`, time].filter(Boolean).join(' ');
+}
+
+const specialNumerics: Readonly<Record<number, string>> = {
+  0xc0: 'NaN',
+  0xd0: 'Infinity',
+  0xf0: '-Infinity',
+};
+
+/** The digits have the base 10,000, and `weight` is the exponent of the first. */
+function numericText(bytes: Buffer): string {
+  const [count, weight, scale] = [
+    bytes.readUInt16BE(),
+    bytes.readInt16BE(2),
+    bytes.readUInt16BE(6),
+  ];
+  const digits = (from: number, length: number): string =>
+    Array.from({ length: Math.min(length, elementsMax) }, (_, i) =>
+      padded(from + i >= 0 && from + i < count ? bytes.readUInt16BE(8 + 2 * (from + i)) : 0, 4),
+    ).join('');
+  const whole = digits(0, weight + 1).replace(/^0+/, '') || '0';
+  const fraction = scale > 0 ? `.${digits(weight + 1, Math.ceil(scale / 4)).slice(0, scale)}` : '';
+  return specialNumerics[bytes[4]!] ?? `${bytes[4] === 0x40 ? '-' : ''}${whole}${fraction}`;
+}
+
+/** More than a literal shows. */
+const elementsMax = 128;
+
+/** Recognised by its header, because an array of an enum has another OID in each database. */
+function arrayLiteral(bytes: Buffer): string | undefined {
+  if (bytes.length < 12 || bytes.readUInt32BE() > 6 || bytes.readUInt32BE(4) > 1) return undefined;
+  const [dimensions, type] = [bytes.readUInt32BE(), bytes.readInt32BE(8)];
+  if (dimensions === 0) return bytes.length === 12 ? "'{}'" : undefined;
+  const decode = decoders.get(type) ?? literalOf;
+  let [at, count] = [12 + 8 * dimensions, 0];
+  const element = (): string => {
+    const size = bytes.readInt32BE(at);
+    at += 4;
+    const literal = size < 0 ? 'NULL' : decode(bytes.subarray(at, (at += size)));
+    if (!literal.startsWith("'")) return literal;
+    const text = literal.slice(1, -1).replaceAll("''", "'");
+    return /[\s,"{}\\]|^(?:null)?$/i.test(text) ? JSON.stringify(text) : text;
+  };
+  const list = (depth: number): string => {
+    const items: string[] = [];
+    while (items.length < bytes.readInt32BE(12 + 8 * depth) && count++ < elementsMax)
+      items.push(depth + 1 < dimensions ? list(depth + 1) : element());
+    return `{${items.join(',')}}`;
+  };
+  return quoted(list(0));
+}
