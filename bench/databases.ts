@@ -17,7 +17,6 @@ import { makePlan } from '../src/run/plan/plan.ts';
 import { simulate } from '../src/run/simulate.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { isStreamPart } from '../src/simulator/network/stream-part.ts';
-import { requestDescriber } from '../src/network/relay/describe-request.ts';
 import { openDatabases } from '../src/simulator/stepped/databases.ts';
 import { topologyOf } from '../src/core/model/topology.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -54,8 +53,7 @@ async function measureOneRun(): Promise<void> {
   let statements = 0;
   await simulate(plan, definitions, {
     onDelivery({ to, frame }) {
-      const words = to === 'db' && isStreamPart(frame) ? requestDescriber()(frame.bytes) : '';
-      if (words && words !== 'login') statements += 1;
+      if (to === 'db' && isStreamPart(frame)) statements += frame.chunk?.requests.length ?? 0;
     },
   });
   const seconds = await cpuSecondsOf(() => simulate(plan, definitions));

@@ -30,7 +30,7 @@ import { historyHeader, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './plan/definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './phases/load-watch.ts';
 import { resolvePlan } from './plan/plan.ts';
-import { withCalls } from './recording/record-calls.ts';
+import { withWireLog } from './recording/replay-for-wire.ts';
 import { bufferDeliveries, recordMessages } from './recording/record-messages.ts';
 import { judgeAndRedact } from './recording/redact-folder.ts';
 import { beginRedaction, entryRedaction, mayHaveSecrets } from './recording/redaction.ts';
@@ -123,7 +123,8 @@ async function runOnce(plan: Plan, options: RunOptions, onPorts?: OnPorts): Prom
   runLog.write(`verdict ${verdict.verdict}: ${verdict.summary}`);
   if (!verdict.interrupted && failure === undefined) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
-    if (traitsOf(plan.runtime).isVirtual) verdict = await withCalls(verdict, folder, plan, options);
+    if (traitsOf(plan.runtime).isVirtual)
+      verdict = await withWireLog(verdict, folder, plan, options);
   }
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
   writeVerdict(folder, verdict);

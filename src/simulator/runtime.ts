@@ -142,6 +142,7 @@ function openBackend(
     onExit: (node, how) => onExit.get(node)?.(how),
   });
   simulation.network.onDelivery = options.onDelivery;
+  simulation.network.hasWireLayer = rulesOf(spec).wireLayer;
   programs.join(simulation, resources);
   resources.defer(() => simulation.network.over());
   resources.use(handleUncaughtErrors());

@@ -25,6 +25,7 @@ import { parseCommand } from './command/command.ts';
 import { sharedFiles } from './nodejs/fs/mounts.ts';
 import { enforceLimits } from './nodejs/limits.ts';
 import { bundleFor } from './nodejs/bundles.ts';
+import { causes } from './nodejs/calls/cause.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
@@ -89,6 +90,8 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     join(started, resources) {
       simulation = started;
       simulation.time.turnAfterEveryEvent();
+      for (const [node, { server }] of databases.byNode)
+        simulation.network.databases.set(node, server.protocol);
       clients.join(place());
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
@@ -152,6 +155,7 @@ async function commandsOf(given: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeC
       env: { ...inheritedBy(roleAt(spec, id)), ...environment },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
+    causes.getStore()?.tracer.frames.entries.add(entry.file);
     const files = { cwd, mounts: mountsOf(id), shared, ...folders };
     return [id, { bundle: await bundleFor(entry), ...parsed, ...files }];
   });

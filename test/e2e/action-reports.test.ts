@@ -121,6 +121,6 @@ test('a lost action names the kill of its node', async () => {
 test('a run that passes is not repeated for its calls', async () => {
   const { stdout, folder } = await run('valid', `--nemesis none ${calm}`);
   expect(stdout).toMatch(/^valid/);
-  expect(existsSync(join(folder, 'calls.json'))).toBe(false);
+  expect(existsSync(join(folder, 'wire.jsonl'))).toBe(false);
   expect(readSimulatedRecord(folder).injected).toBeUndefined();
 });

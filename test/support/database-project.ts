@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import { expect } from 'vitest';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { installedPaths } from '../../src/core/host/installed.ts';
+import { readWireLog } from '../../src/store/wire-log.ts';
 import { builtPackage } from './built.ts';
 import { launcher } from './dsp.ts';
 import { installLocked } from './locked-packages.ts';
@@ -92,6 +93,14 @@ export async function expectLostUpdate(
   const write = rows.find(({ text }) => /^(UPDATE |H?SET (?!TRANSACTION))/i.test(text))!;
   expect(`${write.text} ${write.parameters}`).toMatch(/'(\d+ )+'/);
   expect(rows.map(({ place }) => place).join()).toContain(`drivers/${driver}.js:`);
+  // Each write ends its list of ids with that of its own action.
+  const writes = readWireLog(latest())!
+    .between(0, Infinity)
+    .flatMap(({ text, parameters, action }) => {
+      const [, id] = /'(?:\d+ )*(\d+) '/.exec(`${text} ${parameters.join()}`) ?? [];
+      return id === undefined || !/^(UPDATE|H?SET) /i.test(text) ? [] : [Number(id) - action!];
+    });
+  expect(new Set(writes)).toEqual(new Set([0]));
   const files = globSync(`${latest()}/**`).filter((path) => statSync(path).isFile());
   expect(files.filter((path) => readFileSync(path, 'utf8').includes('hunter2'))).toEqual([]);
 }

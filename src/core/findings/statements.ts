@@ -1,31 +1,4 @@
-/** The statements that the databases of a simulated run executed, and their interleaving. */
-
-/** A statement of SQL or a command of Redis. Times count from the run's origin. */
-export interface Statement {
-  /** The `id` of the action that it is known to belong to. */
-  readonly action?: number;
-  /** For a statement of no action, such as a worker's: the `id` that is among its values. */
-  readonly mentions?: number;
-  readonly from: string;
-  readonly to: string;
-  /** Numbered in the order of their opening. */
-  readonly connection: number;
-  readonly text: string;
-  readonly parameters: readonly string[];
-  /** The line of the user's code that it comes from: `server.js:40`. */
-  readonly place?: string;
-  /** When the server read it. */
-  readonly arrivedNs: number;
-  /** How long the simulator had held it back before that. */
-  readonly heldNs?: number;
-  /** Absent, like `result`, if the server never responded. */
-  readonly endedNs?: number;
-  readonly result?: string;
-  readonly isError?: true;
-  /** The client never got the result. */
-  readonly isReplyLost?: true;
-  readonly waitedFor?: LockWait;
-}
+/** The picture of a finding about actions: their statements, interleaved. */
 
 export interface LockWait {
   readonly connection: number;

@@ -6,11 +6,6 @@ import type { Env } from '../../../nodes/sdk/env.ts';
 import type { Random } from '../../core/random.ts';
 import type { Policy } from './policy.ts';
 
-const opening = /(?:^|[;,] )(?:BEGIN|START TRANSACTION|WATCH|MULTI)\b/i;
-const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\b[^;,]*;?$/i;
-/** Outside of a transaction, a write often depends on a read that came just before it. */
-const writing = /^(?:INSERT|UPDATE|DELETE|MERGE|REPLACE|H?SET(?:EX)?|DEL)\b/i;
-
 const holdMsMin = 2;
 export const holdMsMax = 200;
 
@@ -27,31 +22,6 @@ export const holdPolicy = (random: Random, share: number): Policy => ({
     return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
   },
 });
-
-/** The holds of one connection. */
-export class Holds {
-  readonly #random: Random;
-  readonly #share: number;
-  #isInTransaction = false;
-
-  constructor(random: Random, share: number) {
-    this.#random = random;
-    this.#share = share;
-  }
-
-  /**
-   * How long to hold a request with these words; mostly 0. It depends on no other connection, so
-   * that a run keeps its holds when it is shrunk.
-   */
-  holdMs(words: string | undefined, nowMs: number): number {
-    if (words === undefined) return 0;
-    const isExposed = this.#isInTransaction || writing.test(words);
-    this.#isInTransaction = (this.#isInTransaction || opening.test(words)) && !closing.test(words);
-    const fraction = isExposed ? this.#random.fractionAt(Math.round(nowMs * 1000)) : 1;
-    if (fraction >= this.#share) return 0;
-    return holdMsMin * (holdMsMax / holdMsMin) ** (fraction / this.#share);
-  }
-}
 
 /**
  * Runs each action after its hold and after those before it, and tells it how long it has waited.

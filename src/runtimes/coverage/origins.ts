@@ -1,13 +1,8 @@
 /** Follows a script back to the files that it was made of, through bundling and compiling. */
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  AnyMap,
-  eachMapping,
-  originalPositionFor,
-  sourceContentFor,
-  type TraceMap,
-} from '@jridgewell/trace-mapping';
+import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
+import { mapOf, type Mapped, parseMap } from './source-map.ts';
 import { lineStartsOf } from './syntax.ts';
 import { textOf, withoutBom } from './text-of.ts';
 
@@ -34,15 +29,10 @@ export interface Origin {
   readonly pairs?: readonly (readonly [inSource: number, inScript: number])[];
 }
 
-interface Mapped {
-  readonly map: TraceMap;
-  readonly folder: string;
-}
-
 export function originsOf(script: Script, isWanted: (path: string) => boolean): Origin[] {
   const source = script.source ?? textOf(script.path) ?? '';
   const own =
-    script.map === undefined ? mapOf(script.path, source) : parsed(script.map, script.path);
+    script.map === undefined ? mapOf(script.path, source) : parseMap(script.map, script.path);
   if (own === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
   const sources = memoized((mapped: Mapped) =>
     memoized((name: string) => {
@@ -78,23 +68,6 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
 
 export const scriptOffset = ({ lineStarts, shift = 0 }: Script, line: number, column: number) =>
   (lineStarts[line - 1] ?? Infinity) + column + (line === 1 ? shift : 0);
-
-function mapOf(path: string, source: string): Mapped | undefined {
-  const [, named = `${path}.map`] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(source) ?? [];
-  const [, inline] = /^data:.*;base64,(.*)$/.exec(named) ?? [];
-  if (inline !== undefined) return parsed(Buffer.from(inline, 'base64').toString(), path);
-  const file = resolve(dirname(path), named);
-  return parsed(textOf(file), file);
-}
-
-/** Without a usable map, the compiled file is reported. */
-function parsed(json: string | undefined, file: string): Mapped | undefined {
-  try {
-    return json === undefined ? undefined : { map: new AnyMap(json), folder: dirname(file) };
-  } catch {
-    return undefined;
-  }
-}
 
 function memoized<Key, Value>(make: (key: Key) => Value): (key: Key) => Value {
   const made = new Map<Key, Value>();

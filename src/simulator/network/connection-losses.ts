@@ -11,7 +11,7 @@ import type { InjectedReset } from '../../core/model/simulated-record.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
 import type { SimulatedConnection } from './connection.ts';
-import { requestWords } from './call-words.ts';
+import { requestWords } from './describe-bytes.ts';
 import type { SimulatedLink } from './link.ts';
 
 const msPerHour = 3_600_000;
@@ -57,7 +57,7 @@ export class ConnectionLosses {
     const { process, state } = connection.dialler;
     if (from !== 'controller' && process.isProbe !== true && state !== 'closed') {
       const atNs = Math.round(this.#time.nowMs * nsPerMs);
-      const unanswered = connection.unanswered && requestWords(connection.unanswered.bytes);
+      const unanswered = connection.unanswered && requestWords(connection.unanswered);
       this.resets.push({ atNs, from, to, ...present({ unanswered }) });
     }
     connection.break('reset');

@@ -5,10 +5,15 @@
 import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
-import type { Conversation } from '../../network/relay/dropper.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
-import type { Listener, NetworkConnection, NetworkProcess, Medium } from './medium.ts';
+import type {
+  ConnectionTap,
+  Listener,
+  NetworkConnection,
+  NetworkProcess,
+  Medium,
+} from './medium.ts';
 import { isStreamPart, release, type StreamPart } from './stream-part.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
 
@@ -30,8 +35,7 @@ export class SimulatedConnection {
   readonly isBetweenNodes: boolean;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly lost: SimulatedHostId; stays: boolean } | undefined;
-  /** Present if its replies may be lost. */
-  readonly #conversation: Conversation | undefined;
+  readonly #tap: ConnectionTap | undefined;
   /** The first bytes that the dialler has delivered since it last received any. */
   unanswered: StreamPart | undefined;
   #acceptor: Endpoint | undefined;
@@ -53,20 +57,23 @@ export class SimulatedConnection {
     this.forward = network.link(from.host, to);
     this.backward = network.link(to, from.host);
     this.dialler = new Endpoint(this, from, this.forward, events);
-    this.#conversation = from.isProbe
+    this.#tap = from.isProbe
       ? undefined
-      : network.dropper?.follow({ from: from.host, to } as Link, () => this.break('reset'));
+      : network.tapOf({ from: from.host, to } as Link, () => this.break('reset'));
   }
 
   /** Whether the frame, or the close, is a lost reply or follows one. */
   losesAsReply(sender: Endpoint, frame: Frame | undefined): boolean {
-    const conversation = this.#conversation;
-    if (conversation === undefined) return false;
+    const tap = this.#tap;
+    if (tap === undefined) return false;
     const data = frame && (isStreamPart(frame) ? frame.bytes : frame.kind);
     const isRequest = sender === this.dialler;
     // The receiver learns that a sender has given up, but not the other way round.
-    if (data === undefined || data.length === 0) return conversation.isBroken && !isRequest;
-    return !(isRequest ? conversation.sent(data) : conversation.answered());
+    if (data === undefined || data.length === 0) return tap.isBroken && !isRequest;
+    if (!isRequest) return !tap.fromReceiver(data);
+    const chunk = tap.fromSender(data);
+    if (isStreamPart(frame!)) frame.chunk = chunk;
+    return !tap.deliver(chunk);
   }
 
   /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
@@ -157,8 +164,7 @@ class Endpoint implements NetworkConnection {
   state: 'dialling' | 'open' | 'closed' = 'dialling';
   readonly inFlight: InFlight;
   readonly #connection: SimulatedConnection;
-  /** Carries the frames sent from this endpoint. */
-  readonly #link: SimulatedLink;
+  readonly link: SimulatedLink;
   /** The bytes delivered while the link has had this fault. */
   #carried: { readonly since: LinkFault | undefined; bytes: number } = nothingCarried;
 
@@ -170,7 +176,7 @@ class Endpoint implements NetworkConnection {
   ) {
     this.#connection = connection;
     this.process = process;
-    this.#link = link;
+    this.link = link;
     this.events = events;
     this.inFlight = new InFlight(connection.network.time, link);
   }
@@ -195,7 +201,7 @@ class Endpoint implements NetworkConnection {
 
   /** A link that slices delivers the slices one by one, as no frame is but any stream may be. */
   #sendBytes(part: StreamPart): true {
-    const { slice } = this.#link.faults;
+    const { slice } = this.link.faults;
     const { length } = part.bytes;
     const size = slice === undefined || length === 0 ? Math.max(length, 1) : slice.bytesAverage;
     for (let from = 0; from === 0 || from < length; from += size) {
@@ -231,20 +237,20 @@ class Endpoint implements NetworkConnection {
     const sentMs = network.time.nowMs;
     if (isBetweenNodes) network.messages += 1;
     if (network.late.isActive && isTraffic && frame !== undefined)
-      this.inFlight.holdFor(network.late.delayMsOf(this.#link as HostPair, sentMs));
-    const bytes = this.#link.needsSizes ? bytesOf(frame) : 0;
+      this.inFlight.holdFor(network.late.delayMsOf(this.link as HostPair, sentMs));
+    const bytes = this.link.needsSizes ? bytesOf(frame) : 0;
     this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), before);
   }
 
   #arrive(frame: Frame | undefined, sentMs: number): void {
     const { peer } = this;
     const isOpen = peer !== undefined && peer.state === 'open';
-    const lose = isOpen && this.#link.isLossy ? this.#lossOf(frame) : undefined;
+    const lose = isOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
     const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
     if (frame !== undefined) this.#report(frame, sentMs, arrives);
     if (arrives) peer.process.run(() => peer.#receive(frame));
     else if (isOpen) lose?.();
-    else this.#connection.undelivered(this.#link);
+    else this.#connection.undelivered(this.link);
   }
 
   #receive(frame: Frame | undefined): void {
@@ -266,8 +272,8 @@ class Endpoint implements NetworkConnection {
    */
   #lossOf(frame: Frame | undefined): (() => void) | undefined {
     const connection = this.#connection;
-    const { blackhole, reset, break: limited } = this.#link.faults;
-    if (blackhole !== undefined) return () => connection.dropped(this.#link);
+    const { blackhole, reset, break: limited } = this.link.faults;
+    if (blackhole !== undefined) return () => connection.dropped(this.link);
     if (reset !== undefined) return () => connection.resetAfter(reset.afterMs);
     if (limited === undefined) return undefined;
     if (this.#carried.since !== limited) this.#carried = { since: limited, bytes: 0 };
@@ -290,7 +296,7 @@ class Endpoint implements NetworkConnection {
 
   #report(frame: Frame, sentMs: number, arrived: boolean): void {
     const { onDelivery, time } = this.#connection.network;
-    const { from, to } = this.#link;
+    const { from, to } = this.link;
     onDelivery?.({ from, to, sentMs, arrivedMs: arrived ? time.nowMs : undefined, frame });
   }
 }

@@ -6,7 +6,7 @@ const described = (text: string, isLast = false) =>
   describeFrame({ kind: 'bytes', bytes: Buffer.from(text, 'latin1'), isLast } as StreamPart);
 
 test.each([
-  ['POST /orders HTTP/1.1\r\nhost: n1\r\n\r\n{"id":7}', 'POST /orders', '{"id":7}'],
+  ['POST /orders HTTP/1.1\r\ncontent-length: 8\r\n\r\n{"id":7}', 'POST /orders', '{"id":7}'],
   ['GET / HTTP/1.1\r\nhost: n1\r\n\r\n', 'GET /', ''],
   ['HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\ntrue\r\n0\r\n\r\n', '200 OK', 'true'],
   ['HTTP/1.1 504 Gateway Timeout\r\n\r\nlate', '504 Gateway Timeout', 'late'],

@@ -1,6 +1,8 @@
-/** Summarizes a part of a byte stream for the message diagram, in the words of its protocol. */
+/** Summarizes one part of a byte stream, for the message diagram and for lists of faults. */
+import { HTTPParser } from 'http-parser-js';
 import { redactor } from '../../core/redaction/current.ts';
-import { requestDescriber } from '../../network/relay/describe-request.ts';
+import { briefOf } from '../../core/wire/brief.ts';
+import { isBinary } from '../../network/wire/literals.ts';
 import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
 
@@ -8,36 +10,59 @@ import type { StreamPart } from './stream-part.ts';
 const bytesRead = 2000;
 const textCharsMax = 80;
 
-/** For HTTP `POST /orders` and `504 Gateway Timeout` with the body, else text or a size. */
-export function describeBytes({ bytes, isLast }: StreamPart): FrameDescription {
+/** For HTTP `POST /orders` or `504 Gateway Timeout` with the body, else text or a size. */
+export function describeBytes(part: StreamPart, isPrivate: boolean): FrameDescription {
+  const { bytes, isLast } = part;
+  const size = `${bytes.length} bytes`;
   if (bytes.length === 0 && isLast) return { kind: 'end', text: '' };
-  const text = redactor().text(Buffer.from(bytes.subarray(0, bytesRead)).toString('utf8'));
-  const [, method, target, status] =
-    /^(?:([A-Z]+) (\S+) HTTP\/1\.\d|HTTP\/1\.\d (.*))\r\n/.exec(text) ?? [];
-  const kind = status ?? (method && `${method} ${target}`);
-  if (kind === undefined) return { kind: 'bytes', text: shown(text, bytes.length) };
-  const end = text.indexOf('\r\n\r\n');
-  const [head, body] = end === -1 ? [text, ''] : [text.slice(0, end), text.slice(end + 4)];
-  const isChunked = /\r\ntransfer-encoding: chunked/i.test(head);
-  return { kind: short(kind), text: shown(isChunked ? joined(body) : body, bytes.length) };
+  if (isPrivate) return { kind: 'bytes', text: briefOfChunk(part) || size };
+  const { kind, text } = httpIn(bytes) ?? { kind: 'bytes', text: startOf(bytes).toString() };
+  return { kind: shown(kind), text: isBinary(text, true) ? size : shown(text) };
 }
 
-/** A statement without its literals, or else a size. */
-export function describePrivateBytes({ bytes, isLast }: StreamPart): FrameDescription {
-  if (bytes.length === 0 && isLast) return { kind: 'end', text: '' };
-  return { kind: 'bytes', text: requestDescriber()(bytes) ?? `${bytes.length} bytes` };
+/** A request in a few words, without its values. */
+export function requestWords(part: StreamPart): string {
+  const http = httpIn(part.bytes);
+  return http ? briefOf('http', http.kind) : briefOfChunk(part) || firstWord(part.bytes);
 }
 
-/** The body without the sizes of its chunks. */
-const joined = (body: string): string =>
-  body.replaceAll(/(?:^|\r\n)[0-9a-f]+\r\n/gi, '').replace(/\r\n$/, '');
+/** For an unknown protocol: the first word of a text, or else the size. */
+export const firstWord = (bytes: Uint8Array): string =>
+  /^[a-z]{2,20}(?=\s)/i.exec(startOf(bytes).toString('latin1'))?.[0] ?? `${bytes.length} bytes`;
 
-/** Printable text as it is; anything else by its size. */
-function shown(text: string, size: number): string {
-  const line = text.trim();
-  // oxlint-disable-next-line no-control-regex -- these are what makes a text binary
-  return /[\u0000-\u0008\u000e-\u001f\ufffd]/.test(line) ? `${size} bytes` : short(line);
+function briefOfChunk({ chunk }: StreamPart): string | undefined {
+  const first = chunk?.requests.slice(0, 20) ?? [];
+  const briefs = first.map(({ exchange }) => briefOf(exchange.protocol!, exchange.text));
+  return short(briefs.join('; ')) || chunk?.brief?.();
 }
+
+/** A reader needs the whole connection, and this is one part of it. */
+function httpIn(bytes: Uint8Array): FrameDescription | undefined {
+  const start = startOf(bytes);
+  const isResponse = start.toString('latin1', 0, 5) === 'HTTP/';
+  if (!isResponse && !start.includes(' HTTP/1.')) return undefined;
+  const parser = new HTTPParser(isResponse ? 'RESPONSE' : 'REQUEST');
+  let [kind, text] = ['', ''];
+  parser[HTTPParser.kOnHeadersComplete] = ({ method, url, statusCode, statusMessage }) => {
+    kind ||= isResponse ? `${statusCode} ${statusMessage}` : `${HTTPParser.methods[method]} ${url}`;
+  };
+  parser[HTTPParser.kOnBody] = (body, _, length) => {
+    // With a negative length, the parser could loop forever.
+    if (!(length >= 0)) throw new RangeError('invalid length');
+    text += body.toString();
+  };
+  try {
+    parser.execute(start);
+    if (kind === '') parser.execute(Buffer.from('\r\n\r\n'));
+  } catch {
+    // What was read until then is enough for a summary.
+  }
+  return kind === '' ? undefined : { kind, text };
+}
+
+const startOf = (bytes: Uint8Array): Buffer => Buffer.from(bytes.subarray(0, bytesRead));
+
+const shown = (text: string): string => short(redactor().text(text).trim());
 
 const short = (text: string): string =>
   text.length > textCharsMax ? `${text.slice(0, textCharsMax)}…` : text;

@@ -1,6 +1,6 @@
 /** Summarizes a frame for the message diagram of a report: its kind and its fields. */
 import type { Frame } from '../../../nodes/sdk/network.ts';
-import { describeBytes, describePrivateBytes } from './describe-bytes.ts';
+import { describeBytes } from './describe-bytes.ts';
 import type { FrameDescription } from './frame-description.ts';
 import { isStreamPart } from './stream-part.ts';
 
@@ -13,7 +13,7 @@ const depthMax = 6;
  * same. Private bytes, which may hold a password, are described without their values.
  */
 export function describeFrame(frame: Frame, isPrivate = false): FrameDescription {
-  if (isStreamPart(frame)) return isPrivate ? describePrivateBytes(frame) : describeBytes(frame);
+  if (isStreamPart(frame)) return describeBytes(frame, isPrivate);
   const { message } = frame as { readonly message?: unknown };
   const described = isFrame(message) ? message : frame;
   const fields = Object.entries(described).filter(([name]) => name !== 'kind');

@@ -1,6 +1,7 @@
 /** The simulated network as its connections, datagrams and processes see it. */
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
-import type { ReplyDropper } from '../../network/relay/dropper.ts';
+import type { Link } from '../../core/model/ids.ts';
+import type { Tap } from '../../network/wire/tap.ts';
 import type { LateMessages } from '../../network/relay/late-messages.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -27,16 +28,21 @@ export interface Listener {
 export interface NetworkConnection extends Connection {
   /** The port of the end that has opened the connection. */
   readonly diallerPort: number;
+  readonly process: NetworkProcess;
+  /** Carries the frames sent from this end. */
+  readonly link: SimulatedLink;
 }
+
+export type ConnectionTap = Pick<Tap, 'isBroken' | 'fromSender' | 'deliver' | 'fromReceiver'>;
 
 /** The part of `SimulatedNetwork` that carries frames. */
 export interface Medium {
   readonly time: VirtualTime;
   readonly onDelivery: ((delivery: Delivery) => void) | undefined;
   readonly sharesFrames: boolean;
-  readonly dropper: ReplyDropper | undefined;
   readonly late: LateMessages;
   readonly gone: ReadonlySet<SimulatedHostId>;
   messages: number;
+  tapOf(link: Link, reset: () => void): ConnectionTap | undefined;
   link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink;
 }

@@ -8,19 +8,24 @@
  * resetting link drops the first frame and then resets the connection. A breaking link resets each
  * connection at the frame that exceeds its bytes. A host without a listener refuses.
  */
+import type { Link } from '../../core/model/ids.ts';
+import { nsPerMs } from '../../core/time.ts';
+import type { Protocol } from '../../core/wire/exchange.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
 import type { Injected } from '../../core/model/simulated-record.ts';
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
-import type { ReplyDropper } from '../../network/relay/dropper.ts';
+import type { ReplyDropper } from '../../network/wire/dropper.ts';
+import { Tap } from '../../network/wire/tap.ts';
 import { LateMessages } from '../../network/relay/late-messages.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NetworkConditions } from '../conditions.ts';
 import { ConnectionLosses } from './connection-losses.ts';
 import { SimulatedConnection } from './connection.ts';
 import { Datagrams } from './datagrams.ts';
+import { legacyTap } from './legacy-wire.ts';
 import { SimulatedLink, type SimulatedHostId } from './link.ts';
-import type { NetworkProcess, Listener, NetworkConnection } from './medium.ts';
+import type { ConnectionTap, NetworkProcess, Listener, NetworkConnection } from './medium.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 
 export class SimulatedNetwork {
@@ -32,6 +37,9 @@ export class SimulatedNetwork {
   sharesFrames = false;
   /** Present in runs that lose replies. */
   dropper: ReplyDropper | undefined;
+  /** Their connections are always read, for the holds. */
+  readonly databases = new Map<SimulatedHostId, Protocol>();
+  hasWireLayer = true;
   readonly late = new LateMessages();
   /** The hosts that have vanished. */
   readonly gone = new Set<SimulatedHostId>();
@@ -74,6 +82,16 @@ export class SimulatedNetwork {
     const link = new SimulatedLink(from, to, this.#random, this.#conditions);
     this.#links.set(from, outgoing.set(to, link));
     return link;
+  }
+
+  /** Undefined if no policy applies to the connection. */
+  tapOf(link: Link, reset: () => void): ConnectionTap | undefined {
+    const { dropper, time } = this;
+    if (!this.hasWireLayer) return dropper && legacyTap(dropper, link, reset);
+    const protocol = this.databases.get(link.to);
+    if (dropper === undefined && protocol === undefined) return undefined;
+    const [policies, nowNs] = [dropper ? [dropper] : [], () => time.nowMs * nsPerMs];
+    return new Tap({ link, connection: this.#dialled, protocol, policies, nowNs, reset });
   }
 
   /** Programs that use frames have one port; others choose theirs. */

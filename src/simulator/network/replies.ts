@@ -2,7 +2,7 @@
 import type { Link } from '../../core/model/ids.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { ReplyDropper } from '../../network/relay/dropper.ts';
+import { ReplyDropper } from '../../network/wire/dropper.ts';
 import type { SimulatedNetwork } from './network.ts';
 
 /** From now on the network follows the requests and replies of new connections. */

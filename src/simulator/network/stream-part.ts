@@ -3,6 +3,7 @@
  * a program is one frame.
  */
 import type { ConnectionEvents, Frame } from '../../../nodes/sdk/network.ts';
+import type { Chunk } from '../../network/wire/tap.ts';
 
 export interface StreamPart extends Frame {
   readonly kind: 'bytes';
@@ -13,6 +14,8 @@ export interface StreamPart extends Frame {
   /** Whether this end has aborted the connection, as with a TCP RST. */
   readonly isReset?: boolean;
   readonly sender?: StreamSender;
+  /** Its requests, once it has arrived on a connection with a tap. */
+  chunk?: Chunk;
 }
 
 /** What TCP's acknowledgements tell both ends, without frames of their own. */

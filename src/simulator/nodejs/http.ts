@@ -1,6 +1,6 @@
 /** `node:http` on a simulated host: Node.js's own code, with simulated sockets and clocks. */
 import http, { type ClientRequest, type RequestOptions } from 'node:http';
-import { notePlace } from './calls/cause.ts';
+import { noteFrames } from './calls/cause.ts';
 import { enterRequest } from './calls/tracing.ts';
 import type { NodeJsHost } from './host.ts';
 import { callable } from './net.ts';
@@ -35,7 +35,7 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   /** A function, because older code derives from it without `class`. */
   function ClientRequest(this: unknown, ...given: readonly unknown[]): unknown {
     const { place, options, callback } = requestArguments(given);
-    notePlace();
+    noteFrames();
     const own = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
     const all = place === undefined ? [own, callback] : [place, own, callback];
     if (this instanceof http.ClientRequest) return Reflect.apply(http.ClientRequest, this, all);
@@ -60,17 +60,22 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
 
 function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMessage> {
   const storeHeader = datedHeaders(host);
+  // Not a private field: `http.Server.call(this)` in an ES5 subclass skips the constructor below.
+  const watches = new WeakMap<object, ReturnType<typeof watchRequestTimes> | undefined>();
+  const setUp = (server: http.Server): void => {
+    if (watches.has(server)) return;
+    const isWatched = host.rules.httpSemantics;
+    watches.set(server, isWatched ? watchRequestTimes(host, server as never) : undefined);
+    server.on('listening', () => stopRealTimer(server));
+  };
   return class Server extends http.Server {
-    readonly #noteRequest = host.rules.httpSemantics
-      ? watchRequestTimes(host, this as never)
-      : undefined;
-
     constructor(...given: readonly unknown[]) {
       super(...(given as [object]));
-      this.on('listening', () => stopRealTimer(this));
+      setUp(this);
     }
 
     override listen(...given: readonly unknown[]): this {
+      setUp(this);
       listenOn(host, this, given);
       return this;
     }
@@ -82,7 +87,7 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
         // Node.js would write the real date.
         if (!host.rules.httpSemantics) response.sendDate = false;
         else (response as { _storeHeader?: StoreHeader })._storeHeader = storeHeader;
-        this.#noteRequest?.(request);
+        watches.get(this)?.(request);
         enterRequest(request);
       }
       return super.emit(event, ...given);

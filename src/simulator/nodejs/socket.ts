@@ -114,9 +114,7 @@ export class SimulatedSocket extends Duplex {
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     const address = isIP(name) === 0 ? this.#addressOf(to) : name;
-    const attempt: Attempt = this.#begin(
-      watchDialled(host.id, to, () => attempt.connection.diallerPort),
-    );
+    const attempt = this.#begin(watchDialled(host.id));
     const opened = (): void => {
       if (!this.#isCurrent(attempt)) return;
       this.connecting = false;
@@ -131,6 +129,7 @@ export class SimulatedSocket extends Duplex {
       this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
     };
     attempt.connection = host.network.dial(to, port, this.#eventsOf(attempt, opened, closed));
+    attempt.watch?.dialled?.(attempt.connection);
     return this;
   }
 
@@ -238,7 +237,7 @@ export class SimulatedSocket extends Duplex {
     this.connecting = false;
     this.#cancelTimeout?.();
     const attempt = this.#attempt;
-    attempt?.watch?.destroyed();
+    attempt?.watch?.destroyed?.();
     if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.close());
     this.#host.handles?.close(this);
     if (this._server !== undefined) {

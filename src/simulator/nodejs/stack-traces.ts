@@ -42,7 +42,8 @@ function textOf(frame: NodeJS.CallSite & { toString(): string }): string {
   return frame.toString().replace(`${script}:${line}:${column}`, () => origin);
 }
 
-function originOf(script: string, line: number, column: number): [string, number, number] {
+/** The file, line and column that a position in a bundle comes from. */
+export function originOf(script: string, line: number, column: number): [string, number, number] {
   const known = maps.get(script);
   const map = typeof known === 'function' ? new SourceMap(known()) : known;
   if (map !== undefined) maps.set(script, map);

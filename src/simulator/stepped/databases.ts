@@ -7,6 +7,11 @@ import { installedPaths } from '../../core/host/installed.ts';
 import { addressAt, roleAt } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { asOtherUser } from '../../core/host/other-user.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import type { Random } from '../../core/random.ts';
+import { nsPerMs } from '../../core/time.ts';
+import { holdPolicy } from '../../network/wire/holds.ts';
+import { legacyHolds } from '../network/legacy-wire.ts';
 import { steppingTools, wayOut } from '../stepping/build.ts';
 import { Conductor, ownFolder } from '../stepping/conductor.ts';
 import { refuseUnsteppable } from '../stepping/steppable.ts';
@@ -32,6 +37,11 @@ export async function openDatabases(
   const byNode = new Map<NodeId, Database>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
+  const [holdsBy, share] = [
+    rulesOf(spec).wireLayer ? holdsOf : legacyHolds,
+    holdShareOf(spec.options),
+  ];
+  const holds: Database['holds'] = (random) => holdsBy(random, share);
   for (const node of nodes) {
     const server = roleAt(spec, node).stepped!;
     const { version, template } = server.prepared(spec.options);
@@ -54,12 +64,24 @@ export async function openDatabases(
     const conductor = await Conductor.open({ tools, folder, ...launch, launcher, busySeconds });
     opening.use(conductor);
     fillDisk();
-    const holdShare = holdShareOf(spec.options);
-    byNode.set(node, { server, version, conductor, busySeconds, holdShare, lose, emptyDisk });
+    byNode.set(node, { server, version, conductor, busySeconds, holds, lose, emptyDisk });
     versions[node] = version;
   }
   const resources = opening.move();
   return { byNode, versions, [Symbol.asyncDispose]: () => resources.disposeAsync() };
+}
+
+/** The network's tap has read the requests. A hold begins when the server could have read them. */
+function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
+  const policy = holdPolicy(random, share);
+  return ({ chunk }, nowMs) => {
+    let holdMs = 0;
+    for (const request of chunk?.requests ?? []) {
+      request.exchange.arrivedNs = nowMs * nsPerMs;
+      holdMs ||= policy.request!(request)?.ms ?? 0;
+    }
+    return holdMs;
+  };
 }
 
 /** The server gets none of dsp's variables, because they differ between runs. */

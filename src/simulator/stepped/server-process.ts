@@ -9,7 +9,7 @@ import { DspError, usageError } from '../../core/errors.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import type { SteppedServer } from '../../core/seams/role.ts';
 import type { Cancel } from '../../core/time.ts';
-import { requestDescriber } from '../../network/relay/describe-request.ts';
+import { requestWords } from '../network/describe-bytes.ts';
 import { wayOut } from '../stepping/build.ts';
 import type { Conductor, Request, ServerEvent } from '../stepping/conductor.ts';
 import type { SimulatedHostId } from '../network/link.ts';
@@ -17,15 +17,17 @@ import type { NetworkConnection } from '../network/medium.ts';
 import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
 import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import { heldQueue, Holds } from '../../network/wire/holds.ts';
-import { type Recorder, recorderOf } from './recorder.ts';
+import { heldQueue } from '../../network/wire/holds.ts';
+import { causes } from '../nodejs/calls/cause.ts';
+import { LockWaits } from './lock-waits.ts';
 
 export interface Database {
   readonly server: SteppedServer;
   readonly version: string;
   readonly conductor: Conductor;
   readonly busySeconds: number;
-  readonly holdShare: number;
+  /** For one connection: how long to hold each part of its requests. */
+  readonly holds: (random: Env['random']) => (part: StreamPart, nowMs: number) => number;
   /** Ends the run without a verdict. */
   readonly lose: (error: DspError) => void;
   /** Resets the data folder of a stopped server to the template. False if it was empty. */
@@ -40,20 +42,20 @@ export class ServerProcess {
   readonly #env: Env;
   readonly #process: NodeProcess;
   readonly #network: HostNetwork;
-  readonly #recorder: Recorder | undefined;
+  readonly #tracer = causes.getStore()?.tracer;
+  readonly #waits = this.#tracer && new LockWaits();
   readonly #connections = new Map<number, NetworkConnection>();
   #accepted = 0;
   #timer: { readonly deadlineUs: number; readonly cancel: Cancel } | undefined;
   #unfinishedLine = '';
-  /** The words of the last request, for a step that does not end. */
-  #lastRequest: string | undefined;
+  /** For the message about a step that does not end. */
+  #lastRequest: StreamPart | undefined;
 
   constructor(database: Database, env: Env, process: NodeProcess, network: HostNetwork) {
     this.#database = database;
     this.#env = env;
     this.#process = process;
     this.#network = network;
-    this.#recorder = recorderOf(env.node, database.server);
   }
 
   start(): void {
@@ -69,37 +71,36 @@ export class ServerProcess {
   #accept(port: number, end: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
     const connection = ++this.#accepted;
     const [address, clientPort] = [this.#network.addressOf(from), end.diallerPort];
-    const holds = new Holds(this.#env.random, this.#database.holdShare);
-    const describe = requestDescriber();
+    const holdMsOf = this.#database.holds(this.#env.random);
     const inOrder = heldQueue(this.#env);
     this.#connections.set(connection, end);
-    this.#recorder?.opened(connection, from, clientPort);
+    const traced = this.#tracer?.conversations.get(clientPort);
+    if (traced !== undefined) this.#waits!.conversations.set(connection, traced);
     this.#step({ kind: 'open', connection, argument: port, address, clientPort });
     const close = (): void => {
       if (!this.#connections.delete(connection)) return;
-      this.#recorder?.closed(connection);
+      this.#waits?.closed(connection);
       this.#step({ kind: 'close', connection });
     };
     return {
       frame: (part) => {
         if (!isStreamPart(part)) return;
-        const words = part.bytes.length === 0 ? undefined : describe(part.bytes);
-        inOrder(holds.holdMs(words, this.#env.monotonicNow()), (heldMs) => {
+        inOrder(holdMsOf(part, this.#env.monotonicNow()), (heldMs) => {
           if (part.isReset === true) return close();
-          this.#deliver(connection, part, words, heldMs);
+          this.#deliver(connection, part, heldMs);
         });
       },
       closed: () => inOrder(0, close),
     };
   }
 
-  #deliver(connection: number, part: StreamPart, words: string | undefined, heldMs: number): void {
+  #deliver(connection: number, part: StreamPart, heldMs: number): void {
     const { bytes, isLast, sender } = part;
     if (!this.#connections.has(connection)) return;
     if (bytes.length > 0) {
       sender?.wasRead(bytes.length);
-      this.#lastRequest = words;
-      this.#recorder?.received(connection, bytes, heldMs);
+      this.#lastRequest = part;
+      this.#waits?.received(connection, bytes.length, heldMs);
       this.#step({ kind: 'data', connection, bytes });
     }
     if (isLast) this.#step({ kind: 'end', connection });
@@ -115,7 +116,7 @@ export class ServerProcess {
       const step = this.#database.conductor.step(request, { wallUs, monotonicUs, chance });
       this.#wakeAt(step.deadlineUs);
       for (const event of step.events) this.#handle(event, request);
-      this.#recorder?.stepped(request);
+      this.#waits?.stepped(request.connection);
     } catch (error) {
       if (!(error instanceof DspError)) throw error;
       this.#database.lose(error);
@@ -140,13 +141,13 @@ export class ServerProcess {
 
   #handle({ kind, value, bytes }: ServerEvent, request: Request): void {
     if (kind === 'sent') {
-      this.#recorder?.sent(value, bytes);
+      this.#waits?.sent(value, bytes);
       const part = { kind: 'bytes', bytes, isLast: false } as StreamPart;
       this.#connections.get(value)?.send(part);
     } else if (kind === 'closed') {
       this.#connections.get(value)?.close();
       this.#connections.delete(value);
-      this.#recorder?.closed(value);
+      this.#waits?.closed(value);
     } else if (kind === 'listening')
       this.#network.listen(value, (end, from) => this.#accept(value, end, from));
     else if (kind === 'logged') this.#log(bytes.toString());
@@ -169,7 +170,8 @@ export class ServerProcess {
   #refusal(what: string | undefined, { kind }: Request): DspError {
     const { version, busySeconds } = this.#database;
     const server = `--runtime sim: ${this.#env.node} (${version})`;
-    const during = kind === 'data' && this.#lastRequest ? `, for ${this.#lastRequest}` : '';
+    const during =
+      kind === 'data' && this.#lastRequest ? `, for ${requestWords(this.#lastRequest)}` : '';
     return what === undefined
       ? usageError(
           `${server} has computed for ${busySeconds} s without a pause${during}`,

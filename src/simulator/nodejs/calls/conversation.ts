@@ -1,101 +1,167 @@
 /**
- * The calls on one connection, seen from both ends. No protocol is parsed: a write of the end that
- * dialled is a request, and a write of the other end answers the oldest request that has no reply.
+ * One traced connection, seen from both ends. A tap reads its exchanges. This adds what only the
+ * simulator knows: whose code sent each, and whether its reply got back.
+ *
+ * In a protocol without a reader, each write of the end that dialled is a request, and each write
+ * of the other end replies to the oldest open one.
  */
-import type { ActionCall } from '../../../core/model/simulated-record.ts';
 import type { Writable } from '../../../core/data/writable.ts';
-import { replyWords } from '../../network/call-words.ts';
+import type { Link } from '../../../core/model/ids.ts';
+import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
+import type { OpenExchange } from '../../../network/wire/policy.ts';
+import { Tap } from '../../../network/wire/tap.ts';
+import { firstWord } from '../../network/describe-bytes.ts';
 
-export interface TracedCall extends Writable<Omit<ActionCall, 'action' | 'place' | 'reply'>> {
-  action: number | undefined;
-  place: string | undefined;
-  /** The place was on the stack of the write, so no promise knows it better. */
-  readonly isPlaceSure: boolean;
-  reply?: string | undefined;
-  /** The tracer's count of promises when it was sent. */
-  readonly promises: number;
-  /** Whose promises its reply has settled first, in their order. */
-  owners?: Owner[];
+export interface Recording {
+  nowNs: () => number;
+  /** In the order of their arrival. */
+  readonly calls: Call[];
+  readonly unread: UnreadLink[];
+  /** How many of each the run has created. */
+  promises: number;
+  connections: number;
 }
 
 export interface Owner {
-  readonly action: number;
-  readonly place: string | undefined;
+  readonly action?: number | undefined;
+  readonly frames?: readonly string[] | undefined;
 }
 
-interface Pending {
-  readonly call: TracedCall;
-  /** Where the request ends and the reply begins, in the bytes of their directions. */
-  requestEnd: number;
-  replyStart?: number;
+export interface Writer extends Owner {
+  /** The frames were on the stack of the write, so no promise knows them better. */
+  readonly isOnStack?: boolean;
+}
+
+export interface Call {
+  readonly exchange: Writable<Exchange>;
+  readonly request?: OpenExchange;
+  readonly endOffset: number;
+  readonly writer: Writer;
+  /** The count of promises when it was sent. */
+  readonly promises: number;
+  /** The session that the server has named in a deadlock. */
+  blockedBy?: number | undefined;
+  reply?: Reply;
+}
+
+/** What ends some calls for their sender: one write of the receiver, or a closed connection. */
+export interface Reply {
+  readonly calls: readonly Call[];
+  readonly endOffset: number;
+  /** The owners of the promises that it has settled, in their order. */
+  readonly settled: Owner[];
+  readNs?: number;
 }
 
 export class Conversation {
-  /** The last call that the accepting end has begun to read, and the last with a reply. */
-  serving: TracedCall | undefined;
-  replied: TracedCall | undefined;
-  readonly #pending: Pending[] = [];
+  readonly number: number;
+  readonly tap: Tap;
+  /** The action of the bytes that the receiver has read last. */
+  serving: number | undefined;
+  readonly #recording: Recording;
+  readonly #link: Link;
   readonly #bytes = { sent: 0, arrived: 0, answered: 0, received: 0 };
+  readonly #writes: { readonly endOffset: number; readonly action: number | undefined }[] = [];
+  /** A call moves through these three. */
+  readonly #underWay: Call[] = [];
+  readonly #running = new Map<Exchange, Call>();
+  readonly #replies: Reply[] = [];
+  readonly #ended: Call[] = [];
+  #isUnread = false;
 
-  /** The calls that wait for their replies, the oldest first. */
-  get waiting(): TracedCall[] {
-    return this.#pending.map(({ call }) => call);
+  constructor(recording: Recording, link: Link) {
+    this.#recording = recording;
+    this.#link = link;
+    this.number = ++recording.connections;
+    this.tap = new Tap({
+      link,
+      connection: this.number,
+      policies: [],
+      nowNs: recording.nowNs,
+      reset() {},
+      ended: ({ exchange }, result) => result && this.#end(exchange, result.blockedBy),
+      unread: (unread) => {
+        this.#isUnread = true;
+        if ((link.from as string) !== 'controller') recording.unread.push(unread);
+      },
+    });
   }
 
-  /** Without a call, the bytes continue the last request. */
-  sent(length: number, call?: TracedCall): void {
-    this.#bytes.sent += length;
-    if (call !== undefined) this.#pending.push({ call, requestEnd: 0 });
-    const last = this.#pending.at(-1);
-    if (last !== undefined) last.requestEnd = this.#bytes.sent;
+  sent(bytes: Uint8Array, writer: Writer): void {
+    const { requests } = this.tap.fromSender(bytes);
+    const endOffset = (this.#bytes.sent += bytes.length);
+    const origin = { writer, promises: this.#recording.promises };
+    this.#writes.push({ endOffset, action: requests[0]?.exchange.action ?? writer.action });
+    for (const request of requests) this.#underWay.push({ ...request, request, ...origin });
+    if (!this.#isUnread || bytes.length === 0) return;
+    const sent = { text: firstWord(bytes), parameters: [], arrivedNs: 0 };
+    const exchange = { ...this.#link, connection: this.number, ...sent };
+    this.#underWay.push({ exchange, endOffset, ...origin });
   }
 
-  arrived(length: number, nowNs: number): void {
-    const before = this.#bytes.arrived;
+  /** The receiver reads more bytes. Returns the calls that they complete. */
+  arrived(length: number, heldMs = 0): readonly Call[] {
+    if (length > 0) this.serving = this.#writes[0]?.action;
     this.#bytes.arrived += length;
-    this.serving =
-      this.#pending.find(({ requestEnd }) => requestEnd > before)?.call ?? this.serving;
-    for (const { call, requestEnd } of this.#pending)
-      if (requestEnd <= this.#bytes.arrived) call.arrivedNs ??= nowNs;
-  }
-
-  /** The call that has sent the byte before this offset. */
-  callAt(endOffset: number): TracedCall | undefined {
-    return this.#pending.find(({ requestEnd }) => requestEnd >= endOffset)?.call;
-  }
-
-  /** A caller that reads the protocol may name the `last` call that these bytes answer. */
-  answered(bytes: Uint8Array, nowNs: number, last?: TracedCall): void {
-    const unanswered = this.#pending.filter(({ replyStart }) => replyStart === undefined);
-    const count = last === undefined ? 1 : unanswered.findIndex(({ call }) => call === last) + 1;
-    for (const pending of unanswered.slice(0, count)) {
-      if (pending.call.arrivedNs === undefined) continue;
-      pending.replyStart = this.#bytes.answered;
-      pending.call.answeredNs = nowNs;
-      pending.call.reply = count === 1 ? replyWords(bytes) : undefined;
+    takeUpTo(this.#writes, this.#bytes.arrived);
+    const calls = takeUpTo(this.#underWay, this.#bytes.arrived);
+    for (const call of calls) {
+      call.exchange.arrivedNs = call.exchange.endedNs ?? this.#recording.nowNs();
+      if (call.exchange.endedNs === undefined) this.#running.set(call.exchange, call);
+      this.#recording.calls.push(call);
     }
-    this.sentMore(bytes.length);
+    const requests = calls.flatMap(({ request }) => request ?? []);
+    this.tap.deliver({ requests, holdMs: 0, brief: undefined }, heldMs);
+    return calls;
   }
 
-  /** Bytes of the accepting end that begin no reply. */
-  sentMore(length: number): void {
-    this.#bytes.answered += length;
+  /** The receiver writes. Returns the calls that this ends. */
+  answered(bytes: Uint8Array): readonly Call[] {
+    this.tap.fromReceiver(bytes);
+    const [oldest] = this.#running.values();
+    if (this.#isUnread && oldest !== undefined) {
+      oldest.exchange.endedNs = this.#recording.nowNs();
+      oldest.exchange.result = `${bytes.length} bytes`;
+      this.#end(oldest.exchange);
+    }
+    const calls = this.#ended.splice(0);
+    this.#bytes.answered += bytes.length;
+    for (const { exchange } of calls) exchange.isReplyLost = true;
+    if (calls.length > 0)
+      this.#replies.push({ calls, endOffset: this.#bytes.answered, settled: [] });
+    return calls;
   }
 
-  received(length: number, nowNs: number): void {
+  /** The sender reads more bytes. Returns their reply, unless they belong to several. */
+  received(length: number): Reply | undefined {
+    const [first, second] = this.#replies;
     this.#bytes.received += length;
-    while ((this.#pending[0]?.replyStart ?? Infinity) < this.#bytes.received) {
-      this.replied = this.#pending.shift()!.call;
-      this.replied.end = 'replied';
-      this.replied.endedNs = nowNs;
-    }
+    for (const { calls } of takeUpTo(this.#replies, this.#bytes.received))
+      for (const { exchange } of calls) delete exchange.isReplyLost;
+    const isMerged = second !== undefined && this.#bytes.received > first!.endOffset;
+    return first === undefined || isMerged ? undefined : this.#read(first);
   }
 
-  /** The calls stay pending: a request may still arrive, and be answered in vain. */
-  ended(end: ActionCall['end'], nowNs: number): void {
-    for (const { call } of this.#pending.filter((each) => each.call.end === 'open')) {
-      call.end = end;
-      call.endedNs = nowNs;
-    }
+  /** The sender sees the end. Its requests may still arrive, and be answered in vain. */
+  closed(): Reply | undefined {
+    const lost = this.#replies.flatMap(({ calls }) => calls);
+    const calls = [...lost, ...this.#running.values(), ...this.#underWay];
+    return calls.length === 0 ? undefined : this.#read({ calls, endOffset: 0, settled: [] });
   }
+
+  #read(reply: Reply): Reply {
+    reply.readNs = this.#recording.nowNs();
+    for (const call of reply.calls) call.reply = reply;
+    return reply;
+  }
+
+  #end(exchange: Exchange, blockedBy?: number): void {
+    this.#ended.push(Object.assign(this.#running.get(exchange)!, { blockedBy }));
+    this.#running.delete(exchange);
+  }
+}
+
+function takeUpTo<T extends { readonly endOffset: number }>(queue: T[], offset: number): T[] {
+  const count = queue.findIndex(({ endOffset }) => endOffset > offset);
+  return queue.splice(0, count === -1 ? queue.length : count);
 }

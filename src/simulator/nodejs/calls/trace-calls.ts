@@ -1,71 +1,76 @@
 /**
- * Records the calls that clients and nodes make for some actions during a simulated run.
+ * Records the exchanges of a simulated run, each with the action that it belongs to.
  *
- * A call belongs to the action in whose async context it is written. A pool breaks that rule: it
- * writes a waiting query in the context of the action that has just released a connection. The
- * reply corrects this, because it settles a promise that the right action has created.
+ * That is the action in whose async context it is written. A pool breaks this rule: it writes a
+ * waiting query in the context of the action that has just released a connection. The reply
+ * corrects it, because it settles a promise that the right action has created.
  */
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
-import type { ActionCall } from '../../../core/model/simulated-record.ts';
-import type { Statement } from '../../../core/findings/statements.ts';
-import { causes, notePlace, type Tracer } from './cause.ts';
-import type { Owner, TracedCall } from './conversation.ts';
-import { relevantStatements } from './relevant-statements.ts';
+import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
+import { causes, noteFrames, type Tracer } from './cause.ts';
+import type { Call, Owner } from './conversation.ts';
+import { ApplicationFrames } from './frames.ts';
 
-/** `run` makes the simulation. It passes the simulation's clock to `useClock` before it starts. */
+interface Traced<T> {
+  readonly result: T;
+  /** Not redacted. */
+  readonly exchanges: readonly Exchange[];
+  readonly unread: readonly UnreadLink[];
+}
+
+/** `run` passes the simulation's clock to `useClock` before it starts. */
 export async function traceCalls<T>(
-  actions: readonly number[],
+  actionsWithFrames: readonly number[],
   run: (useClock: (nowNs: () => number) => void) => Promise<T>,
-): Promise<{ readonly result: T; readonly calls: ActionCall[]; readonly statements: Statement[] }> {
-  const wanted = new Set(actions);
+): Promise<Traced<T>> {
   const tracer: Tracer = {
-    wanted,
+    wanted: new Set(actionsWithFrames),
+    frames: new ApplicationFrames(),
     nowNs: () => 0,
-    calls: new Set(),
+    calls: [],
+    unread: [],
     conversations: new Map(),
     promises: 0,
-    statements: [],
     connections: 0,
   };
   using _ = watchPromises(tracer);
   const result = await causes.run({ tracer }, () => run((nowNs) => void (tracer.nowNs = nowNs)));
-  const calls = [...tracer.calls].filter(({ action }) => wanted.has(action!)).map(recordOf);
-  return {
-    result,
-    calls: calls.toSorted((a, b) => a.sentNs - b.sentNs),
-    statements: relevantStatements(tracer),
-  };
+  return { result, exchanges: tracer.calls.map(exchangeOf), unread: tracer.unread };
 }
-
-const ownersMax = 64;
 
 function watchPromises(tracer: Tracer): Disposable {
   const owners = new WeakMap<object, Owner & { readonly number: number }>();
   const stop = promiseHooks.createHook({
     init(promise) {
       if (causes.getStore()?.tracer !== tracer) return;
-      const { action, place } = notePlace()!;
-      if (action !== undefined) owners.set(promise, { action, place, number: ++tracer.promises });
+      const { action, frames } = noteFrames()!;
+      owners.set(promise, { action, frames, number: ++tracer.promises });
     },
-    // The last promise decides: a pool hands its connection on before it passes on the result.
     settled(promise) {
+      const reply = causes.getStore()?.handling;
+      if (reply === undefined || reply.readNs !== tracer.nowNs()) return;
       const owner = owners.get(promise);
-      const { call, atNs } = causes.getStore()?.handling ?? {};
-      if (owner === undefined || call === undefined) return;
-      if (atNs !== tracer.nowNs() || owner.number > call.promises) return;
-      if ((call.owners ??= []).length < ownersMax) call.owners.push(owner);
-      if (owner.action !== call.action || !call.isPlaceSure) call.place = owner.place;
-      call.action = owner.action;
-      if (tracer.wanted.has(owner.action)) tracer.calls.add(call);
+      if (owner && owner.number <= reply.calls.at(-1)!.promises) reply.settled.push(owner);
     },
   }) as () => void;
   return { [Symbol.dispose]: stop };
 }
 
-function recordOf(call: TracedCall): ActionCall {
-  const { action, from, to, place, sentNs, arrivedNs, answeredNs, end, endedNs } = call;
-  const { request, reply } = call;
-  const known = present({ place, arrivedNs, answeredNs, reply, endedNs });
-  return { action: action!, from, to, request, sentNs, end, ...known };
+function exchangeOf(call: Call): Exchange {
+  const { exchange, writer } = call;
+  const { action, frames } = ownerOf(call) ?? writer;
+  const isWritersOwn = action === writer.action && (writer.isOnStack || frames === undefined);
+  return { ...present({ action, frames: isWritersOwn ? writer.frames : frames }), ...exchange };
+}
+
+/**
+ * A driver that batches the commands of several actions settles one promise for each, in their
+ * order. Otherwise the last one decides: a pool hands its connection on before it passes on the
+ * result.
+ */
+function ownerOf(call: Call): Owner | undefined {
+  const { calls = [], settled = [] } = call.reply ?? {};
+  if (settled.length === calls.length) return settled[calls.indexOf(call)];
+  return calls[0]!.writer === calls.at(-1)!.writer ? settled.at(-1) : undefined;
 }

@@ -1,21 +1,64 @@
 /**
- * Describes requests in a few words, from the bytes that a client sends: HTTP, PostgreSQL, MySQL
- * and Redis. The words name the kind of request, without logins, query strings, string literals and
- * the values of Redis commands. A secret in a path or a key is redacted where the words are stored.
+ * Holds and lost replies under rules 8 and lower, which match patterns against a summary of each
+ * request. Recorded runs replay only if every decision stays the same, so do not fix anything here.
  */
+import type { Link } from '../../core/model/ids.ts';
+import type { Random } from '../../core/random.ts';
+import type { ReplyDropper } from '../../network/wire/dropper.ts';
+import type { Chunk } from '../../network/wire/tap.ts';
+import type { ConnectionTap } from './medium.ts';
+import type { StreamPart } from './stream-part.ts';
+
+const opening = /(?:^|[;,] )(?:BEGIN|START TRANSACTION|WATCH|MULTI)\b/i;
+const closing = /(?:^|[;,] )(?:COMMIT|END|ROLLBACK(?! TO)|EXEC|DISCARD|UNWATCH)\b[^;,]*;?$/i;
+const writing = /^(?:INSERT|UPDATE|DELETE|MERGE|REPLACE|H?SET(?:EX)?|DEL)\b/i;
+const commit = /(?:^|[;,] )(?:COMMIT|EXEC)\b/i;
+
+const noRequests: Chunk = { requests: [], holdMs: 0, brief: undefined };
+
+/** Returns how long to hold each part of one connection, and notes its summary. */
+export function legacyHolds(random: Random, share: number) {
+  const describe = requestDescriber();
+  let isInTransaction = false;
+  return (part: StreamPart, nowMs: number): number => {
+    const words = part.bytes.length === 0 ? undefined : describe(part.bytes);
+    if (words === undefined) return 0;
+    part.chunk = { ...noRequests, brief: () => words };
+    const isExposed = isInTransaction || writing.test(words);
+    isInTransaction = (isInTransaction || opening.test(words)) && !closing.test(words);
+    const fraction = isExposed ? random.fractionAt(Math.round(nowMs * 1000)) : 1;
+    return fraction >= share ? 0 : 2 * 100 ** (fraction / share);
+  };
+}
+
+export function legacyTap(dropper: ReplyDropper, link: Link, reset: () => void): ConnectionTap {
+  const describe = requestDescriber();
+  let request: Uint8Array | string | undefined;
+  const tap: ConnectionTap = {
+    isBroken: false,
+    fromSender(data) {
+      if (typeof data === 'string' || typeof request !== 'object') request = data;
+      else if (request.length < bytesDescribedMax) request = Buffer.concat([request, data]);
+      return noRequests;
+    },
+    deliver: () => !tap.isBroken,
+    fromReceiver() {
+      if (tap.isBroken || request === undefined) return !tap.isBroken;
+      const words = typeof request === 'string' ? request : describe(request);
+      request = undefined;
+      tap.isBroken = dropper.loses({ link, reset, brief: () => words }, commit.test(words ?? ''));
+      return !tap.isBroken;
+    },
+  };
+  return tap;
+}
 
 /** Enough for the statements of one round trip. */
-export const bytesDescribedMax = 4096;
+const bytesDescribedMax = 4096;
 const wordsCharsMax = 80;
 
-/** Takes what a client sent before a reply. Undefined if it cannot be read, as under TLS. */
-export type RequestDescriber = (bytes: Uint8Array) => string | undefined;
-
-/**
- * A describer for one connection. It should get every request, because PostgreSQL's clients prepare
- * a statement once and then run it by name.
- */
-export function requestDescriber(): RequestDescriber {
+/** For all requests of one connection, because it remembers prepared statements. */
+export function requestDescriber(): (bytes: Uint8Array) => string | undefined {
   const prepared = new Map<string, string>();
   return (sent) => {
     const length = Math.min(sent.length, bytesDescribedMax);

@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { requestDescriber } from './describe-request.ts';
+import { requestDescriber } from './legacy-wire.ts';
 
 const words = (...parts: readonly (string | Buffer)[]) =>
   requestDescriber()(Buffer.concat(parts.map((part) => Buffer.from(part))));

@@ -1,0 +1,81 @@
+/**
+ * Writes the wire log of a simulated run with findings about actions. Following async contexts and
+ * reading stacks is slow, so the run is replayed for it, and only after it has failed.
+ */
+import { actionFindings } from '../../core/findings/sequence.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { eachEntry } from '../../core/history/entry-columns.ts';
+import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { loadSource } from '../../judge/load-source.ts';
+import { actionTeller } from '../../judge/stories/actions/action-story.ts';
+import { shownIds } from '../../judge/stories/actions/action.ts';
+import { withWireNotes } from '../../judge/stories/actions/wire/notes.ts';
+import type { StoryInput } from '../../judge/stories/story-input.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { readWireLog } from '../../store/wire-log.ts';
+import { WireLogWriter } from '../../store/wire-writer.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import { simulate } from '../simulate.ts';
+import { budgetOf } from '../verdict/checker-specs.ts';
+import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
+
+const [findingsMax, suspectsMax, shortRunActionsMax] = [20, 50, 20];
+
+const aboutActions = ({ findings }: VerdictFile): Finding[] =>
+  findings.filter(({ type }) => actionFindings.has(type)).slice(0, findingsMax);
+
+/** Retells the findings from the log. If the replay diverges, there is no log and no change. */
+export async function withWireLog(
+  verdict: VerdictFile,
+  folder: string,
+  plan: Plan,
+  { definitions, signal }: { readonly definitions: Definitions; readonly signal: AbortSignal },
+): Promise<VerdictFile> {
+  if (aboutActions(verdict).length === 0) return verdict;
+  const { traceCalls } = await import('../../simulator/nodejs/calls/trace-calls.ts');
+  const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
+  const replay = async (ids: readonly number[]): Promise<VerdictFile | undefined> => {
+    const { result, exchanges, unread } = await traceCalls(ids, (useClock) =>
+      simulate(plan, definitions, { signal, useClock }),
+    );
+    if (!compareRuns(linesInFolder(folder), linesOf(result)).same) return undefined;
+    const log = new WireLogWriter(folder);
+    for (const link of unread) log.addUnread(link);
+    for (const exchange of exchanges) log.add(exchange);
+    log.close();
+    return retold(verdict, { ...input, wire: readWireLog(folder) });
+  };
+  const performed = actionsIn(eachEntry(input.history));
+  const suspects = aboutActions(verdict).flatMap((finding) => suspectsOf(finding, performed));
+  const told = (await replay(suspects)) ?? verdict;
+  // The log may point to actions that the history did not, and those have no frames yet.
+  const shown = aboutActions(told).map(shownIds);
+  const isComplete = shown[0]!.every((id) => suspects.includes(id));
+  return isComplete ? told : ((await replay(shown.flat())) ?? told);
+}
+
+/** The actions that the picture will probably show: those it cites, and rivals for their keys. */
+function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): number[] {
+  if (performed.length <= shortRunActionsMax) return performed.map(({ id }) => id);
+  const [ids, cited] = [shownIds(finding), new Set(finding.entries)];
+  const shown = performed.filter(({ id }) => ids.includes(id));
+  const isSuspect = ({ index, key, callNs, returnNs }: PerformedAction): boolean =>
+    cited.has(index) ||
+    shown.some((each) => each.key === key && each.callNs <= returnNs && callNs <= each.returnNs);
+  const suspects = performed.filter(isSuspect).slice(0, suspectsMax);
+  return [...ids, ...suspects.map(({ id }) => id)];
+}
+
+function retold(verdict: VerdictFile, input: StoryInput): VerdictFile {
+  const tell = actionTeller(input);
+  const told = new Map(verdict.findings.map((finding) => [finding, tell(finding) ?? finding]));
+  const notes: Finding[] = [];
+  const checks = verdict.checks.map((check) => {
+    const findings = check.findings.map((finding) => told.get(finding) ?? tell(finding) ?? finding);
+    const noted = withWireNotes({ ...check, findings }, input);
+    notes.push(...noted.findings.slice(findings.length));
+    return noted;
+  });
+  return { ...verdict, findings: [...told.values(), ...notes], checks };
+}

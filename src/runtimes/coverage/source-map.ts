@@ -1,0 +1,26 @@
+/** Finds and parses the source maps of compiled files. */
+import { dirname, resolve } from 'node:path';
+import { AnyMap, type TraceMap } from '@jridgewell/trace-mapping';
+import { textOf } from './text-of.ts';
+
+export interface Mapped {
+  readonly map: TraceMap;
+  readonly folder: string;
+}
+
+export function mapOf(path: string, source: string): Mapped | undefined {
+  const [, named = `${path}.map`] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(source) ?? [];
+  const [, inline] = /^data:.*;base64,(.*)$/.exec(named) ?? [];
+  if (inline !== undefined) return parseMap(Buffer.from(inline, 'base64').toString(), path);
+  const file = resolve(dirname(path), named);
+  return parseMap(textOf(file), file);
+}
+
+/** Without a usable map, the compiled file is reported. */
+export function parseMap(json: string | undefined, file: string): Mapped | undefined {
+  try {
+    return json === undefined ? undefined : { map: new AnyMap(json), folder: dirname(file) };
+  } catch {
+    return undefined;
+  }
+}

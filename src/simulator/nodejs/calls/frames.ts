@@ -1,0 +1,110 @@
+/**
+ * The application's frames on the current stack, as lines of its sources.
+ *
+ * The application is all code outside `node_modules`, the package of a program's entry file, and
+ * packages that depend on a web framework or an ORM, as Vendure and Unleash do. Drivers, pools and
+ * job queues do not, and plugins have them as peer dependencies.
+ */
+import { relative, resolve } from 'node:path';
+import { originalPositionFor } from '@jridgewell/trace-mapping';
+import { isDspFile } from '../../../core/host/origin.ts';
+import { memoize } from '../../../core/data/memoize.ts';
+import { mapOf } from '../../../runtimes/coverage/source-map.ts';
+import { textOf } from '../../../runtimes/coverage/text-of.ts';
+import { originOf } from '../stack-traces.ts';
+
+const [framesMax, depthMax] = [3, 40];
+
+const framework =
+  /^(?:express|fastify|koa|hono|restify|sails|next|knex|kysely|typeorm|sequelize|objection|drizzle-orm|prisma|@(?:nestjs|hapi|fastify|feathersjs|loopback|adonisjs|apollo|mikro-orm|prisma|sequelize)\/.*)$/;
+/** Most packages in the scopes above are helpers, which any library may use. */
+const core = /^[^@]|\/(?:core|hapi|feathers|server)$|^@prisma\/client$/;
+
+const packageOf = (path: string): string | undefined =>
+  /.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
+
+const afterNodeModules = (path: string): string => path.split('/node_modules/').at(-1)!;
+
+export class ApplicationFrames {
+  /** The entry files of the programs. */
+  readonly entries = new Set<string>();
+  /** By script and offset. */
+  readonly #lines = memoize(() => new Map<number, string | undefined>());
+  readonly #mapOf = memoize((path: string) => mapOf(path, textOf(path) ?? '') ?? null);
+
+  /** Innermost first: `src/orders.ts:40`. Undefined if only a library is running. */
+  onStack(): readonly string[] | undefined {
+    const frames = new Set<string>();
+    for (const site of callSites()) {
+      // Without a running frame, this may be a middleware that awaits the whole handler.
+      if (frames.size === 0 && site.isAsync()) break;
+      const line = this.#cachedLineOf(site);
+      if (line !== undefined && frames.add(line).size === framesMax) break;
+    }
+    return frames.size === 0 ? undefined : [...frames];
+  }
+
+  #cachedLineOf(site: NodeJS.CallSite): string | undefined {
+    const script = site.getFileName();
+    if (!script?.startsWith('/')) return undefined;
+    const [lines, offset] = [this.#lines(script), site.getPosition()];
+    if (!lines.has(offset)) lines.set(offset, this.#lineOf(script, site));
+    return lines.get(offset);
+  }
+
+  #lineOf(script: string, site: NodeJS.CallSite): string | undefined {
+    const [path, line, column] = originOf(script, site.getLineNumber()!, site.getColumnNumber()!);
+    if (!this.#isApplication(path)) return undefined;
+    const mapped = this.#mapOf(path);
+    if (mapped === null) return lineText(path, line);
+    const original = originalPositionFor(mapped.map, { line, column: Math.max(0, column - 1) });
+    // A compiler's helpers, such as `__awaiter`, have no source.
+    if (original.source === null) return undefined;
+    const [, inProject] = /^webpack:\/\/[^/]*\/(.*)/.exec(original.source) ?? [];
+    const source = inProject
+      ? resolve(inProject)
+      : resolve(mapped.folder, original.source.replace(/^file:\/\//, ''));
+    return this.#isApplication(source) ? lineText(source, original.line) : undefined;
+  }
+
+  #isApplication(path: string): boolean {
+    if (isDspFile(path) || path.includes('\0') || /\/dsp-bundle-\d+\.js$/.test(path)) return false;
+    const folder = packageOf(path);
+    return folder === undefined || this.#isApplicationPackage(folder);
+  }
+
+  readonly #isApplicationPackage = memoize(
+    (folder: string): boolean =>
+      !framework.test(afterNodeModules(folder)) &&
+      (this.entries.values().some((entry) => packageOf(entry) === folder) ||
+        dependenciesOf(folder).some((name) => framework.test(name) && core.test(name))),
+  );
+}
+
+const lineText = (path: string, line: number): string =>
+  `${packageOf(path) ? afterNodeModules(path) : relative(process.cwd(), path)}:${line}`;
+
+function dependenciesOf(folder: string): string[] {
+  try {
+    const manifest = JSON.parse(textOf(`${folder}/package.json`)!) as { dependencies?: object };
+    return Object.keys(manifest.dependencies ?? {});
+  } catch {
+    return [];
+  }
+}
+
+/** `util.getCallSites` has no async frames. */
+function callSites(): readonly NodeJS.CallSite[] {
+  // oxlint-disable-next-line typescript/unbound-method -- it is only put back
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  const holder = { stack: [] };
+  try {
+    Error.stackTraceLimit = depthMax;
+    Error.prepareStackTrace = (_, sites) => sites;
+    Error.captureStackTrace(holder);
+    // V8 gives a string while it formats another stack.
+    return Array.isArray(holder.stack) ? holder.stack : [];
+  } finally {
+    Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  }
+}
