@@ -10,22 +10,9 @@
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
-import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
-import { type Cell, hasValue, valuesOf, wordsIn } from './values.ts';
-
-/** The time in which a node serves one request. A hook's request has no action. */
-interface Span {
-  readonly action: PerformedAction | undefined;
-  readonly node: string | undefined;
-  readonly fromNs: number;
-  readonly toNs: number;
-  readonly request: Statement | undefined;
-  readonly values: readonly Cell[];
-  /** The transactions that it has got so far. */
-  readonly own: Transaction[];
-}
-
-type Transaction = readonly Statement[];
+import { type Choice, guesses, type Span, type Transaction } from './guess.ts';
+import { sentNs, type Statement } from './statement.ts';
+import { hasValue, valuesOf, wordsIn } from './values.ts';
 
 /** Sets `action` and `isGuess`. `sendsId` has the names of the actions that pass their id on. */
 export function attribute(
@@ -38,24 +25,21 @@ export function attribute(
   const tagged = new Set(all.filter(({ action }) => action !== undefined).map(linkOf));
   // Where tags are in use, a statement without one is background work.
   const untagged = transactions.filter(([first]) => !tagged.has(linkOf(first!)));
-  const seenBy = new Map<string, Set<unknown>>();
-  const assign = (transaction: Transaction, span: Span, isGuess: boolean): void => {
-    span.own.push(transaction);
-    for (const value of allValues(transaction))
-      seenBy.set(value, (seenBy.get(value) ?? new Set()).add(span.action ?? span));
-    const action = span.action?.id ?? span.request?.action;
-    if (action === undefined) return;
-    for (const each of transaction) Object.assign(each, { action }, isGuess && { isGuess });
-  };
-  const rest: [Transaction, Span[]][] = [];
+  const rest: Choice[] = [];
   for (const [transaction, spans] of withSpans(untagged, spansOf(all, performed))) {
     const named = spans.filter((span) => isNamed(span, transaction, spans, sendsId));
     if (new Set(named.map(({ action }) => action)).size === 1)
       assign(transaction, named[0]!, false);
     else if (spans.length > 0) rest.push([transaction, named.length > 0 ? named : spans]);
   }
-  for (const [transaction, spans] of rest)
-    assign(transaction, likeliest(transaction, spans, seenBy), true);
+  for (const [transaction, span] of guesses(rest)) assign(transaction, span, true);
+}
+
+function assign(transaction: Transaction, span: Span, isGuess: boolean): void {
+  span.own.push(transaction);
+  const action = span.action?.id ?? span.request?.action;
+  if (action === undefined) return;
+  for (const each of transaction) Object.assign(each, { action }, isGuess && { isGuess });
 }
 
 const linkOf = ({ from, to }: Statement): string => `${from} ${to}`;
@@ -67,7 +51,7 @@ function spreadTags(transaction: Transaction): void {
   if (first !== undefined) transaction.forEach((each, at) => (each.action = tags[at] ?? first));
 }
 
-/** The history stands in for requests that are not in the log, and for those that were given up. */
+/** The history stands in for requests that are not in the log. */
 function spansOf(all: readonly Statement[], performed: readonly PerformedAction[]): Span[] {
   const byId = new Map(performed.map((action) => [action.id, action]));
   const requests = all.filter(({ protocol }) => protocol === 'http');
@@ -92,7 +76,7 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
 function* withSpans(
   transactions: readonly Transaction[],
   spans: readonly Span[],
-): Generator<[Transaction, Span[]]> {
+): Generator<Choice> {
   let open: Span[] = [];
   let next = 0;
   for (const transaction of transactions.toSorted((a, b) => sentNs(a[0]!) - sentNs(b[0]!))) {
@@ -116,51 +100,3 @@ const isNamed = (
   sendsId.has(action.action) &&
   transaction.some((each) => hasValue(valuesOf(each).sent, action.id)) &&
   !spans.some((span) => String(span.action?.key) === String(action.id));
-
-const allValues = (transaction: Transaction): Set<string> =>
-  new Set(
-    transaction
-      .flatMap((each) => valuesOf(each).sent.concat(valuesOf(each).returned))
-      .map(([, value]) => value),
-  );
-
-/**
- * A request usually runs one transaction at a time, each once, and ends them before it replies.
- * Among equals the one that replies first is taken, which leaves the others the most room.
- */
-function likeliest(
-  transaction: Transaction,
-  spans: readonly Span[],
-  seenBy: ReadonlyMap<string, ReadonlySet<unknown>>,
-): Span {
-  const [first, last] = [transaction[0]!, transaction.at(-1)!];
-  const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
-  const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
-  const hasWritten = transaction.some(tookEffect);
-  const scoreOf = (span: Span): number => {
-    const { action, request, toNs, values } = span;
-    const own = span.own.slice(-recentMax);
-    const given = new Set(values.map(([, value]) => value)).intersection(sent).size;
-    // A session or an order's code, which only this action has come across.
-    const learned = seen.filter((by) => by.size === 1 && by.has(action ?? span)).length;
-    const isBusy = own.some(
-      (each) => sentNs(each[0]!) < endNs(last) && sentNs(first) < endNs(each.at(-1)!),
-    );
-    const isRepeat = own.some(
-      (each) => each[0]!.text === first.text && each[1]?.text === transaction[1]?.text,
-    );
-    return (
-      3 * Math.min(given, 3) +
-      Math.min(learned, 4) / 2 +
-      Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
-      2.5 * Number(isRepeat) -
-      (transaction.length > 1 ? 6 : 2) * Number(isBusy) -
-      4 * Number(hasWritten && request?.result?.startsWith('4') === true) -
-      12 * Number(last.arrivedNs > toNs && request?.isError !== true && action?.outcome !== 'info')
-    );
-  };
-  const scored = spans.map((span) => ({ span, score: scoreOf(span) }));
-  return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
-}
-
-const recentMax = 50;

@@ -86,7 +86,8 @@ export function rankStatements(
       texts.add(each.text);
       const isContext = own.length <= fewMax || isWrite || (isNew && (conflicts || hasValue));
       raise(each, isContext ? ranks.context : ranks.folded);
-      if (isNew && conflicts && (isWrite || own.length <= fewMax)) raise(each, ranks.related);
+      if (isNew && conflicts && (tookEffect(each) || own.length <= fewMax))
+        raise(each, ranks.related);
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
       if (isInDoubt(each)) raise(each, ranks.evidence);
     }

@@ -83,13 +83,13 @@ function outcomeOf(
 
 function reduced(result: string, wanted: readonly string[]): string {
   if (result.length <= resultLengthMax) return result;
-  const cells = resultCells(result).flatMap(([name, value]) => {
+  // Every update of an ORM assigns a timestamp, which says least.
+  const cells = resultCells(result).filter(([, value]) => !/^'\d{4}-\d\d-\d\d.\d/.test(value));
+  const chosen = cells.flatMap(([name, value]) => {
     const column = wanted.find((each) => isColumn(name.toLowerCase(), each));
     return column === undefined ? [] : `${name.slice(-column.length)}=${value}`;
   });
-  if (cells.length === 0) return shortened(result, 1.5 * resultLengthMax);
-  // Every update of an ORM assigns a timestamp, which says least.
-  const telling = cells.filter((cell) => !/='\d{4}-\d\d-\d\d/.test(cell));
-  const kept = (telling.length > 0 ? telling : cells).join(', ');
-  return shortened(`${/^\d+ rows: /.exec(result)?.[0] ?? ''}${kept}, …`, 1.5 * resultLengthMax);
+  const kept = chosen.length > 0 ? chosen : cells.map((cell) => cell.join('='));
+  const counts = /^([\w ]+: )*/.exec(result)![0];
+  return shortened(kept.length > 0 ? `${counts}${kept.join(', ')}, …` : result, resultLengthMax);
 }

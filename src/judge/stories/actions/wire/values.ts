@@ -42,7 +42,9 @@ function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
       .filter(([, literal]) => !/^(NULL|true|false|''|)$/.test(literal))
       .map(([column, literal]) => [column.toLowerCase(), unquoted(literal)]);
   const { sent, rows } = slotsOf[protocol](splitTags(text)[1]);
-  return { sent: cellsOf(sent), rows: cellsOf(rows), returned: cellsOf(resultCells(result)) };
+  const returned = cellsOf(resultCells(result));
+  const generated = result.startsWith('INSERT') ? returned : [];
+  return { sent: cellsOf(sent), rows: [...cellsOf(rows), ...generated], returned };
 }
 
 /** As they are written: `Order_state` and `'paid'`. */

@@ -1,0 +1,124 @@
+/** Chooses among the requests that a node was serving when it began a transaction. */
+import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
+import { type Cell, valuesOf } from './values.ts';
+
+/** The time in which a node serves one request. A hook's request has no action. */
+export interface Span {
+  readonly action: PerformedAction | undefined;
+  readonly node: string | undefined;
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly request: Statement | undefined;
+  readonly values: readonly Cell[];
+  /** The transactions that it has got so far. */
+  readonly own: Transaction[];
+}
+
+export type Transaction = readonly Statement[];
+
+export type Choice = readonly [Transaction, candidates: readonly Span[]];
+
+/** Yields each transaction with its likeliest request. The caller adds it to that one's `own`. */
+export function* guesses(choices: readonly Choice[]): Generator<[Transaction, Span]> {
+  const copies = usualCopies(choices);
+  const seenBy = new Map<string, Set<unknown>>();
+  // Single statements say less, and may be background work, so they must not displace the others.
+  const ordered = choices.toSorted(
+    ([a], [b]) =>
+      Number(a.length === 1) - Number(b.length === 1) || endNs(a.at(-1)!) - endNs(b.at(-1)!),
+  );
+  for (const [transaction, spans] of ordered) {
+    const span = likeliest(transaction, spans, seenBy, copies);
+    for (const value of allValues(transaction))
+      seenBy.set(value, (seenBy.get(value) ?? new Set()).add(span.action ?? span));
+    yield [transaction, span];
+  }
+}
+
+/**
+ * The columns that nearly always get the same word of a request. They tell a transfer from 1 to 2
+ * from one from 2 to 1, which has the same values.
+ */
+function usualCopies(choices: readonly Choice[]): Set<string> {
+  const counts = new Map<string, number>();
+  for (const [transaction, spans] of choices) {
+    const columns = writtenCells(transaction).map(([column]) => column);
+    for (const each of new Set([
+      ...columns,
+      ...spans.flatMap((span) => copiesOf(transaction, span)),
+    ]))
+      counts.set(each, (counts.get(each) ?? 0) + 1);
+  }
+  const isUsual = (copy: string): boolean =>
+    counts.get(copy)! > 0.95 * counts.get(copy.replace(/ ← \d+$/, ''))!;
+  return new Set(counts.keys().filter(isUsual));
+}
+
+/** `0 accounts.id ← 2`: the first write has the third word of the request in this column. */
+const copiesOf = (transaction: Transaction, { values }: Span): string[] =>
+  writtenCells(transaction).flatMap(([column, value]) =>
+    values.flatMap(([, word], at) => (word === value ? `${column} ← ${at}` : [])),
+  );
+
+const writtenCells = (transaction: Transaction): Cell[] =>
+  transaction
+    .filter(({ access }) => access.kind === 'write')
+    .slice(0, 8)
+    .flatMap((write, at) =>
+      valuesOf(write).rows.map(([name, value]): Cell => [
+        `${at} ${write.access.writes[0]}.${name}`,
+        value,
+      ]),
+    );
+
+const allValues = (transaction: Transaction): Set<string> =>
+  new Set(
+    transaction
+      .flatMap((each) => valuesOf(each).sent.concat(valuesOf(each).returned))
+      .map(([, value]) => value),
+  );
+
+/**
+ * A request usually runs one transaction at a time, each once, and ends them before it replies.
+ * Among equals the one that replies first is taken, which leaves the others the most room.
+ */
+function likeliest(
+  transaction: Transaction,
+  spans: readonly Span[],
+  seenBy: ReadonlyMap<string, ReadonlySet<unknown>>,
+  copies: ReadonlySet<string>,
+): Span {
+  const [first, last] = [transaction[0]!, transaction.at(-1)!];
+  const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
+  const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
+  const hasWritten = transaction.some(tookEffect);
+  const scoreOf = (span: Span): number => {
+    const { action, request, toNs, values } = span;
+    const own = span.own.slice(-recentMax);
+    const given = new Set(values.map(([, value]) => value)).intersection(sent).size;
+    const copied = copiesOf(transaction, span).filter((each) => copies.has(each)).length;
+    // A session or an order's code, which only this action has come across.
+    const learned = seen.filter((by) => by.size === 1 && by.has(action ?? span)).length;
+    const isBusy = own.some(
+      (each) => sentNs(each[0]!) < endNs(last) && sentNs(first) < endNs(each.at(-1)!),
+    );
+    const isRepeat = own.some(
+      (each) => each[0]!.text === first.text && each[1]?.text === transaction[1]?.text,
+    );
+    return (
+      3 * Math.min(given, 3) +
+      3 * Math.min(copied, 2) +
+      Math.min(learned, 4) / 2 +
+      Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
+      2.5 * Number(isRepeat) -
+      (transaction.length > 1 ? 12 : 2) * Number(isBusy) -
+      4 * Number(hasWritten && request?.result?.startsWith('4') === true) -
+      12 * Number(last.arrivedNs > toNs && request?.isError !== true && action?.outcome !== 'info')
+    );
+  };
+  const scored = spans.map((span) => ({ span, score: scoreOf(span) }));
+  return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
+}
+
+const recentMax = 50;
