@@ -25,7 +25,7 @@ import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfHistory, stepsOfStatements } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
-import { type Culprits, culpritsOf, rivalOf } from './wire/culprits.ts';
+import { type Culprits, culpritsOf, rivalOf, rowSentence } from './wire/culprits.ts';
 import { interleavingOf, nameIn } from './wire/interleaving.ts';
 import { leadingMisses } from './wire/relevance.ts';
 import { subjectsOf } from './wire/subject.ts';
@@ -73,20 +73,28 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
   };
 }
 
-/** Of equal evidence the earliest is taken, because the fewest faults precede it. */
+/** Of equal evidence the headline's row is taken, or else the one that fewest faults precede. */
 function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Culprits | undefined {
   const { wire, history } = input;
   if (wire === undefined || performed.length === 0) return undefined;
   const subjects = subjectsOf(finding, history);
   const markIndex = Number(fields(finding.details)['markIndex']);
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
+  const strikes = strikesIn(input);
   const found: Culprits[] = [];
   for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
-    found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), markIndex)));
+    found.push(
+      ...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), markIndex, strikes)),
+    );
   // The culprit may have come after the end of the log, so only a race counts then.
   return found
     .filter(({ hasRaced }) => hasRaced || wire.fullAtNs === undefined)
-    .toSorted((a, b) => b.score - a.score || a.actions[0]!.index - b.actions[0]!.index)[0];
+    .toSorted(
+      (a, b) =>
+        b.score - a.score ||
+        Number(b.subject.isFirst) - Number(a.subject.isFirst) ||
+        a.actions[0]!.index - b.actions[0]!.index,
+    )[0];
 }
 
 interface Scene extends Run {
@@ -114,7 +122,7 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const race = raceSentences(misses, (each) => nameIn(traffic, each));
   const own = other === undefined ? ownStory(scene) : undefined;
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
-  const { story, faults } = storyOf(scene, own, race);
+  const { story, faults } = storyOf(scene, own, culprits ? [...race, rowSentence(culprits)] : race);
   const doubt =
     race.length > 0
       ? undefined

@@ -11,6 +11,8 @@ export interface Miss {
   readonly write: Statement;
   /** Of `overlapOf`. */
   readonly overlap: number;
+  /** Otherwise the read and the commit were in the database at the same time. */
+  readonly isCertain: boolean;
 }
 
 /** 2 for the same row or key, 1 if that is not known, 0 for different rows or tables. */
@@ -44,20 +46,16 @@ export function missesOf(reader: readonly Statement[], writer: readonly Statemen
   );
   return writer.filter(tookEffect).flatMap((write) => {
     const commit = write.transaction.at(-1)!;
+    const isCertain = (read: Statement): boolean => endNs(read) < commit.arrivedNs;
     // A read that waited for the writer's lock has seen its write.
-    const isBefore = (read: Statement): boolean =>
-      endNs(read) < commit.arrivedNs ||
-      (read.arrivedNs < endNs(commit) && !read.waitedFor && !read.access.locks);
+    const isPossible = (read: Statement): boolean =>
+      read.arrivedNs < endNs(commit) && !read.waitedFor && !read.access.locks;
     return reads
-      .filter(isBefore)
-      .map((read) => ({ read, write, overlap: overlapOf(read, write) }))
+      .filter((read) => isCertain(read) || isPossible(read))
+      .map((read) => ({ read, write, overlap: overlapOf(read, write), isCertain: isCertain(read) }))
       .filter(({ overlap }) => overlap > 0);
   });
 }
 
-/** The misses of both, if each has missed a write of the other. */
-export function raceOf(one: readonly Statement[], other: readonly Statement[]): Miss[] {
-  const there = missesOf(one, other);
-  const back = there.length === 0 ? [] : missesOf(other, one);
-  return back.length === 0 ? [] : [...there, ...back];
-}
+export const haveRaced = (one: readonly Statement[], other: readonly Statement[]): boolean =>
+  missesOf(one, other).length > 0 && missesOf(other, one).length > 0;

@@ -1,7 +1,9 @@
 /** The actions behind a finding, judged by who wrote the rows that it is about. */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
-import { missesOf, overlapOf, raceOf } from './conflicts.ts';
-import { weightOf } from './relevance.ts';
+import { shortened } from '../../../../core/text/visible-text.ts';
+import { overlaps, type Strike } from '../strikes.ts';
+import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
+import { leadingMisses, weightOf } from './relevance.ts';
 import { isInDoubt, type Statement, tookEffect } from './statement.ts';
 import { isOnTables, matchOf, type Subject } from './subject.ts';
 import type { Traffic } from './traffic.ts';
@@ -10,6 +12,8 @@ export interface Culprits {
   /** One, or two that raced or wrote last. */
   readonly actions: readonly PerformedAction[];
   readonly subject: Subject;
+  /** Others that wrote the row while these ran. */
+  readonly others: readonly PerformedAction[];
   /** The strength of the evidence; 0 if they only wrote to the invariant's tables. */
   readonly score: number;
   readonly hasRaced: boolean;
@@ -25,37 +29,58 @@ interface Writer {
 const [writersMax, partnersMax] = [300, 8];
 
 /** Among the actions that began before the history's entry `beforeIndex`. */
-export function culpritsOf(subject: Subject, traffic: Traffic, beforeIndex: number): Culprits[] {
+export function culpritsOf(
+  subject: Subject,
+  traffic: Traffic,
+  beforeIndex: number,
+  strikes: readonly Strike[],
+): Culprits[] {
   const writers = writersOf(subject, traffic, beforeIndex);
   if (writers.length === 0) return [];
-  const culprits = (some: readonly Writer[], bonus: number, hasRaced = false): Culprits => ({
-    actions: some.map(({ action }) => action),
-    subject,
-    hasRaced,
-    score: Math.min(3, ...some.map(({ match }) => match)) * (1 + bonus),
-  });
+  const culprits = (some: readonly Writer[], bonus: number, hasRaced = false): Culprits => {
+    const actions = some.map(({ action }) => action);
+    const others = writers
+      .map(({ action }) => action)
+      .filter((each) => each.outcome === 'ok' && !actions.includes(each))
+      .filter((each) =>
+        actions.some((one) => one.callNs < each.returnNs && each.callNs < one.returnNs),
+      );
+    const score = Math.min(3, ...some.map(({ match }) => match)) * (1 + bonus);
+    return { actions, subject, others, hasRaced, score };
+  };
+  // A reader would blame a fault that merely coincided with the race.
+  const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>
+    2 * Number(outcome === 'ok') +
+    Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
   const races = writers.flatMap((one, at) =>
     writers.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {
       if (one.action.outcome !== 'info' && other.action.callNs > one.action.returnNs) return [];
-      const misses = raceOf(one.statements, other.statements);
-      if (misses.length === 0) return [];
-      const pair = [one, other];
-      const weight = misses.reduce(
-        (most, miss) => Math.max(most, weightOf(miss, misses, subject)),
-        0,
-      );
-      const succeeded = pair.filter(({ action }) => action.outcome === 'ok').length;
-      return { pair, score: weight + 4 * succeeded, match: one.match + other.match };
+      if (!haveRaced(one.statements, other.statements)) return [];
+      const misses = leadingMisses([one.statements, other.statements], subject);
+      const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
+      const clarity = clarityOf(one) + clarityOf(other);
+      return { pair: [one, other], clarity, score: weight + clarity + one.match + other.match };
     }),
   );
   // Of equal races the last is shown, since a limit is only passed at the end.
-  const race = races.toSorted((a, b) => a.score + a.match - b.score - b.match).at(-1);
-  // The fewer actions wrote a row, the more certain it is that these broke it.
-  if (race !== undefined) return [culprits(race.pair, race.score + 1 / writers.length, true)];
+  const race = races.toSorted((a, b) => a.score - b.score).at(-1);
+  if (race !== undefined) return [culprits(race.pair, 2 + race.clarity, true)];
   const cutOff =
     writers.findLast(({ statements }) => statements.some(isInDoubt)) ??
     writers.findLast(({ action }) => action.outcome === 'info');
-  return [cutOff ? culprits([cutOff], 1 / writers.length) : culprits(writers.slice(-2), 0)];
+  return [cutOff ? culprits([cutOff], 1) : culprits(writers.slice(-2), 0)];
+}
+
+/** Names the row if the headline has another, and the writers that the picture has no room for. */
+export function rowSentence({ subject, others, score, hasRaced }: Culprits): string {
+  const row =
+    subject.isFirst || score === 0
+      ? ''
+      : `Shown is the invariant's row with ${shortened(subject.values.join(', '), 60)}. `;
+  const [first] = others;
+  if (first === undefined || !hasRaced) return row.trim();
+  const more = others.length > 1 ? ` and ${others.length - 1} more` : '';
+  return `${row}Meanwhile ${first.action} ${first.id}${more} wrote the same data.`;
 }
 
 function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Writer[] {
@@ -94,7 +119,7 @@ export function rivalOf(
       const shared = statements
         .filter((write) => tookEffect(write) && (orWriter || write.arrivedNs >= callNs))
         .findLast((write) => own.some((each) => overlapOf(each, write) === 2));
-      const hasRaced = raceOf(own, statements).length > 0;
+      const hasRaced = haveRaced(own, statements);
       const lastNs = own.findLast((each) => shared && overlapOf(each, shared) === 2)?.arrivedNs;
       const isLater = shared !== undefined && shared.arrivedNs > lastNs!;
       const hasOverwritten = isLater && missesOf(statements, own).length > 0;

@@ -22,9 +22,9 @@ const fewMax = 8;
 
 /** How well a miss explains the subject. `all` has the misses of both actions. */
 export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): number {
-  const { read, write, overlap } = miss;
+  const { read, write, overlap, isCertain } = miss;
   const { writes, assigns = [] } = write.access;
-  const isMutual = all.some(
+  const mutual = all.filter(
     (back) => back.write.action === read.action && back.write.access.writes[0] === writes[0],
   );
   const readsAssigned = valuesOf(read).returned.some(([name]) =>
@@ -32,7 +32,9 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
   );
   return (
     3 * overlap +
-    3 * Number(isMutual) +
+    3 * Number(mutual.length > 0) +
+    Number(mutual.some((back) => back.read.text === read.text)) +
+    2 * Number(isCertain) +
     2 * Number(isOnTables(write, subject)) +
     Math.min(3, matchOf([read, write], subject)) +
     Number(readsAssigned) +
@@ -41,7 +43,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
   );
 }
 
-/** For each action, the miss that explains most, and of equal ones that of its last read. */
+/** For each action, the miss that explains most; of equal ones the first of its last transaction. */
 export function leadingMisses(
   [one = [], other = []]: readonly (readonly Statement[])[],
   subject: Subject,
@@ -55,11 +57,13 @@ export function leadingMisses(
       own.some((each) => each.arrivedNs >= read.arrivedNs && isAlike(each, write));
     return misses
       .map((miss) => ({ miss, weight: weightOf(miss, all, subject) + 2 * Number(hasLed(miss)) }))
-      .toSorted((a, b) => b.weight - a.weight || b.miss.read.arrivedNs - a.miss.read.arrivedNs)
+      .toSorted((a, b) => b.weight - a.weight || beganNs(b.miss) - beganNs(a.miss))
       .slice(0, 1)
       .map(({ miss }) => miss);
   });
 }
+
+const beganNs = ({ read }: Miss): number => read.transaction[0]!.arrivedNs;
 
 const isAlike = (a: Statement, b: Statement): boolean =>
   String([a.access.writes, a.access.assigns]) === String([b.access.writes, b.access.assigns]);
@@ -86,8 +90,7 @@ export function rankStatements(
       texts.add(each.text);
       const isContext = own.length <= fewMax || isWrite || (isNew && (conflicts || hasValue));
       raise(each, isContext ? ranks.context : ranks.folded);
-      if (isNew && conflicts && (tookEffect(each) || own.length <= fewMax))
-        raise(each, ranks.related);
+      if (isNew && conflicts && own.length <= fewMax) raise(each, ranks.related);
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
       if (isInDoubt(each)) raise(each, ranks.evidence);
     }

@@ -6,7 +6,7 @@ import { shortened } from '../../../../core/text/visible-text.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
 import { ranks } from './relevance.ts';
 import { endNs, type Statement } from './statement.ts';
-import { isColumn, resultCells } from './values.ts';
+import { type Cell, isColumn, resultCells } from './values.ts';
 import { framesOf } from './wire-story.ts';
 
 type Position = Required<Pick<InterleavingRow, 'column' | 'relevance'>>;
@@ -68,7 +68,7 @@ export function statementRows(
 }
 
 function outcomeOf(
-  { from, text, result, isError, isReplyLost }: Statement,
+  { from, text, access, result, isError, isReplyLost }: Statement,
   wanted: readonly string[],
 ): Pick<InterleavingRow, 'result' | 'trouble'> {
   if (result === undefined) return { trouble: 'no reply' };
@@ -76,20 +76,32 @@ function outcomeOf(
   // PostgreSQL answers BEGIN with BEGIN.
   const isEcho = text.toUpperCase().startsWith(result) && !/\d/.test(result);
   return present({
-    result: isError ? undefined : isEcho ? 'OK' : reduced(result, wanted),
+    result: isError ? undefined : isEcho ? 'OK' : reduced(result, access.reads, wanted),
     trouble: troubles.filter(Boolean).join('; ') || undefined,
   });
 }
 
-function reduced(result: string, wanted: readonly string[]): string {
-  if (result.length <= resultLengthMax) return result;
-  // Every update of an ORM assigns a timestamp, which says least.
-  const cells = resultCells(result).filter(([, value]) => !/^'\d{4}-\d\d-\d\d.\d/.test(value));
-  const chosen = cells.flatMap(([name, value]) => {
-    const column = wanted.find((each) => isColumn(name.toLowerCase(), each));
-    return column === undefined ? [] : `${name.slice(-column.length)}=${value}`;
+/** Without the table in each name. A long one has the wanted columns first, and then amounts. */
+function reduced(result: string, tables: readonly string[], wanted: readonly string[]): string {
+  const bare = (name: string): string => name.toLowerCase().replaceAll('_', '');
+  const plain = result.replaceAll(/(?<=^|[,;:] )\w+(?==)/g, (name) => {
+    const parts = name.split('_');
+    const at = parts.findIndex(
+      (_, i) => bare(parts.slice(0, i).join('')) === bare(tables[0] ?? ''),
+    );
+    return parts.slice(Math.max(at, 0)).join('_');
   });
-  const kept = chosen.length > 0 ? chosen : cells.map((cell) => cell.join('='));
-  const counts = /^([\w ]+: )*/.exec(result)![0];
-  return shortened(kept.length > 0 ? `${counts}${kept.join(', ')}, …` : result, resultLengthMax);
+  const cells = resultCells(plain.split('; ', 1)[0]!);
+  if (plain.length <= resultLengthMax || cells.length < 4)
+    return shortened(plain, 2 * resultLengthMax);
+  const weight = ([name, value]: Cell): number =>
+    2 * Number(wanted.some((each) => isColumn(name.toLowerCase(), each))) +
+    Number(/^-?\d+$/.test(value) && !/id$/i.test(name));
+  // Every update of an ORM assigns a timestamp, which says least.
+  const kept = cells
+    .filter(([, value]) => !/^'\d{4}-\d\d-\d\d.\d/.test(value))
+    .toSorted((a, b) => weight(b) - weight(a))
+    .slice(0, 3)
+    .map((cell) => `${shortened(cell.join('='), resultLengthMax)}, `);
+  return `${/^([\w ]+: )*/.exec(plain)![0]}${kept.join('')}…`;
 }

@@ -14,6 +14,8 @@ export interface Subject {
   readonly tables: readonly string[];
   readonly columns: readonly string[];
   readonly values: readonly string[];
+  /** It is the row that the headline quotes. */
+  readonly isFirst?: boolean;
 }
 
 export function subjectsOf({ details }: Finding, history: History): Subject[] {
@@ -29,11 +31,11 @@ export function subjectsOf({ details }: Finding, history: History): Subject[] {
       .toLowerCase()
       .match(/\w+(?=":)/g) ?? [];
   const rejected: unknown[][] = Array.isArray(rows) ? rows.filter(Array.isArray) : [];
-  return (rejected.length > 0 ? rejected : [[]]).map((row) => {
+  return (rejected.length > 0 ? rejected : [[]]).map((row, at) => {
     // The row lists the 5 of `5@example.org` too, which may be a key but is not a stored value.
     const parts = row.flatMap((each) => (typeof each === 'string' && each.match(/\d+/g)) || []);
     const whole = row.filter((each) => typeof each === 'string' || !parts.includes(String(each)));
-    return { tables, columns, values: [...new Set(whole.map(String))] };
+    return { tables, columns, values: [...new Set(whole.map(String))], isFirst: at === 0 };
   });
 }
 

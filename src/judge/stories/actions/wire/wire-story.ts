@@ -18,22 +18,24 @@ export interface WireStory {
 export const framesOf = ({ frames, text }: Statement): readonly string[] =>
   frames?.length ? frames : tagsOf(text).frames;
 
-const placed = (statement: Statement): string =>
-  framesOf(statement).length === 0 ? '' : ` (${framesOf(statement)[0]})`;
+/** A frame without a line is a controller or a route. */
+function placed(statement: Statement): string {
+  const [frame] = framesOf(statement);
+  return frame === undefined ? '' : ` (${/:\d/.test(frame) ? '' : 'in '}${frame})`;
+}
 
 const short = (statement: Statement): string => shortened(brief(statement), 50);
-
-const hedge = (...some: Statement[]): string =>
-  some.some(({ isGuess }) => isGuess) ? 'probably ' : '';
 
 /** `misses` has one for each of two actions, or the result is empty. */
 export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => string): string[] {
   if (misses.length !== 2) return [];
-  const [one, other] = misses as [Miss, Miss];
+  const isSure = misses.every(
+    ({ read, write, isCertain }) => isCertain && !read.isGuess && !write.isGuess,
+  );
   const names = misses.map(({ read }) => nameOf(read.action!)).join(' and ');
   const data = [...new Set(misses.map(({ write }) => write.access.writes[0]))].join(' and ');
-  const each = `${hedge(one.read, one.write, other.read, other.write)}each read ${data}`;
-  return [`${names} ${each} before the other's write was committed${placed(one.read)}.`];
+  const each = `${isSure ? '' : 'probably '}each read ${data}`;
+  return [`${names} ${each} before the other's write was committed${placed(misses[0]!.read)}.`];
 }
 
 /** Undefined if every statement that may have had an effect got a good reply. */
@@ -76,7 +78,7 @@ function againSentence(first: Statement, again: Statement): string {
   const laterNs = sentNs(start) - endNs(first);
   const when = laterNs <= 0 ? 'Meanwhile' : `${durationText(laterNs)} later`;
   const who = again.from === clientsHost ? 'the client' : again.from;
-  return `${when} ${who} ${hedge(again)}${what}${placed(start)}.`;
+  return `${when} ${who} ${again.isGuess ? 'probably ' : ''}${what}${placed(start)}.`;
 }
 
 /** Values may differ, as a timestamp does. A commit is repeated only with the same first write. */
