@@ -70,6 +70,9 @@ export interface FailedAssertion {
   readonly query?: string;
 }
 
+/** Counts and sums are neither keys nor ids, so `rows` leaves these columns out. */
+export const amountColumn = /^(n|count|total|sum|balance)$/i;
+
 /**
  * Suffix of the error of an action whose request was rejected after an earlier one was accepted.
  * The outcome is unknown, but the system did respond.

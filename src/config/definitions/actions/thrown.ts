@@ -1,6 +1,6 @@
 /** Tells apart what a user's function may throw: a failed assertion, a bug, or an outage. */
 import { stripVTControlCharacters } from 'node:util';
-import type { FailedAssertion } from '../../../core/model/action-marks.ts';
+import { amountColumn, type FailedAssertion } from '../../../core/model/action-marks.ts';
 import { fields } from '../../../core/data/fields.ts';
 import { isThrownByDsp, originOf } from '../../../core/host/origin.ts';
 import { present } from '../../../core/data/present.ts';
@@ -81,7 +81,7 @@ export const oneLine = (text: string): string =>
 
 const numbersIn = (text: string): number[] => (text.match(/\b\d+\b/g) ?? []).map(Number);
 
-/** Drivers return some integers as strings. Counts and sums are neither keys nor ids. */
+/** Drivers return some integers as strings. */
 function atomsIn(value: unknown, depth: number): (number | string)[] {
   if (typeof value === 'number' || typeof value === 'bigint') return [Number(value)];
   if (typeof value === 'string')
@@ -89,7 +89,7 @@ function atomsIn(value: unknown, depth: number): (number | string)[] {
   if (typeof value !== 'object' || value === null || depth === 0) return [];
   return Object.entries(value)
     .slice(0, atomsMax)
-    .filter(([name]) => !/^(n|count|total|sum|balance)$/i.test(name))
+    .filter(([name]) => !amountColumn.test(name))
     .flatMap(([name, inner]) =>
       atomsIn(inner, depth - 1).map(
         (atom) => redactor().data(atom, redactor().names.secrecyOf(name)) as typeof atom,

@@ -5,7 +5,7 @@ import { overlaps, type Strike } from '../strikes.ts';
 import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
 import { leadingMisses, weightOf } from './relevance.ts';
 import { isInDoubt, type Statement, tookEffect } from './statement.ts';
-import { isOnTables, matchOf, type Subject } from './subject.ts';
+import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
 import type { Traffic } from './traffic.ts';
 
 export interface Culprits {
@@ -45,7 +45,7 @@ export function culpritsOf(
       .filter((each) =>
         actions.some((one) => one.callNs < each.returnNs && each.callNs < one.returnNs),
       );
-    const score = Math.min(3, ...some.map(({ match }) => match)) * (1 + bonus);
+    const score = Math.min(keyMatch, ...some.map(({ match }) => match)) * (1 + bonus);
     return { actions, subject, others, hasRaced, score };
   };
   // A reader would blame a fault that merely coincided with the race.
@@ -58,7 +58,8 @@ export function culpritsOf(
       if (!haveRaced(one.statements, other.statements)) return [];
       const misses = leadingMisses([one.statements, other.statements], subject);
       const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
-      const clarity = clarityOf(one) + clarityOf(other);
+      const clarity =
+        clarityOf(one) + clarityOf(other) + 3 * (misses[0]!.overlap + misses[1]!.overlap);
       return { pair: [one, other], clarity, score: weight + clarity + one.match + other.match };
     }),
   );
@@ -97,7 +98,8 @@ function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Wri
     return hasTables || match > 0 ? { action, statements, match } : [];
   });
   const best = writers.reduce((most, { match }) => Math.max(most, match), 0);
-  return writers.filter(({ match }) => match === best || match > best / 2).slice(-writersMax);
+  const least = best < keyMatch ? 0.6 * best : best - (best % keyMatch);
+  return writers.filter(({ match }) => match >= least).slice(-writersMax);
 }
 
 /**

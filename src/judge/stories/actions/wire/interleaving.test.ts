@@ -20,8 +20,8 @@ const mark = (f: string, value: object) =>
 
 /** The history alone would blame the first action. */
 function tell(type: string, periods: readonly Period[], statements: readonly Exchange[]): Finding {
-  const query = 'SELECT id FROM stock WHERE sold > 1';
-  const failure = { message: 'expected [], got [{"id":1}]', rows: [[1]], query };
+  const query = 'SELECT id, sold FROM stock WHERE sold > 1';
+  const failure = { message: 'expected [], got [{"id":1,"sold":2}]', rows: [[1, 2]], query };
   const last =
     type === 'invariant-broken'
       ? mark('invariant', { failure })

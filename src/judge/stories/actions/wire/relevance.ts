@@ -31,7 +31,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
     assigns.some((column) => isColumn(name, column.toLowerCase())),
   );
   return (
-    3 * overlap +
+    6 * overlap +
     3 * Number(mutual.length > 0) +
     Number(mutual.some((back) => back.read.text === read.text)) +
     2 * Number(isCertain) +
@@ -104,6 +104,13 @@ export function rankStatements(
   }
   for (const each of central) {
     raise(each, ranks.central);
+    // The check that let the action go ahead may be an earlier read, which saw another value.
+    const own = each.access.kind === 'read' ? columns.find((some) => some.includes(each)) : [];
+    const first = own?.find(
+      ({ text, parameters }) =>
+        text === each.text && String(parameters) === String(each.parameters),
+    );
+    if (first?.result !== each.result) raise(first, ranks.evidence);
     raise(each.transaction[0], ranks.related);
     raise(each.transaction.at(-1), ranks.frame);
   }

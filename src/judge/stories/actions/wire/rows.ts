@@ -92,7 +92,7 @@ function reduced(result: string, tables: readonly string[], wanted: readonly str
     return parts.slice(Math.max(at, 0)).join('_');
   });
   const cells = resultCells(plain.split('; ', 1)[0]!);
-  if (plain.length <= resultLengthMax || cells.length < 4)
+  if (plain.length <= resultLengthMax || cells.length < 3)
     return shortened(plain, 2 * resultLengthMax);
   const weight = ([name, value]: Cell): number =>
     2 * Number(wanted.some((each) => isColumn(name.toLowerCase(), each))) +

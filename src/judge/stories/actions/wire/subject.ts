@@ -3,10 +3,10 @@ import { fields } from '../../../../core/data/fields.ts';
 import type { Finding } from '../../../../core/findings/verdict.ts';
 import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { History } from '../../../../core/history/entry.ts';
-import { actionMarks } from '../../../../core/model/action-marks.ts';
+import { actionMarks, amountColumn } from '../../../../core/model/action-marks.ts';
 import { accessOf } from '../../../../core/wire/access.ts';
 import type { Statement } from './statement.ts';
-import { isColumn, valuesOf } from './values.ts';
+import { type Cell, hasValue, valuesOf } from './values.ts';
 
 /** One rejected row, or the id of an action that was lost or repeated. */
 export interface Subject {
@@ -26,32 +26,60 @@ export function subjectsOf({ details }: Finding, history: History): Subject[] {
     typeof query === 'string'
       ? accessOf(query.includes('`') ? 'mysql' : 'postgresql', query).reads
       : [];
-  const columns =
+  const names = new Set(
     String(message)
       .toLowerCase()
-      .match(/\w+(?=":)/g) ?? [];
+      .match(/\w+(?=":)/g),
+  );
+  const columns = [...names].filter((name) => !amountColumn.test(name));
   const rejected: unknown[][] = Array.isArray(rows) ? rows.filter(Array.isArray) : [];
-  return (rejected.length > 0 ? rejected : [[]]).map((row, at) => {
-    // The row lists the 5 of `5@example.org` too, which may be a key but is not a stored value.
-    const parts = row.flatMap((each) => (typeof each === 'string' && each.match(/\d+/g)) || []);
-    const whole = row.filter((each) => typeof each === 'string' || !parts.includes(String(each)));
-    return { tables, columns, values: [...new Set(whole.map(String))], isFirst: at === 0 };
+  return (rejected.length > 0 ? rejected : [[]]).map((row, at) => ({
+    tables,
+    columns,
+    values: storedValues(row),
+    isFirst: at === 0,
+  }));
+}
+
+/** A recorded row follows `5@example.org` with a 5, which may be a key but is not in a column. */
+function storedValues(row: readonly unknown[]): string[] {
+  let parts: unknown[] = [];
+  return row.flatMap((value) => {
+    if (parts.shift() === value) return [];
+    parts = typeof value === 'string' ? (value.match(/\b\d+\b/g) ?? []).map(Number) : [];
+    return String(value);
   });
 }
 
 export const isOnTables = ({ access }: Statement, { tables }: Subject): boolean =>
   tables.some((table) => access.reads.includes(table) || access.writes.includes(table));
 
-/** 3 for each of the subject's values in a column of the same name, and 1 for one elsewhere. */
+/** The score of a value that identifies a statement's row, in the column that the subject names. */
+export const keyMatch = 3;
+
+/**
+ * How well statements fit the subject. For `product=2, stock=86`, `WHERE product_id = 2` is strong
+ * evidence, whereas `SET stock = 86` may be about any product.
+ */
 export function matchOf(statements: readonly Statement[], { columns, values }: Subject): number {
-  const best = new Map<string, number>();
-  for (const { sent, returned } of statements.map(valuesOf))
-    for (const [name, value] of [...sent, ...returned]) {
-      if (!values.includes(value) || best.get(value) === 3) continue;
-      const isNamed = columns.some((each) =>
-        each === 'id' ? name === each : isColumn(name, each),
+  const scoreOf = (statement: Statement, value: string, at: number): number => {
+    const { sent, rows, returned } = valuesOf(statement);
+    const table = statement.access.writes[0] ?? statement.access.reads[0] ?? '';
+    const isNamed = ([name]: Cell): boolean =>
+      (columns.length === values.length ? [columns[at]!] : columns).some(
+        (column) => stem(column) === stem(name) || (name === 'id' && stem(column) === stem(table)),
       );
-      best.set(value, isNamed ? 3 : 1);
-    }
-  return best.values().reduce((sum, each) => sum + each, 0);
+    const keys = rows.filter((cell) => cell[1] === value);
+    if (keys.some(isNamed)) return keyMatch;
+    const isFound = hasValue(sent, value) || hasValue(returned, value);
+    return (Number(isFound) + Number(keys.length > 0)) / (at === 0 ? 2 : 8);
+  };
+  return values
+    .map((value, at) =>
+      statements.reduce((most, each) => Math.max(most, scoreOf(each, value, at)), 0),
+    )
+    .reduce((sum, score) => sum + score, 0);
 }
+
+/** `product` for `product_id`, `productId` and `products`. */
+const stem = (name: string): string => name.toLowerCase().replaceAll(/_|(?<=.)(id|s)$/g, '');
