@@ -74,10 +74,15 @@ export function culpritsOf(
 
 /** Names the row if the headline has another, and the writers that the picture has no room for. */
 export function rowSentence({ subject, others, score, hasRaced }: Culprits): string {
-  const row =
-    subject.isFirst || score === 0
-      ? ''
-      : `Shown is the invariant's row with ${shortened(subject.values.join(', '), 60)}. `;
+  if (score === 0)
+    return "The statements have none of the invariant's values, so others may have broken it.";
+  const { columns, values, isFirst } = subject;
+  const cells = values.map((value, at) =>
+    columns.length === values.length ? `${columns[at]}=${value}` : value,
+  );
+  const row = isFirst
+    ? ''
+    : `This is about another row that was found: ${shortened(cells.join(', '), 60)}. `;
   const [first] = others;
   if (first === undefined || !hasRaced) return row.trim();
   const more = others.length > 1 ? ` and ${others.length - 1} more` : '';

@@ -40,7 +40,7 @@ export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | u
   const ranked = rankStatements(statements, central, subject);
   const columnOf = new Map(statements.flatMap((own, at) => own.map((each) => [each, at] as const)));
   const assigned = central.flatMap(({ access }) => access.assigns ?? []);
-  const wanted = [...assigned.map((name) => name.toLowerCase()), ...subject.columns];
+  const wanted = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
   const rowsOf = (statement: Statement): InterleavingRow[] => {
     const column = columnOf.get(statement);
     if (column === undefined) return [];

@@ -1,7 +1,7 @@
 /** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
 import { type Miss, missesOf, overlapOf } from './conflicts.ts';
 import { isInDoubt, type Statement, tookEffect } from './statement.ts';
-import { isOnTables, matchOf, type Subject } from './subject.ts';
+import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
 import { isColumn, valuesOf } from './values.ts';
 
 export const ranks = {
@@ -36,7 +36,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
     Number(mutual.some((back) => back.read.text === read.text)) +
     2 * Number(isCertain) +
     2 * Number(isOnTables(write, subject)) +
-    Math.min(3, matchOf([read, write], subject)) +
+    Math.min(keyMatch, matchOf([read, write], subject)) +
     Number(readsAssigned) +
     // A check names one table. A join that includes it usually only loads an object.
     1 / read.access.reads.length
@@ -97,8 +97,8 @@ export function rankStatements(
     const writes = own.filter(
       (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),
     );
-    const matches = writes.map((each) => matchOf([each], subject));
-    const best = Math.max(subject.tables.length > 0 ? 0 : 1, ...matches);
+    const matches = writes.map((each) => Math.min(keyMatch, matchOf([each], subject)));
+    const best = Math.max(subject.tables.length > 0 ? 0 : Number.MIN_VALUE, ...matches);
     for (const each of writes.filter((_, at) => matches[at] === best).slice(0, 2))
       raise(each, ranks.evidence);
   }
@@ -112,7 +112,7 @@ export function rankStatements(
     );
     if (first?.result !== each.result) raise(first, ranks.evidence);
     raise(each.transaction[0], ranks.related);
-    raise(each.transaction.at(-1), ranks.frame);
+    raise(each.transaction.at(-1), each.access.kind === 'read' ? ranks.related : ranks.frame);
   }
   return ranked;
 }

@@ -26,11 +26,7 @@ export function subjectsOf({ details }: Finding, history: History): Subject[] {
     typeof query === 'string'
       ? accessOf(query.includes('`') ? 'mysql' : 'postgresql', query).reads
       : [];
-  const names = new Set(
-    String(message)
-      .toLowerCase()
-      .match(/\w+(?=":)/g),
-  );
+  const names = new Set(String(message).match(/\w+(?=":)/g));
   const columns = [...names].filter((name) => !amountColumn.test(name));
   const rejected: unknown[][] = Array.isArray(rows) ? rows.filter(Array.isArray) : [];
   return (rejected.length > 0 ? rejected : [[]]).map((row, at) => ({
