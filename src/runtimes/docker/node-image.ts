@@ -23,7 +23,11 @@ const folders = ['src', 'nodes'] as const;
  * External packages that the code in the image imports, each with one of its modules, which is used
  * to locate it.
  */
-const packages = { 'pure-rand': 'pure-rand/generator/xoroshiro128plus' } as const;
+const packages = {
+  'pure-rand': 'pure-rand/generator/xoroshiro128plus',
+  '@ioredis/commands': '@ioredis/commands',
+  'http-parser-js': 'http-parser-js',
+} as const;
 
 /** The path of one of dsp's own modules in the image. */
 export function pathInImage(module: URL): string {
