@@ -83,8 +83,8 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
   ): Promise<void> {
     const { lanes, inTurn } = linkOf(link);
     await inTurn(async () => {
-      if (kinds.includes('disconnect')) await relayed?.setRefused(link, false);
       await undoFaults(toxiproxy, link, lanes, kinds);
+      if (kinds.includes('disconnect')) await relayed?.setRefused(link, false);
     });
   }
 
@@ -99,10 +99,13 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     async install(link, fault) {
       const { lanes, inTurn } = linkOf(link);
       await inTurn(async () => {
+        if (fault.kind !== 'disconnect') return installFault(toxiproxy, link, lanes, fault);
+        // The relay goes first, or a sender that reconnects at once would be reset, not refused.
+        await relayed?.setRefused(link, true);
         await installFault(toxiproxy, link, lanes, fault);
-        if (fault.kind !== 'disconnect') return;
-        if (countsRefusals && !(await traffic.wasUsed(link))) await logRefusals(toxiproxy, lanes);
-        else await relayed?.setRefused(link, true);
+        if (!countsRefusals || (await traffic.wasUsed(link))) return;
+        await logRefusals(toxiproxy, lanes);
+        await relayed?.setRefused(link, false);
       });
     },
     heal,
@@ -111,7 +114,9 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       // A change in progress may still install a fault.
       await Promise.all(all.map(({ inTurn }) => inTurn(async () => {})));
       const shown = await toxiproxy.proxies();
-      const faulty = all.filter(({ link, lanes }) => !isWhole(link, lanes, kinds, shown));
+      const faulty = all.filter(
+        ({ link, lanes }) => relayed?.refuses(link) === true || !isWhole(link, lanes, kinds, shown),
+      );
       const outcomes = await Promise.allSettled(faulty.map(({ link }) => heal(link, kinds)));
       const failures = outcomes.filter((outcome) => outcome.status === 'rejected');
       if (failures.length === 0) return;

@@ -4,6 +4,7 @@
  * any period, the holds add up to at most a fifth of it, plus twice the longest hold.
  */
 import { nsPerMs } from '../../core/time.ts';
+import { holdMsMax } from '../wire/holds.ts';
 import type { OpenExchange, Policy, RequestDecision } from '../wire/policy.ts';
 
 /** The time that earns one millisecond of holding. */
@@ -15,7 +16,7 @@ export class RationedHolds implements Policy {
   #earnedAtNs = -Infinity;
 
   use(policy: Policy, msMax: number): void {
-    [this.#policy, this.#msMax] = [policy, msMax];
+    [this.#policy, this.#msMax] = [policy, Math.min(msMax, holdMsMax)];
   }
 
   request(request: OpenExchange): RequestDecision | undefined {

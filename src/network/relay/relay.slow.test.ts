@@ -54,7 +54,7 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
     expect(await ask(socket)).toBe('ECONNRESET');
     const afterNs = trueTimeNow();
     const { listed } = await links.replies!.heal();
-    expect(listed).toMatchObject([{ ...link, mode: 'reset', request: 'POST /charges' }]);
+    expect(listed).toMatchObject([{ ...link, mode: 'reset' }]);
     expect(listed[0]!.atNs).toSatisfy((atNs: number) => beforeNs <= atNs && atNs <= afterNs);
     expect(await ask(await greeted())).toBe(request);
   });

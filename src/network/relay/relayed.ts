@@ -1,5 +1,5 @@
 /** The controller's side of the relay, wherever that runs. */
-import type { HostPair, Link } from '../../core/model/ids.ts';
+import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
@@ -24,6 +24,7 @@ export interface Relayed {
   readonly wire: Wire;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
+  refuses(link: HostPair): boolean;
 }
 
 /** Makes the relay listen at each `listen`, and continue connections to `proxy`. */
@@ -35,8 +36,13 @@ export async function openRoutes(
   const routes = ports.map((port) => ({ ...port, probe: probeOf(port.link) }));
   await api.open(routes, seed, reads);
   const offsetNs = await clockOffsetNs(api);
+  const refused = new Map<string, boolean>();
   return {
-    setRefused: (link, isRefused) => api.setRefused(link, isRefused),
+    async setRefused(link, isRefused) {
+      await api.setRefused(link, isRefused);
+      refused.set(linkName(link), isRefused);
+    },
+    refuses: (link) => refused.get(linkName(link)) === true,
     connections: api,
     wire: {
       record: (isOn) => api.record(isOn),

@@ -15,10 +15,11 @@ export const holdMsMax = 200;
  * simulated run keeps its holds when it is shrunk.
  */
 export const holdPolicy = (random: Random, share: number): Policy => ({
-  request({ exchange, access, isInTransaction }) {
-    const isExposed = exchange.protocol !== 'http' && (isInTransaction || access.kind === 'write');
-    const fraction = isExposed ? random.fractionAt(Math.round(exchange.arrivedNs / 1000)) : 1;
-    if (fraction >= share) return undefined;
+  request(request) {
+    const { protocol, arrivedNs } = request.exchange;
+    const fraction = random.fractionAt(Math.round(arrivedNs / 1000));
+    if (fraction >= share || protocol === 'http') return undefined;
+    if (!request.isInTransaction && request.access.kind !== 'write') return undefined;
     return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
   },
 });

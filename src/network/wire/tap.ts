@@ -12,7 +12,7 @@
 import type { Link } from '../../core/model/ids.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { accessOf } from '../../core/wire/access.ts';
+import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
 import type { OpenExchange, Policy } from './policy.ts';
@@ -54,6 +54,7 @@ export class Tap {
   readonly #options: TapOptions;
   #reader: Reader | undefined;
   #begun: OpenExchange[] = [];
+  /** The last request, until the server reports the state of the transaction after it. */
   #last: OpenExchange | undefined;
   #preamble: Chunk['brief'];
   #isInTransaction = false;
@@ -119,13 +120,6 @@ export class Tap {
     return !this.isBroken;
   }
 
-  /** Records that the sender gets no more replies, as when its host has vanished. */
-  loseReplies(): void {
-    this.isBroken = true;
-    this.#unanswered = undefined;
-    for (const { exchange } of this.open) exchange.isReplyLost = true;
-  }
-
   /** Ends the reading, and the exchanges that are open. */
   close(): void {
     this.#readerNow()?.closed?.();
@@ -144,7 +138,8 @@ export class Tap {
       brief: () => this.#brief() || chunk.brief?.(),
       reset: () => (isDeciding ? void (mustReset = true) : reset()),
     };
-    if (policies.some((policy) => policy.reply?.(reply)?.kind === 'lose')) this.loseReplies();
+    this.isBroken = policies.some((policy) => policy.reply?.(reply)?.kind === 'lose');
+    if (this.isBroken) for (const { exchange } of this.open) exchange.isReplyLost = true;
     isDeciding = false;
     return mustReset;
   }
@@ -161,6 +156,11 @@ export class Tap {
     return this.#reader;
   }
 
+  #settle(transaction: Access['transaction']): void {
+    if (transaction !== undefined) this.#isInTransaction = transaction === 'open';
+    this.#last = undefined;
+  }
+
   #began(sent: Sent, endOffset: number): (result: Result) => void {
     const { link, connection, ended } = this.#options;
     const protocol = this.#reader!.protocol!;
@@ -173,9 +173,8 @@ export class Tap {
       arrivedNs: this.#nowNs,
       ...sent,
     };
-    const access = accessOf(protocol, sent.text);
-    const request = { exchange, access, isInTransaction: this.#isInTransaction, endOffset };
-    if (access.transaction !== undefined) this.#isInTransaction = access.transaction === 'open';
+    this.#settle(this.#last && transactionAfter(this.#last));
+    const request = new Request(exchange, this.#isInTransaction, endOffset);
     this.#last = request;
     this.#begun.push(request);
     return (result) => {
@@ -184,8 +183,29 @@ export class Tap {
       if (result.isError === true) exchange.isError = true;
       // Only the server knows of a transaction that began without `BEGIN`, as JDBC's do on MySQL.
       if (result.transaction !== undefined && request === this.#last)
-        this.#isInTransaction = result.transaction === 'open';
+        this.#settle(result.transaction);
       if (this.open.delete(request)) ended?.(request, result);
     };
   }
 }
+
+/** Classifying a text costs more than reading it, and policies ask about few requests. */
+class Request implements OpenExchange {
+  readonly exchange: OpenExchange['exchange'];
+  readonly isInTransaction: boolean;
+  readonly endOffset: number;
+
+  constructor(exchange: OpenExchange['exchange'], isInTransaction: boolean, endOffset: number) {
+    this.exchange = exchange;
+    this.isInTransaction = isInTransaction;
+    this.endOffset = endOffset;
+  }
+
+  get access(): Access {
+    return accessOf(this.exchange.protocol, this.exchange.text);
+  }
+}
+
+/** For Redis the command's name decides, and unlike the whole text it is found in the cache. */
+const transactionAfter = ({ exchange: { protocol, text } }: OpenExchange): Access['transaction'] =>
+  accessOf(protocol, protocol === 'redis' ? text.split(' ', 1)[0]! : text).transaction;

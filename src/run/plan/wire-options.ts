@@ -21,7 +21,7 @@ export const readsLinks = (
 ): boolean | undefined =>
   workload.openRun === undefined || runtime.isVirtual ? undefined : options[wireRead] !== 'false';
 
-/** Holds would count against a bound on response times, and keep a running cluster's rows locked. */
+/** Holds would count against `responseMsMax`, and keep a running cluster's rows locked. */
 export function realHoldShare(plan: Plan, { system }: ResolvedPlan, calm: CalmBounds): number {
   const isHarmless = calm.responseMsMax === undefined && !hasExternalRoles(system);
   const usual = isHarmless && rulesOf(plan).wireLayer ? usualHoldShare : 0;

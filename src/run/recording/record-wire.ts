@@ -1,10 +1,9 @@
-/** Moves the exchanges of a real run from the relay to the log, and says when to hold statements. */
+/** Moves a real run's exchanges from the relay to the log, and says when to hold statements. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Links } from '../../core/seams/runtime.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { holdMsMax } from '../../network/wire/holds.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
 
 export interface WireSettings {
@@ -17,8 +16,8 @@ export interface WireSettings {
 const pollMs = 50;
 /** The clients run in this process, and must not wait for a whole batch to be redacted. */
 const exchangesPerTurn = 50;
-/** After an operation that took half of its timeout, holding waits for this many quicker ones. */
-const quickOperationsMin = 20;
+/** An action that took half of its timeout is slow until it was quicker this often in a row. */
+const quickRunsMin = 5;
 
 export class WireRecording implements AsyncDisposable {
   readonly #failure = new AbortController();
@@ -27,9 +26,10 @@ export class WireRecording implements AsyncDisposable {
   readonly #links: Pick<Links, 'all' | 'wire'>;
   readonly #settings: WireSettings;
   readonly #invokedNs = new Map<Entry['process'], number>();
+  /** The slow actions, with the quick runs that each still needs. */
+  readonly #slow = new Map<string, number>();
   #writer: WireLogWriter | undefined;
   #polling: Promise<void> | undefined;
-  #quickOperations = quickOperationsMin;
   #isLoading = false;
   #isEnding = false;
 
@@ -55,15 +55,21 @@ export class WireRecording implements AsyncDisposable {
   }
 
   /** Holds must not push a slow service over the timeout. */
-  note({ process, type, timeNs }: Entry): void {
+  note({ process, type, f, timeNs }: Entry): void {
     if (!isClient(process)) return;
     if (type === 'invoke') return void this.#invokedNs.set(process, timeNs);
     const tookMs = (timeNs - this.#invokedNs.get(process)!) / nsPerMs;
     this.#invokedNs.delete(process);
-    if (type !== 'ok') return;
+    // Timeouts are usual under faults.
+    if (type === 'info') return;
     const isSlow = tookMs > this.#settings.operationTimeoutMs / 2;
-    this.#quickOperations = isSlow ? 0 : this.#quickOperations + 1;
-    if (isSlow || this.#quickOperations === quickOperationsMin) this.#setHolds();
+    const [before, needed] = [
+      this.#slow.size,
+      isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1,
+    ];
+    if (needed > 0) this.#slow.set(f, needed);
+    else this.#slow.delete(f);
+    if (this.#slow.size !== before) this.#setHolds();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -74,9 +80,9 @@ export class WireRecording implements AsyncDisposable {
 
   #setHolds(): void {
     const { holdShare, operationTimeoutMs } = this.#settings;
-    const share = this.#isLoading && this.#quickOperations >= quickOperationsMin ? holdShare : 0;
+    const share = this.#isLoading && this.#slow.size === 0 ? holdShare : 0;
     this.#links.wire
-      ?.hold(share, Math.min(holdMsMax, operationTimeoutMs / 10))
+      ?.hold(share, operationTimeoutMs / 10)
       .catch((error: unknown) => this.#failure.abort(error));
   }
 
