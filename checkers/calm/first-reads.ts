@@ -8,9 +8,10 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { pair } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { shortened } from '../../src/core/text/visible-text.ts';
+import { shown } from '../claims/shown.ts';
+import { differenceOf } from '../converged/difference.ts';
 import { compare } from '../converged/compare.ts';
-import { lastAnswers, textOf } from '../converged/last-answers.ts';
+import { lastAnswers } from '../converged/last-answers.ts';
 
 export function firstReads(marks: readonly Entry[], history: HistoryEntries): (string | Finding)[] {
   const [from, to] = ['final-reads', firstReadsDone].map((name) =>
@@ -28,11 +29,11 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   const [one] = differing.answers as [(typeof differing.answers)[number]];
   const other = differing.answers.find((answer) => differs([one, answer]))!;
-  const [first, second] = [one, other].map(
-    ({ node, value }) => `${node} has ${shortened(textOf(value), 80)}`,
-  );
+  const difference =
+    differenceOf([one, other]) ??
+    [one, other].map(({ node, value }) => `${node} has ${shown(value)}`).join(', ');
   const what = differing.key === undefined ? '' : ` of key ${differing.key}`;
-  const summary = `${afterSeconds} s after the last write, the first reads${what} differ: ${first}, ${second}`;
+  const summary = `${afterSeconds} s after the last write, the first reads${what} differ: ${difference}`;
   const details = { fromNs: from.timeNs - (afterSeconds ?? 0) * 1e9, toNs: to.timeNs };
   const evidence = [one.entry, other.entry];
   return [{ type: 'first-reads-differ', kind: 'liveness', summary, entries: evidence, details }];

@@ -1,4 +1,7 @@
 /** Converts the detected anomalies to a verdict, findings and a summary. */
+import type { IsolationCycle } from '../../src/core/findings/isolation.ts';
+import { firstHeadline } from '../../src/core/text/sentences.ts';
+import { cycleWording, simpleWording, type Wording } from './wording.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import {
   type CheckResult,
@@ -15,6 +18,7 @@ import {
   type AnomalyName,
   cycleMeanings,
   cycleNames,
+  cycleTitles,
   simpleMeanings,
   variants,
 } from './levels/anomalies.ts';
@@ -93,28 +97,28 @@ function countsOf({ anomalies, cycles }: IsolationFindings): ReadonlyMap<Anomaly
 function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => boolean): Finding[] {
   const { txns, anomalies, cycles, words, explain } = found;
   const kindOf = (name: AnomalyName) => (violates(name) ? 'safety' : 'note');
-  const ofSimple = anomalies.kept.map(({ name, transactions, description, meaning }): Finding => ({
-    type: name,
-    kind: kindOf(name),
-    summary: `${meaning ?? simpleMeanings[name]}: ${description}`,
-    entries: transactions.map((t) => invocationOf(txns, t)),
-    details: { transactions: transactions.map(words.transaction) },
-  }));
+  const ofSimple = Array.from(
+    anomalies.kept,
+    ({ name, transactions, description, meaning }): Finding => ({
+      type: name,
+      kind: kindOf(name),
+      ...simpleWording(found.level, meaning ?? simpleMeanings[name], description),
+      entries: transactions.map((t) => invocationOf(txns, t)),
+      details: { transactions: transactions.map(words.transaction) },
+    }),
+  );
   const ofCycles = anomalyOrder
     .flatMap((type) => shortest(cycles.filter(({ name }) => name === type)))
     .map((cycle): Finding => {
       const details = cycleOf(cycle, txns.count, words, explain);
       const nodes = cycle.nodes.filter((node) => node < txns.count);
       const evidence = new Set([...nodes, ...(cycle.readers ?? [])]);
-      const descriptions = details.steps.map((step) => step.description);
-      const more =
-        descriptions.length > stepsListedMax
-          ? `; the cycle has ${descriptions.length} steps in all`
-          : '';
+      const { summary, story } = wordingOf(cycle.name, details);
       return {
         type: cycle.name,
         kind: kindOf(cycle.name),
-        summary: `${meaningOf(cycle.name)}: ${descriptions.slice(0, stepsListedMax).join('; ')}${more}`,
+        summary,
+        story,
         entries: [...evidence].map((t) => invocationOf(txns, t)),
         details,
       };
@@ -128,17 +132,16 @@ const shortest = (cycles: readonly Cycle[]): readonly Cycle[] =>
   cycles.toSorted((a, b) => a.nodes.length - b.nodes.length).slice(0, cyclesMax);
 
 const cyclesMax = 3;
-const stepsListedMax = 6;
 const keysListedMax = 6;
 
-function meaningOf(name: AnomalyName): string {
+function wordingOf(name: AnomalyName, cycle: IsolationCycle): Required<Wording> {
   const base = cycleNames.find((each) => name === each || name.startsWith(`${each}-`))!;
   const needs = name.endsWith('-process')
     ? ', given the order of each client'
     : name.endsWith('-realtime')
       ? ', given real time'
       : '';
-  return cycleMeanings[base] + needs;
+  return cycleWording(cycleTitles[base], cycleMeanings[base] + needs, cycle);
 }
 
 function summarySentence(
@@ -154,7 +157,10 @@ function summarySentence(
     .join(', ');
   const ended = spent === undefined ? '' : `; the search is incomplete: ${spent.message}`;
   if (verdict.verdict === 'invalid')
-    return `not ${level} (${listed}): ${findings[0]!.summary}${ended}`;
+    return firstHeadline(
+      `not ${level} (${listed}): ${findings[0]!.summary}${ended}`,
+      `not ${level}: ${findings[0]!.summary}; found ${listed}${ended}`,
+    );
   const weaker = not.length === 0 ? '' : `, but not ${not.join(', not ')} (${listed})`;
   if (verdict.verdict === 'valid') return `${txns.count} transactions are ${level}${weaker}`;
   if (spent !== undefined)

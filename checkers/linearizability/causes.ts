@@ -25,7 +25,7 @@ export function withCause(finding: Finding, model: Model, recorded: readonly Ope
     if (causes.length > 0) return { ...finding, summary: [finding.summary, ...causes].join('; ') };
   }
   const story = registers.has(model.name) ? unfinishedWrite(finding, blocked, accesses) : [];
-  return story.length === 0 ? finding : { ...finding, story };
+  return story.length === 0 ? finding : { ...finding, story: [...story, ...(finding.story ?? [])] };
 }
 
 /** A read saw a write that was still in progress, and a later read did not. */

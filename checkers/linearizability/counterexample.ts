@@ -84,7 +84,7 @@ function findingWith(problem: Problem, details: LinearizabilityCounterexample): 
   return {
     type: 'not-linearizable',
     kind: 'safety',
-    summary: headlineOf(problem, details.key, blockedFirst),
+    ...headlineOf(problem, details.key, blockedFirst),
     entries: blockedFirst.map(({ invokeIndex }) => invokeIndex),
     details,
   };

@@ -5,19 +5,24 @@
  * last operation began, none of them could have written the value again, and one of them wrote or
  * saw another value after it.
  */
+import { firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
 import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import { hasTime } from '../../src/core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
+import { counted } from '../claims/shown.ts';
 import type { Effect } from './model.ts';
 import type { Problem } from './problem.ts';
+
+type Headline = Pick<Finding, 'summary' | 'story'>;
 
 /** `operations` are those of the counterexample, the blocked one first. */
 export function headlineOf(
   problem: Problem,
   key: Key | undefined,
   operations: readonly CounterexampleOperation[],
-): string {
+): Headline {
   const { model } = problem;
   const [blocked, ...others] = operations.map((operation) => withEffect(problem, operation)) as [
     Explained,
@@ -32,12 +37,16 @@ export function headlineOf(
   const of = key === undefined ? '' : ` of key ${key}`;
   const found = `client ${process} ${isRead ? 'read' : 'replaced'} ${model.describeState(effect.needs)}`;
   if (others.length === 0)
-    return `impossible ${isRead ? 'read' : 'update'}${of}: ${found}, which no write before it explains`;
+    return {
+      summary: `impossible ${isRead ? 'read' : 'update'}${of}: ${found}, which no write before it explains`,
+    };
   const newer = newerValue(effect.needs, blocked, others);
   if (newer === undefined) return contradiction(key, blocked, others);
   const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
-  return `${isRead ? 'stale read' : 'lost update'}${of}: ${found}, ${after} ${state} had replaced it`;
+  return {
+    summary: `${isRead ? 'stale read' : 'lost update'}${of}: ${found}, ${after} ${state} had replaced it`,
+  };
 }
 
 interface Explained extends CounterexampleOperation {
@@ -91,13 +100,23 @@ function contradiction(
   key: Key | undefined,
   blocked: Explained,
   others: readonly Explained[],
-): string {
+): Headline {
   const needed = others.filter(({ supporting }) => supporting === undefined);
+  if (needed.length === 0)
+    return { summary: `${onKey(key)}no operation that had started explains ${inWords(blocked)}` };
   const listed = needed.slice(0, listedMax).map(inWords);
   if (needed.length > listedMax) listed.push(`${needed.length - listedMax} more`);
-  return listed.length === 0
-    ? `${onKey(key)}no operation that had started explains ${inWords(blocked)}`
-    : `${onKey(key)}${inWords(blocked)} contradicts ${listed.join(', ')}`;
+  const claim = `${onKey(key)}${inWords(blocked)} contradicts`;
+  const summary = `${claim} ${listed.join(', ')}`;
+  if (isHeadline(summary)) return { summary };
+  const rest = counted(needed.length, 'other operation');
+  return {
+    summary: firstHeadline(
+      `${claim} ${rest}`,
+      `${onKey(key)}operation ${blocked.invokeIndex} by client ${blocked.process} contradicts ${rest}`,
+    ),
+    story: [`No order explains it together with ${listed.join(', ')}.`],
+  };
 }
 
 /** `key 3: `, or empty for a history of one object. */

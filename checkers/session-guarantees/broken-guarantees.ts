@@ -2,8 +2,9 @@
  * Finds violated guarantees: each one that is violated alone, or, if each alone holds, the smallest
  * sets that are violated together.
  */
+import { asSentence } from '../../src/core/text/sentences.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { violation } from '../claims/findings.ts';
+import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { circleIn } from '../claims/circles.ts';
 import type { Guarantee } from './guarantees.ts';
@@ -50,9 +51,9 @@ function findingOf(kept: readonly Guarantee[], circle: readonly Precedence[]): F
     description === undefined ? [] : [description],
   );
   const evidence = new Set(circle.flatMap((each) => each.evidence));
-  return violation(
-    type,
-    `no order of versions explains ${name}: ${descriptions.join(', ')}`,
-    [...evidence].toSorted((a, b) => b.invokeIndex - a.invokeIndex),
-  );
+  const operations = [...evidence].toSorted((a, b) => b.invokeIndex - a.invokeIndex);
+  const [claim, proof] = [`no order of versions explains ${name}`, descriptions.join(', ')];
+  return descriptions.length <= 2
+    ? violation(type, `${claim}: ${proof}`, operations)
+    : withStory(violation(type, claim, operations), asSentence(proof));
 }

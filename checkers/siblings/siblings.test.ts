@@ -58,8 +58,7 @@ describe('a value that was acknowledged', () => {
 
   test('is named with the read that has it not', async () => {
     expect(await judged(blind(1, 7), read(2))).toMatchObject({
-      summary:
-        '7, written by client 1, is missing at the end, and no write that could have replaced it is visible',
+      summary: '7, written by client 1, is missing at the end, and no visible write replaced it',
       findings: [{ type: 'lost-value', entries: [0, 2] }],
     });
   });

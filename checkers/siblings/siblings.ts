@@ -147,6 +147,6 @@ function inTheEnd(
 const lostFinding = (last: SiblingsResponse, { operation, value }: Write): Finding =>
   violation(
     'lost-value',
-    `${describeAtom(value!)}, written by client ${operation.process}, is missing at the end, and no write that could have replaced it is visible`,
+    `${describeAtom(value!)}, written by client ${operation.process}, is missing at the end, and no visible write replaced it`,
     [operation, last.operation, ...last.writes.map((kept) => kept.operation)],
   );

@@ -80,7 +80,7 @@ function changedSnapshot([first, ...others]: readonly Snapshot[]): Finding[] {
     : [
         violation(
           'unrepeatable-snapshot',
-          `at time ${other.time} the registers were ${shown(first!.values)}, and ${shown(other.values)} when they were read again`,
+          `at time ${other.time} the registers were ${first!.values.map(shown).join(' ')}, and ${other.values.map(shown).join(' ')} when they were read again`,
           [first!.operation, other.operation],
         ),
       ];

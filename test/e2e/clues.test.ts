@@ -19,7 +19,7 @@ async function storyOf(bug: string): Promise<string> {
     });
     const [plan] = plansOf(withSelection(resolved, flags, builtIn), builtIn, resolved.given);
     const { verdict, findings } = await judgeSimulated(plan!, await simulate(plan!, builtIn));
-    if (verdict === 'invalid') return findings[0]!.story!.join('\n');
+    if (verdict === 'invalid') return findings[0]!.story!.join(' ');
   }
   return 'not found';
 }

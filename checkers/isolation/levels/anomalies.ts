@@ -31,6 +31,14 @@ export type SimpleAnomalyName = keyof typeof simpleMeanings;
 
 export type AnomalyName = SimpleAnomalyName | CycleName;
 
+export const cycleTitles: Readonly<Record<(typeof cycleNames)[number], string>> = {
+  G0: 'write cycle',
+  G1c: 'circular information flow',
+  'G-single-item': 'read skew',
+  'G-nonadjacent-item': 'incompatible snapshots',
+  'G2-item': 'write skew',
+};
+
 export const cycleMeanings: Readonly<Record<(typeof cycleNames)[number], string>> = {
   G0: 'writes overwrite one another in a cycle',
   G1c: 'information flows in a cycle',

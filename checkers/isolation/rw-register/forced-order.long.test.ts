@@ -26,7 +26,7 @@ describe('an unobserved order of versions', () => {
       isolation: { anomalyTypes: ['G-single-item-process'] },
       findings: [{ entries: [2, 0, 4] }],
     });
-    expect(result.summary).toContain(
+    expect(result.findings[0]!.story![0]).toContain(
       'T4 came after T2, which wrote key "x", and read 1 of it from T0, which is therefore the later',
     );
     expect(checkSteps(result)).toBe(1);

@@ -135,7 +135,8 @@ describe('of rw-register', () => {
     const { isolation, findings } = result;
     expect(checkSteps(result)).toBe(1);
     expect(isolation!.anomalyTypes).toEqual(['G-single-item']);
-    expect(findings[0]!.summary).toContain(
+    expect(findings[0]!.summary).toBe('read skew among T4, T2 on key "x" and key "y"');
+    expect(findings[0]!.story![0]).toContain(
       'T4 read 1 of key "x" before T2 wrote 2 (one client ran one after the other)',
     );
   });

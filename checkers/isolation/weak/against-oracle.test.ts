@@ -137,8 +137,8 @@ describe('planted', () => {
     const result = await judged('weak-isolation', history);
     const { findings, isolation } = result;
     expect(checkSteps(result)).toBe(1);
-    expect(findings[0]!.summary).toBe(
-      'no order of commits explains what was read: one client did T0 before T2; T4 came after T2, which wrote key "x", and read 1 of it from T0, which is therefore the later',
+    expect(findings[0]!.story![0]).toBe(
+      'No order of commits explains what was read: one client did T0 before T2; T4 came after T2, which wrote key "x", and read 1 of it from T0, which is therefore the later.',
     );
     expect(isolation).toMatchObject({
       not: ['read-committed'],

@@ -1,4 +1,5 @@
 /** The findings of the checker of weak levels, and which of its levels they exclude. */
+import { cycleWording, simpleWording } from '../wording.ts';
 import { withSays } from '../../../src/core/model/described.ts';
 import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
 import {
@@ -67,7 +68,7 @@ function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Find
   const ofSimple = anomalies.kept.map(({ name, transactions, description, meaning }): Finding => ({
     type: name,
     kind: kindOf(name as WeakAnomaly),
-    summary: `${meaning ?? simpleMeanings[name]}: ${description}`,
+    ...simpleWording(level, meaning ?? simpleMeanings[name], description),
     entries: transactions.map((t) => invocationOf(txns, t)),
     details: { transactions: transactions.map(words.transaction) },
   }));
@@ -81,7 +82,11 @@ function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Find
       return {
         type: cycleOf(each),
         kind: kindOf(cycleOf(each)),
-        summary: `no order of commits explains what was read: ${details.steps.map(({ description }) => description).join('; ')}`,
+        ...cycleWording(
+          'contradictory reads',
+          'no order of commits explains what was read',
+          details,
+        ),
         entries: [...new Set([...nodes, ...readers])].map((t) => invocationOf(txns, t)),
         details,
       };

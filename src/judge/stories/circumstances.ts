@@ -2,6 +2,7 @@
  * Adds to a violation's headline the node of the client that observed it, and the faults in force:
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
+import { headlineLengthMax } from '../../core/text/sentences.ts';
 import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
 import { sidesText } from '../../core/faults/fault-aim.ts';
@@ -16,36 +17,40 @@ export function withCircumstances(
 ): CheckResult {
   if (!result.findings.some(isViolation)) return result;
   const faults = disturbancesIn(marksIn(history), nodes);
-  const findings = result.findings.map((finding) =>
-    isViolation(finding)
-      ? { ...finding, summary: `${finding.summary}${circumstancesOf(finding)}` }
-      : finding,
-  );
   const [first] = result.findings as [Finding];
+  // The headline of an isolation check begins with the level.
+  const level = /^not [^:]+: /.exec(result.summary)?.[0] ?? '';
+  const findings = result.findings.map((finding) => {
+    const known = isViolation(finding) ? circumstancesOf(finding) : [];
+    // The story has what there is no room for.
+    const fitting = [known, known.slice(0, 1)]
+      .map((parts) => `${finding.summary} (${parts.join(', ')})`)
+      .find((text) => level.length + text.length <= headlineLengthMax);
+    return known.length === 0 || fitting === undefined ? finding : { ...finding, summary: fitting };
+  });
   const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
   return { ...result, summary, findings };
 
   /** Empty if the finding does not begin with a client's operation, or if neither is known. */
-  function circumstancesOf({ type, entries }: Finding): string {
+  function circumstancesOf({ type, entries }: Finding): string[] {
     // For a lost element, the node that acknowledged the write and the faults at that time are more
     // informative than those of the read.
     const isLoss = type === 'lost-element' && entries.length > 1;
     const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
     const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
-    if (!invoke || !isClient(invoke.process)) return '';
+    if (!invoke || !isClient(invoke.process)) return [];
     const answer = answerTo(invoke, history);
     const node = answer?.node ?? invoke.node;
     const inForce = faults
       .filter(({ fromNs, toNs }) => fromNs < (answer?.timeNs ?? Infinity) && toNs > invoke.timeNs)
       .map((fault) => faultInWords(fault, nodes));
     const wasWritten = (isLoss || type === 'lost-value') && !invoke.f.includes('read');
-    const known = [
+    return [
       ...(node === undefined
         ? []
         : [`${wasWritten ? 'acknowledged by' : isLoss ? 'read at' : 'at'} ${node}`]),
       ...(inForce.length === 0 ? [] : [`during ${inForce.join(', ')}`]),
     ];
-    return known.length === 0 ? '' : ` (${known.join(', ')})`;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Adds the faults that the simulator injected by itself to what a story says about faults. */
+import { accessOf } from '../../core/wire/access.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
@@ -56,11 +57,8 @@ const names = ({ unanswered = '' }: InjectedReset, key: Key | undefined): boolea
   key !== undefined && unanswered.split(/[^\w-]+/).includes(String(key));
 
 const hasLostWrite = ({ unanswered }: InjectedReset): boolean =>
-  unanswered !== undefined && !isRead(unanswered);
-
-/** Whether the words of a request are those of one that usually changes nothing. */
-export const isRead = (request: string): boolean =>
-  /^(GET|HEAD|SELECT|BEGIN|START|ROLLBACK|PING|INFO|PREPARE|login)\b/i.test(request);
+  unanswered !== undefined &&
+  ['write', 'commit', 'other'].includes(accessOf(undefined, unanswered).kind);
 
 export const resetText = ({ from, to, unanswered }: InjectedReset): string =>
   `a connection ${from} → ${to}${unanswered === undefined ? '' : `, which lost the reply to ${unanswered}`}`;

@@ -1,4 +1,5 @@
 /** The first sentence of a verdict: what is wrong, or how much was tested without a violation. */
+import { headlineAndRest } from '../../core/text/sentences.ts';
 import { fields } from '../../core/data/fields.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -26,11 +27,11 @@ export interface Judged {
 export function headlineOf(judged: Judged): string {
   const { verdict, deciding, findings } = judged;
   const mostSevere = findings.find(({ kind }) => kind !== 'note');
-  if (mostSevere?.kind === 'safety')
-    return (
-      deciding.find((check) => check.findings.includes(mostSevere))?.summary ?? mostSevere.summary
-    );
-  if (mostSevere !== undefined) return mostSevere.summary;
+  if (mostSevere !== undefined) {
+    const check = deciding.find((each) => each.findings.includes(mostSevere));
+    const { summary } = mostSevere.kind === 'safety' ? (check ?? mostSevere) : mostSevere;
+    return quotesLog.has(mostSevere.type) ? summary : headlineAndRest(summary)[0];
+  }
   if (verdict.verdict === 'valid') return describeCoverage(judged);
   const reasons = deciding
     .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
@@ -39,6 +40,8 @@ export function headlineOf(judged: Judged): string {
 }
 
 const reasonsMax = 2;
+/** The quoted line tells these failures apart, so only the terminal and the page move it down. */
+const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
 
 function describeCoverage({ plan, findings, counts, keys }: Judged): string {
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;

@@ -1,4 +1,6 @@
 /** Builds a run's verdict from its checkers' results and its history. */
+import { redactStored } from '../../core/redaction/records.ts';
+import { lineLengthMax, linesOf } from '../../core/text/sentences.ts';
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { totalsIn } from '../../core/model/assertions.ts';
 import { missedFaults } from '../../core/faults/fault-effect.ts';
@@ -48,7 +50,7 @@ export function verdictFrom(
   const late = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const waits = marks.filter(({ f }) => f === clientsWaited);
-  const onThisHost = withOverload(withInsideStory(results), phases, late);
+  const onThisHost = withOverload(withInsideStory(results).map(withShortLines), phases, late);
   const checks = withCompleteness(
     [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
     phases,
@@ -76,6 +78,15 @@ export function verdictFrom(
     versions: versionsOf(phases),
     durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },
   };
+}
+
+function withShortLines(check: CheckResult): CheckResult {
+  // A secret that is split from its name would no longer be recognised.
+  const split = (finding: Finding): Finding =>
+    finding.story?.some(({ length }) => length > lineLengthMax) === true
+      ? { ...finding, story: redactStored(finding.story).flatMap(linesOf) }
+      : finding;
+  return { ...check, findings: check.findings.map(split) };
 }
 
 function okInWarmUp(phases: readonly Entry[]): number {

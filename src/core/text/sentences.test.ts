@@ -1,0 +1,34 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { headlineAndRest, linesOf, sentencesOf } from './sentences.ts';
+
+const long = 'word '.repeat(26).trim();
+
+test.each([
+  ['a write is lost; 3 in all', ['a write is lost; 3 in all']],
+  [`a write of key 3 is lost; ${long}`, ['a write of key 3 is lost', long]],
+  [`9 of 20 are lost, for example ${long}`, ['9 of 20 are lost', `for example ${long}`]],
+  ['the assertion is false: {"sum":3}', ['the assertion is false', '{"sum":3}']],
+  ['the last client read {"sum":3} twice', ['the last client read…', '{"sum":3} twice']],
+])('a headline ends at a clause, and before JSON: %#', (summary, lines) => {
+  expect(headlineAndRest(summary)).toEqual(lines);
+});
+
+test('any text is split into short lines without losing a word', () => {
+  const unit = fc.constantFrom('ab', ' ', '; ', '. A', ': ', ' (', ')', '{"', '😀'.repeat(50));
+  const words = (text: string): string => text.replaceAll(/[ ,:;…]/g, '');
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 200, size: 'max' }), (text) => {
+      const lines = headlineAndRest(text);
+      expect(lines[0].length).toBeLessThanOrEqual(140);
+      expect(lines.filter((line) => line.length > 160 || !line.isWellFormed())).toEqual([]);
+      expect(words(lines.join(''))).toBe(words(text));
+    }),
+  );
+});
+
+test('the lines of a sentence are joined again, and separate sentences are not', () => {
+  const story = [`Last lines of n1: ${long}. ⏎ ${long}`, `Faults: ${long}; ${long}.`, 'n1 led.'];
+  expect(story.flatMap(linesOf)).toHaveLength(5);
+  expect(sentencesOf(story.flatMap(linesOf))).toEqual(story);
+});
