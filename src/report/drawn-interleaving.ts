@@ -3,12 +3,15 @@ import type { Interleaving, InterleavingRow } from '../core/findings/statements.
 import type { Finding } from '../core/findings/verdict.ts';
 import { textOfLine } from './text-table.ts';
 
-const [columnsMax, rowsMax, charsMax] = [3, 100, 1000];
+const [columnsMax, rowsMax, callersMax] = [3, 400, 2];
+/** More than the log keeps of a statement, whose `WHERE` comes last. */
+const charsMax = 100_000;
 
 export function drawnInterleaving({ interleaving }: Finding): Interleaving | undefined {
   if (interleaving === undefined || interleaving.rows.length === 0) return undefined;
   return {
     columns: interleaving.columns.slice(0, columnsMax).map((name) => textOfLine(name, 120)),
+    guesses: (interleaving.guesses ?? []).slice(0, columnsMax).map((why) => textOfLine(why)),
     rows: interleaving.rows.slice(0, rowsMax).map(drawnRow),
   };
 }
@@ -17,6 +20,9 @@ const drawnRow = (row: InterleavingRow): InterleavingRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => [
       name,
-      typeof value === 'string' ? textOfLine(value, charsMax) : value,
+      Array.isArray(value) ? value.slice(0, callersMax).map(drawnValue) : drawnValue(value),
     ]),
   ) as unknown as InterleavingRow;
+
+const drawnValue = (value: unknown): unknown =>
+  typeof value === 'string' ? textOfLine(value.replaceAll(/\r?\n\s*/g, ' '), charsMax) : value;

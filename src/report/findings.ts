@@ -2,6 +2,7 @@
  * Findings with their evidence: the operations and faults that they refer to, and the details that
  * can be drawn. All lists are bounded; omitted items are counted.
  */
+import { sentencesOf } from '../core/text/sentences.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
@@ -102,7 +103,9 @@ function toReportFinding(
     kind: finding.kind,
     ...(isWarning(finding) && { warning: true }),
     summary: textOfLine(finding.summary, 2000),
-    story: (finding.story ?? []).slice(0, sentencesMax).map((sentence) => textOfLine(sentence)),
+    story: sentencesOf(finding.story ?? [])
+      .slice(0, sentencesMax)
+      .map((sentence) => textOfLine(sentence)),
     moments: [
       ...storyMoments(finding),
       ...injectedMoments(context.injected, moments.momentsUs.slice(0, operationsMax)),

@@ -3,7 +3,7 @@
  * failed run still gets its report. Only the verdict and the plan are required.
  */
 import { existsSync } from 'node:fs';
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../core/errors.ts';
 import type { RecordedHistory } from '../core/history/entry.ts';
@@ -35,7 +35,7 @@ export interface RunOnDisk {
   readonly injected?: Injected | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
-  /** What could not be read. Iterating over history and traces may add notices. */
+  /** Stand-in servers, and what could not be read. Reading history and traces may add more. */
   readonly notices: readonly string[];
 }
 
@@ -43,7 +43,7 @@ export interface RunOnDisk {
 export async function readRun(folder: string): Promise<RunOnDisk> {
   const plan = readPlan(folder);
   const verdict = readVerdict(folder);
-  const notices: string[] = [];
+  const notices = await standInsOf(folder);
   const history = historyOf(folder, notices);
   const trace = traceOf(folder, plan, notices);
   const messages = readSent(folder, notices);
@@ -51,6 +51,16 @@ export async function readRun(folder: string): Promise<RunOnDisk> {
   const logs = logsOf(folder, files, history?.header.originNs ?? 0, notices);
   const { injected } = readSimulatedRecord(folder);
   return { folder, plan, verdict, history, trace, messages, injected, logs, files, notices };
+}
+
+/** Only the log says which local server ran in place of an image. */
+async function standInsOf(folder: string): Promise<string[]> {
+  const log = await readFile(join(folder, runFiles.log), 'utf8').catch(() => '');
+  const lines = Array.from(
+    log.matchAll(/^\S+ ([\w.-]+: \w+ [\d.]+ stands in for .*)/gm),
+    ([, line]) => textOfLine(line!),
+  );
+  return [...new Set(lines)];
 }
 
 function historyOf(folder: string, notices: string[]): RecordedHistory | undefined {

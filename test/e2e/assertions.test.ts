@@ -19,7 +19,7 @@ afterEach(() => {
 const hasProcesses = isAvailable('namespaces', noHostsFile());
 const docker = await dockerForTests();
 const violation =
-  /^invalid \(safety\): always "the balance is the sum of the entries" is false in api at \S*server.mjs:25: {"balance":\d+,"sum":\d+}/;
+  /^invalid \(safety\): always "the balance is the sum of the entries" is false in api at \S*server.mjs:25\n {2}{"balance":\d+,"sum":\d+}/;
 
 describe.each([
   ['sim', true],
@@ -62,7 +62,7 @@ describe('a failpoint', () => {
   test('that no code has proves nothing', async () => {
     const flags = '--nemesis failpoint --option failpoint.name=other';
     const { stdout } = await project.run(`${simulated} ${flags}`);
-    expect(stdout).toMatch(/^unknown \(vacuous\): .*no failpoint named other fired/);
+    expect(stdout).toMatch(/^unknown \(vacuous\): [^]*no failpoint named other fired/);
   });
 
   test('repeats, and is the one fault that shrinking leaves', { tags: 'full' }, async () => {

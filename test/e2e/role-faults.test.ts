@@ -71,7 +71,7 @@ describe('a correct service', () => {
   test('has its leader found within the role that has one', async () => {
     const { stdout, faults } = await run('--nemesis pause --option pause.target=leader');
     // The service never uses this role, so the pauses prove nothing.
-    expect(stdout).toMatch(/^unknown \(vacuous\): .*no other role exchanged traffic with locks/);
+    expect(stdout).toMatch(/^unknown \(vacuous\): [^]*no other role exchanged traffic with locks/);
     expect(distinct(faults.map(({ label }) => label))).toEqual(['locks:leader, locks-2']);
   });
 });
@@ -81,7 +81,9 @@ describe('a broken service', () => {
 
   test('is caught if one instance never reconnects', async () => {
     const { stdout, exitCode } = await run(`${killDb} --option mode=never-reconnects`);
-    expect(stdout).toMatch(/^invalid \(liveness\): 2 of 6 clients could not work again.* at api-2/);
+    expect(stdout).toMatch(
+      /^invalid \(liveness\): 2 of 6 clients could not work again[^]* at api-2/,
+    );
     expect(exitCode).toBe(1);
   });
 

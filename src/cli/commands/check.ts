@@ -5,7 +5,7 @@ import { verdictColours } from '../closing.ts';
 import { DspCommand } from '../command.ts';
 import { findRun } from '../find-run.ts';
 import { positiveNumber } from '../numbers.ts';
-import { print, printJson, say } from '../output.ts';
+import { print, printJson, say, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag, runDefault } from '../run-argument.ts';
@@ -18,6 +18,9 @@ import { candidatesIn } from '../../store/formats/folders.ts';
 import type { Independent } from '../../store/formats/independent.ts';
 import { parseRenames } from '../../store/formats/rename.ts';
 import type { CheckRow } from '../../judge/check-files.ts';
+import { linesOf } from '../../core/text/sentences.ts';
+import { interleavingLines } from '../../report/gate/interleaving-lines.ts';
+import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { summaries } from './summaries.ts';
 
 const [secondsDefault, megabytesDefault] = [60, 4096];
@@ -224,8 +227,15 @@ const sayError = ({ summary, hint }: CheckRow): void =>
 /** One path is shown with its findings, several as one row each. */
 function shown(rows: readonly CheckRow[]): string[] {
   const [first] = rows;
-  if (rows.length === 1 && first !== undefined)
-    return [`${verdictOf(first)}: ${first.summary}`, ...findingsOf(first)];
+  if (rows.length === 1 && first !== undefined) {
+    const [headline, ...rest] = headlineLines(first.summary, { checks: [], ...first });
+    return [
+      `${verdictOf(first)}: ${headline}`,
+      ...[...rest, ...(first.findings[0]?.story ?? []).flatMap(linesOf)].map((line) => `  ${line}`),
+      ...interleavingLines(first, terminalColumns()),
+      ...findingsOf(first),
+    ];
+  }
   return table(
     rows.map((row) => [
       verdictOf(row),

@@ -1,7 +1,7 @@
 /** `dsp show`: a run's verdict and findings, as they were judged. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { print, printJson } from '../output.ts';
+import { print, printJson, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
 import { namedRun } from '../results-folder.ts';
 import { outFlag, runArgument } from '../run-argument.ts';
@@ -24,7 +24,7 @@ export class Show extends DspCommand {
     const folder = await namedRun(args.run, flags);
     const run = readJudgedRun(folder);
     if (flags.json) printJson(run.verdict);
-    else print(showText(run, paint));
+    else print(showText(run, paint, terminalColumns()));
     return exitStatus.valid;
   }
 }

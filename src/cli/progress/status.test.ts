@@ -34,8 +34,9 @@ describe('the status of a run', () => {
     expect(statusLine(undefined, now)).toContain('fault: partition, kill? · leader n3');
   });
 
-  test('before there are operations, the step alone', () => {
+  test('before there are operations, the step, with the time once it lasts', () => {
     const now = { ...at(1, 0), step: 'set-up', progress: undefined } as const;
     expect(statusLine(undefined, now)).toBe('set-up');
+    expect(statusLine(now, { ...now, elapsedSeconds: 6 })).toBe('6 s · set-up');
   });
 });

@@ -7,7 +7,8 @@ import type { RunSnapshot } from '../../run/watch.ts';
 /** The rate is the average between the two snapshots. */
 export function statusLine(earlier: RunSnapshot | undefined, now: RunSnapshot): string {
   const { step, progress, leader, elapsedSeconds } = now;
-  if (progress === undefined) return step;
+  if (progress === undefined)
+    return elapsedSeconds < 2 ? step : `${Math.round(elapsedSeconds)} s · ${step}`;
   const { ok, fail, info, faults } = progress;
   return [
     `${Math.round(elapsedSeconds)} s`,

@@ -2,12 +2,15 @@
  * `summary.md`: a run on one screen, for the summary of a job in continuous integration or a
  * comment on a change.
  */
+import { headlineLines } from '../../core/findings/headline-lines.ts';
+import { linesOf } from '../../core/text/sentences.ts';
 import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { describeVerdict, severityOf } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { explanationOf } from './explanation.ts';
+import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 
@@ -16,11 +19,13 @@ export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠
 
 export function summaryMarkdown({ folder, plan, verdict }: JudgedRun): string {
   const title = `${signs[verdict.verdict]} ${verdictWords(verdict)}: ${runName(plan)}`;
+  const statements = interleavingLines(verdict, Infinity);
   return [
     `## ${markdownText(title)}`,
-    markdownText(verdict.summary),
+    ...headlineLines(verdict.summary, verdict).map(markdownText),
     ...failure(verdict),
-    ...explanationOf(verdict).map(line),
+    ...explanationOf(verdict).flatMap(linesOf).map(line),
+    ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...findings(verdict),
     markdownTable(
       ['run', ''],

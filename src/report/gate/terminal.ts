@@ -2,6 +2,9 @@
  * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
  * Callers must escape control characters (`src/cli/output.ts`).
  */
+import { headlineLines } from '../../core/findings/headline-lines.ts';
+import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
+import { linesOf, sentencesOf } from '../../core/text/sentences.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
@@ -16,6 +19,7 @@ import {
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { explanationOf } from './explanation.ts';
+import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
 
@@ -64,9 +68,13 @@ export function closingText(
 const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
   type === 'broken-requests' || type === 'message-figures';
 
-/** The sentences nearest to the cause, and the last one, which names the faults. */
-const briefly = (sentences: readonly string[]): string[] =>
-  sentences.filter((_, place) => place < 2 || place === sentences.length - 1);
+/** The sentences nearest to the cause, and the last ones, which name the faults. */
+const briefly = (story: readonly string[]): string[] =>
+  sentencesOf(story).filter(
+    (sentence, i, { length }) => i < 2 || i === length - 1 || aboutFaults.test(sentence),
+  );
+
+const aboutFaults = /^(Faults |The simulator had|Meanwhile the simulator)/;
 
 function openingLines(
   { plan, verdict }: JudgedRun,
@@ -75,12 +83,18 @@ function openingLines(
   sentences: readonly string[],
 ): string[] {
   const words = verdictWords(verdict);
-  const [first = '', ...rest] = wrapAtWords(`${words}: ${verdict.summary}`, columns);
+  // An error message stays whole, so that it can be searched for.
+  const [headline, ...details] =
+    verdict.verdict === 'error' ? [verdict.summary] : headlineLines(verdict.summary, verdict);
+  const indented = (line: string): string[] => wrapAtWords(`  ${line}`, columns);
+  const [first = '', ...rest] = wrapAtWords(`${words}: ${headline}`, columns);
   return [
     first.replace(words, () => paint(['bold', colours[verdict.verdict]], words)),
     ...rest,
+    ...details.flatMap(indented),
     ...failureLines(verdict, paint),
-    ...sentences.flatMap((sentence) => wrapAtWords(`  ${sentence}`, columns)),
+    ...sentences.flatMap(linesOf).flatMap(indented),
+    ...interleavingLines(verdict, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [
           field(
@@ -91,6 +105,7 @@ function openingLines(
         ]
       : []),
     ...warningLines(verdict, paint, columns),
+    ...unreadNotes(verdict).flatMap((text) => wrapAtWords(field('note', text, plain), columns)),
   ];
 }
 
@@ -134,12 +149,12 @@ const fieldLines = (fields: Fields, paint: Paint): string[] =>
 /**
  * The output of `dsp show`: the verdict, then every checker with its findings and figures.
  */
-export function showText(run: JudgedRun, paint: Paint): string[] {
+export function showText(run: JudgedRun, paint: Paint, columns = Infinity): string[] {
   const { plan, verdict } = run;
   const { counts } = verdict;
   const nemeses = plan.nemeses.join(', ') || 'none';
   return [
-    ...openingLines(run, paint, Infinity, explanationOf(verdict)),
+    ...openingLines(run, paint, columns, explanationOf(verdict)),
     ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint) : []),
     field('seed', verdict.seed, paint),
     field('repeat', verdict.replay, paint),
@@ -191,7 +206,7 @@ function whatWasJudged(verdict: VerdictFile, paint: Paint): string[] {
 /** The figures of messages are what the user of `dsp maelstrom` is waiting for. */
 const noteLines = ({ findings }: VerdictFile, paint: Paint): string[] =>
   findings
-    .filter((finding) => !isWarning(finding))
+    .filter((finding) => !isWarning(finding) && !isUnreadNote(finding))
     .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
     .slice(0, notesMax)
     .map(({ summary }) => field('note', summary, paint));

@@ -1,4 +1,4 @@
-/** Wraps sentences for a terminal. */
+/** Fits text to the width of a terminal. */
 
 /** Breaks at spaces only, and not before a unit of time. Later lines are indented. */
 export function wrapAtWords(text: string, columns: number): string[] {
@@ -6,8 +6,23 @@ export function wrapAtWords(text: string, columns: number): string[] {
   const lines = [first];
   for (const word of words) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (longer.length <= columns) lines[lines.length - 1] = longer;
+    if (widthOf(longer) <= columns) lines[lines.length - 1] = longer;
     else lines.push(`    ${word}`);
   }
   return lines;
+}
+
+const wide = /[\u1100-\u115f\u2329\u232a\u2630-\u2637\u2e80-\u{10ffff}\p{Emoji_Presentation}]/gu;
+
+/** An upper bound of the terminal's columns: exact for ASCII, CJK and single emoji. */
+export const widthOf = (text: string): number => text.replaceAll(wide, '..').length;
+
+export function cutToWidth(text: string, columns: number): string {
+  if (widthOf(text) <= columns) return text;
+  let kept = '';
+  for (const character of text) {
+    if (widthOf(kept + character) + 1 > columns) break;
+    kept += character;
+  }
+  return `${kept}…`;
 }

@@ -2,6 +2,8 @@
  * The top of the page: the verdict, its reason with the story and picture of its finding, the run,
  * and the commands that repeat, shrink and check it.
  */
+import { headlineLines } from '../../core/findings/headline-lines.ts';
+import { unreadNotes } from '../../core/findings/unread-notes.ts';
 import type { Report } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
@@ -15,6 +17,7 @@ export function banner(context: Context): HTMLElement {
   const { report } = context;
   const leading = leadingFinding(report);
   const { verdict, title } = report;
+  const [headline, ...details] = headlineLines(verdict.summary, report);
   const word = verdict.word[0]!.toUpperCase() + verdict.word.slice(1);
   return el(
     'header',
@@ -29,11 +32,13 @@ export function banner(context: Context): HTMLElement {
       verdict.interrupted ? el('small', {}, 'interrupted') : undefined,
       failedChecks(report),
     ),
-    el('p', { class: 'why' }, verdict.summary),
+    el('p', { class: 'why' }, headline),
+    details.length === 0 ? undefined : el('p', { class: 'why-rest' }, details.join(' ')),
     verdict.error === undefined || verdict.error === verdict.summary
       ? undefined
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
+    ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
     ...(leading === undefined ? [] : story(context, leading, asides(context, leading))),
     ...warnings(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),

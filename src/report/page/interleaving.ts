@@ -1,10 +1,70 @@
 /** The statements of a finding as a table: a column for each action, and time downwards. */
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
-import { el } from './dom.ts';
+import { mainRows, mainRowsMin, rowCount } from '../../core/findings/main-rows.ts';
+import { el, fill } from './dom.ts';
 import { duration, moment } from './format.ts';
+import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
-export function interleavingTable({ columns, rows }: Interleaving): HTMLElement {
+const rowsMax = 24;
+const screenPx = 900;
+
+export function interleavingTable(interleaving: Interleaving): HTMLElement {
+  const { columns, rows, guesses = [] } = interleaving;
+  const heads = columns.map((name, i) => {
+    const guess = guesses[i]
+      ? el('span', { class: 'hint' }, `? marks a guess: ${guesses[i]}`)
+      : undefined;
+    return el('th', { scope: 'col', class: `column-${i}` }, name, guess);
+  });
+  const body = el('tbody');
+  const table = el(
+    'table',
+    { class: 'interleaving', 'aria-label': `The statements of ${columns.join(' and ')}` },
+    rows.some(({ place }) => place !== undefined) ? undefined : sourceHint(),
+    el('thead', {}, el('tr', {}, el('td'), ...heads)),
+    body,
+  );
+  const show = (count: number): void =>
+    fill(body, ...withFolds(interleaving, withRequests(mainRows(rows, count), rows)));
+  const isRanked = rows.some(({ relevance }) => relevance !== undefined);
+  show(isRanked ? rowsMax : Infinity);
+  // Heights are known only once the table is in the page.
+  if (isRanked)
+    queueMicrotask(() => {
+      for (let count = rowsMax; count > mainRowsMin && leavesFirstScreen(table);) show(--count);
+    });
+  return table;
+}
+
+const sourceHint = (): HTMLElement =>
+  el(
+    'caption',
+    { class: 'hint' },
+    'For the source line of each statement, turn on SQL comments: docs/sql-comments.md',
+  );
+
+function leavesFirstScreen(element: HTMLElement): boolean {
+  const { top, bottom } = element.getBoundingClientRect();
+  return top + scrollY < screenPx && bottom + scrollY > Math.max(screenPx, innerHeight);
+}
+
+/** Adds the start of the request that each row belongs to. */
+function withRequests(
+  shown: readonly InterleavingRow[],
+  all: readonly InterleavingRow[],
+): Set<InterleavingRow> {
+  const requestOf = (row: InterleavingRow) =>
+    all
+      .slice(0, all.indexOf(row) + 1)
+      .findLast(({ kind, column }) => kind === 'request' && column === row.column);
+  return new Set(shown.flatMap((row) => [row, requestOf(row) ?? row]));
+}
+
+function tableRows(
+  { columns, rows }: Interleaving,
+  shown: ReadonlySet<InterleavingRow>,
+): HTMLElement[] {
   const originNs = (rows.find(({ column }) => column !== undefined) ?? rows[0]!).timeNs;
   const timeOf = (timeNs: number): string =>
     timeNs === originNs
@@ -12,45 +72,40 @@ export function interleavingTable({ columns, rows }: Interleaving): HTMLElement 
       : `${timeNs < originNs ? '−' : '+'}${duration(Math.abs(timeNs - originNs) / 1000)}`;
   const lastConnections: (string | undefined)[] = [];
   const cellsOf = (row: InterleavingRow): HTMLElement[] => {
+    const across = row.omitted === undefined ? 'interleaving-fault' : 'hint';
     if (row.column === undefined)
-      return [el('td', { colspan: String(columns.length), class: 'interleaving-fault' }, row.text)];
-    const isNew = row.connection !== undefined && row.connection !== lastConnections[row.column];
-    if (isNew) lastConnections[row.column] = row.connection;
-    return columns.map((_, column) => (column === row.column ? cellOf(row, isNew) : el('td')));
+      return [el('td', { colspan: columns.length, class: across }, row.text)];
+    const isNew =
+      row.kind !== 'reply' &&
+      row.connection !== undefined &&
+      row.connection !== lastConnections[row.column];
+    if (isNew && shown.has(row)) lastConnections[row.column] = row.connection;
+    return columns.map((_, i) => (i === row.column ? statementCell(row, isNew) : el('td')));
   };
-  const heads = columns.map((name, i) => el('th', { scope: 'col', class: `column-${i}` }, name));
-  return el(
-    'table',
-    { class: 'interleaving', 'aria-label': `The statements of ${columns.join(' and ')}` },
-    el('thead', {}, el('tr', {}, el('td'), ...heads)),
-    el(
-      'tbody',
-      {},
-      ...rows.map((row) =>
-        el(
-          'tr',
-          {},
-          el('th', { scope: 'row', class: 'hint' }, timeOf(row.timeNs)),
-          ...cellsOf(row),
-        ),
-      ),
-    ),
+  return rows.map((row) =>
+    el('tr', {}, el('th', { scope: 'row', class: 'hint' }, timeOf(row.timeNs)), ...cellsOf(row)),
   );
 }
 
-/** The connection is named where it changes. */
-function cellOf(row: InterleavingRow, namesConnection: boolean): HTMLElement {
-  const part = (name: string, text: string | undefined): HTMLElement | undefined =>
-    text === undefined ? undefined : el('span', { class: `statement-${name}` }, text);
-  return el(
-    'td',
-    { class: `statement column-${row.column}`, title: row.connection },
-    part('connection', namesConnection ? row.connection : undefined),
-    part('place', row.place),
-    el('code', {}, row.text),
-    part('parameters', row.parameters),
-    part('result', row.result && `→ ${row.result}`),
-    part('trouble', row.trouble),
-    part('note', row.note),
-  );
+/** Hides the lines of all other rows, with a button before each run of them. */
+function withFolds(
+  { columns, rows }: Interleaving,
+  shown: ReadonlySet<InterleavingRow>,
+): HTMLElement[] {
+  const lines = tableRows({ columns, rows }, shown);
+  return lines.flatMap((line, start) => {
+    line.hidden = !shown.has(rows[start]!);
+    if (!line.hidden || lines[start - 1]?.hidden) return [line];
+    const next = rows.findIndex((row, i) => i > start && shown.has(row));
+    const end = next === -1 ? rows.length : next;
+    const click = (): void => {
+      const isOpen = !line.hidden;
+      for (const each of lines.slice(start, end)) each.hidden = isOpen;
+      button.ariaExpanded = String(!isOpen);
+    };
+    const label = `${rowCount(rows.slice(start, end))} more`;
+    const button = el('button', { type: 'button', 'aria-expanded': 'false', click }, label);
+    const cell = el('td', { colspan: columns.length }, button);
+    return [el('tr', { class: 'interleaving-fold' }, el('td'), cell), line];
+  });
 }

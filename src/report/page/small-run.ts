@@ -32,9 +32,11 @@ export function showChosenRun(whole: Report, showPage: (report: Report) => void)
 export function withSmallPicture(context: Context, banner: HTMLElement): HTMLElement {
   const frame = frameOf(context);
   const label = el('h2', { class: 'whole-run' }, `The original run: ${sizeOf(context.report)}`);
+  // Two stories above the statements would push them off the first screen.
+  const first = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
   if (frame !== undefined)
     banner
-      .querySelector(':scope > :is(.scene, .interleaving, .sequence, .particulars)')
+      .querySelector(`:scope > :is(${first}, .interleaving, .sequence, .particulars)`)
       ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }

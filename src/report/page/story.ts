@@ -1,4 +1,5 @@
 /** A finding at a glance: its sentences, its picture, and what the nodes printed meanwhile. */
+import { linesOf } from '../../core/text/sentences.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
@@ -19,29 +20,29 @@ export function story(
   aside?: HTMLElement,
 ): (HTMLElement | undefined)[] {
   const sentences = finding.story.map((sentence) => el('li', {}, ...quoting(sentence)));
+  const pictures = picturesOf(context, finding);
   const meaning = anomalyMeaning(finding.type);
   return [
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
-    aside,
-    ...picturesOf(context, finding),
+    ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
   ];
 }
 
 /** The statements say more than the messages that carry them, so those are folded away. */
 function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | undefined)[] {
   const { sequence, interleaving } = finding;
-  if (sequence === undefined) return [scene(context, finding)];
-  if (interleaving === undefined) return [sequenceFigure(sequence)];
+  const overview = sequence === undefined ? scene(context, finding) : sequenceFigure(sequence);
+  if (interleaving === undefined) return [overview];
   const summary = el('summary', {}, 'Requests, replies and logs');
-  return [interleavingTable(interleaving), el('details', {}, summary, sequenceFigure(sequence))];
+  return [interleavingTable(interleaving), overview && el('details', {}, summary, overview)];
 }
 
 /** The lines of a log that a sentence quotes stand below it. */
 function quoting(sentence: string): (HTMLElement | string)[] {
   const [, opening, lines] = /^(Last lines of \S+:) (.*)$/.exec(sentence) ?? [];
   return lines === undefined
-    ? [sentence]
+    ? linesOf(sentence).map((line) => el('div', {}, line))
     : [opening!, el('pre', {}, lines.replaceAll(lineBreak, '\n'))];
 }
 

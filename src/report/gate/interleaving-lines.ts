@@ -1,0 +1,75 @@
+/** The interleaving of a run's leading finding as text: a legend, and one line for each row. */
+import type { InterleavingRow } from '../../core/findings/statements.ts';
+import { lineLengthMax } from '../../core/text/sentences.ts';
+import { visibleLine } from '../../core/text/visible-text.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
+import { cutToWidth, widthOf } from './wrap.ts';
+
+const linesMax = 12;
+const letters = ['A', 'B', 'C'];
+
+/** Control characters are escaped here, because their escapes take room. */
+export function interleavingLines(
+  { verdict, findings }: Pick<VerdictFile, 'verdict' | 'findings'>,
+  columns: number,
+): string[] {
+  const { columns: names = [], rows = [] } = findings[0]?.interleaving ?? {};
+  const shown = mainRows(rows, linesMax - 1);
+  if (verdict !== 'invalid' || shown.length === 0) return [];
+  const width = Number.isFinite(columns) ? columns : lineLengthMax;
+  const lanes = letters.slice(0, names.length);
+  const more = rowCount(rows) - shown.length;
+  const legend = [
+    ...lanes.map(
+      (letter, i) => `${letter}: ${cutToWidth(oneLine(names[i]), width / lanes.length)}`,
+    ),
+    ...(shown.some(({ isGuess }) => isGuess) ? ['?: a guess'] : []),
+    ...(more > 0 ? [`${more} more in the report`] : []),
+  ];
+  const lines = shown.map((row) => {
+    const idle = row.column === undefined ? '─' : '│';
+    const marks = lanes.map((letter, i) => (i === row.column ? letter : idle));
+    const start = `  ${marks.join(' ')}${row.isGuess ? '?' : ' '} `;
+    return start + rowText(row, width - start.length);
+  });
+  return [`  ${legend.join(' · ')}`, ...lines].map((line) => cutToWidth(line, width));
+}
+
+const oneLine = (text = ''): string => visibleLine(text.replaceAll(/\s+/g, ' ').trim());
+
+/** Where room is short, the note shrinks first, then the source line goes, then the rest is cut. */
+function rowText(row: InterleavingRow, width: number): string {
+  const sign = row.kind === undefined ? '' : { request: '» ', reply: '« ' }[row.kind];
+  const text =
+    sign + oneLine(`${row.text} ${row.fullText === undefined ? (row.parameters ?? '') : ''}`);
+  const [result, trouble, note, place] = [row.result, row.trouble, row.note, row.place].map(
+    oneLine,
+  );
+  const outcome = `${trouble && ` ✗ ${trouble}`}${result && ` → ${result}`}`;
+  const briefNote = note && ` (${note.replaceAll(/(?<!;) [^;]*/g, '')})`;
+  const file = place && `  ${place.replace(/^\S*\/(?=[^/]+:\d+$)/, '')}`;
+  const whole = [`${note && ` (${note})`}${file}`, `${briefNote}${file}`]
+    .map((end) => text + outcome + end)
+    .find((line) => widthOf(line) <= width);
+  if (whole !== undefined) return whole;
+  // A row count or a new row says less than the statement.
+  const needed = /^ → (OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(outcome) ? '' : outcome;
+  const room = width - widthOf(briefNote!);
+  const end = cutToWidth(needed, Math.max(room - widthOf(text), room / (trouble ? 2 : 3)));
+  return `${cutStatement(text, room - widthOf(end))}${end}${briefNote}`;
+}
+
+/** Cuts lists of columns first, and a `WHERE` last. */
+function cutStatement(text: string, width: number): string {
+  if (widthOf(text) <= width) return text;
+  const brief = text
+    .replace(/^SELECT .*? FROM (?!\()/i, 'SELECT … FROM ')
+    .replace(/^(INSERT INTO [^ (]+) ?\([^)]*\)/i, '$1 …');
+  const at = brief.search(/ WHERE |$/i);
+  const head = cutToWidth(
+    brief.slice(0, at),
+    Math.max(width - widthOf(brief.slice(at)), width / 2),
+  );
+  return cutToWidth(head + brief.slice(at), width);
+}

@@ -1,0 +1,48 @@
+/** One cell of an interleaving: a statement with its outcome and its origin, or a request. */
+import type { InterleavingRow } from '../../core/findings/statements.ts';
+import { isConflict } from '../../core/findings/main-rows.ts';
+import { type Child, el, fill } from './dom.ts';
+
+export function statementCell(row: InterleavingRow, namesConnection: boolean): HTMLElement {
+  const { kind = 'statement', place, callers = [] } = row;
+  const weight = isConflict(row) ? ' relevant' : '';
+  return el(
+    'td',
+    { class: `interleaving-${kind} column-${row.column}${weight}`, title: row.connection },
+    part('kind', row.kind),
+    part('guess', row.isGuess && '?'),
+    ...textOf(row),
+    part('result', row.result && `→ ${row.result}`),
+    part('trouble', row.trouble),
+    part('note', row.note),
+    part('connection', namesConnection ? row.connection : undefined),
+    part('place', place && [place, ...callers].join(' ← ')),
+  );
+}
+
+const part = (name: string, text: string | undefined): HTMLElement | undefined =>
+  text ? el('span', { class: `statement-${name}` }, text) : undefined;
+
+/** A folded text has its parameters in place. */
+function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
+  const code = el('code', {}, ...withTables(text));
+  const parameters = part('parameters', row.parameters);
+  if (fullText === text) return [code, parameters];
+  const click = (): void => {
+    const isOpen = button.ariaExpanded === 'true';
+    fill(code, ...(isOpen ? withTables(text) : [...withTables(fullText), ' ', parameters]));
+    button.ariaExpanded = String(!isOpen);
+  };
+  const title = 'The statement as it was sent';
+  const attributes = { title, 'aria-label': title, 'aria-expanded': 'false', click };
+  const button = el('button', { type: 'button', ...attributes });
+  // Selecting text ends with a click too.
+  code.addEventListener('click', () => getSelection()?.isCollapsed !== false && click());
+  return [button, code];
+}
+
+/** Sets the names of tables in bold, because a conflict is found by comparing them. */
+const withTables = (text: string): Child[] =>
+  text
+    .split(/(?<=\b(?:FROM|INTO|^UPDATE) )([\w."`]+)/i)
+    .map((piece, i) => (i % 2 === 0 ? piece : el('b', {}, piece)));
