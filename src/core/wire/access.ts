@@ -30,7 +30,8 @@ export function protocolOf(text: string): Protocol {
   return /`|[=(,] ?\?/.test(text) && !text.includes('"') ? 'mysql' : 'postgresql';
 }
 
-const safeMethods = keywords('GET HEAD OPTIONS TRACE QUERY PROPFIND REPORT SEARCH');
+/** Simulated runs depend on this list through the outcomes of `http`. */
+const safeMethods = keywords('GET HEAD OPTIONS');
 
 function httpAccess(text: string): Access {
   // A request to a proxy names the whole URL.

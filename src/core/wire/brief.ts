@@ -1,7 +1,8 @@
 /** Names a request in a few words, without string literals, query strings and Redis values. */
+import { shortened } from '../text/visible-text.ts';
 import { accessOf, protocolOf } from './access.ts';
 import type { Protocol } from './exchange.ts';
-import { foldedSql, shortened } from './folded.ts';
+import { foldedSql } from './folded.ts';
 import { sqlTokens, type Token } from './tokens.ts';
 
 const charsMax = 80;

@@ -2,6 +2,7 @@
  * Shortens the SQL of ORMs to what a person would have written. Each step blanks tokens, and `…`
  * marks where content is missing. No condition of a `WHERE` and no assignment is ever dropped.
  */
+import { shortened } from '../text/visible-text.ts';
 import { protocolOf } from './access.ts';
 import type { Exchange } from './exchange.ts';
 import { clauses, endOf, joins, listAt, nameOf, tablesIn, type TableUse } from './tables.ts';
@@ -25,9 +26,6 @@ export function foldedText(sent: Pick<Exchange, 'protocol' | 'text' | 'parameter
       : foldedSql(sqlTokens(text, protocol), parameters) || text;
   return folded.replaceAll(/[\t\n\r]\s*/g, ' ');
 }
-
-export const shortened = (text: string, charsMax: number): string =>
-  text.length > charsMax ? `${text.slice(0, charsMax - 1).toWellFormed()}…` : text;
 
 export function foldedSql(tokens: readonly Token[], parameters: readonly string[]): string {
   const pieces = piecesOf(tokens, parameters);

@@ -2,6 +2,7 @@
 import { fields } from '../../../core/data/fields.ts';
 import type { Rules } from '../../../core/model/rules.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
+import { accessOf } from '../../../core/wire/access.ts';
 import type { WebSession } from './cookies.ts';
 import type { HttpOptions, HttpResponse } from './define-http.ts';
 import type { Exchange } from './exchange.ts';
@@ -56,7 +57,7 @@ export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined):
   const { call, method, body, options } = request;
   const target = targetOf(request);
   const field = call === 'graphql' ? firstField(String(fields(body)['query'])) : undefined;
-  const isSafe = /^(GET|HEAD|OPTIONS)$/.test(method);
+  const isSafe = accessOf('http', method).kind === 'read';
   return {
     request: `${method} ${shortened(target, pathLengthMax)}${field ? ` (${field})` : ''}`,
     reply: 'no reply',
