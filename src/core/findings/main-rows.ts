@@ -6,7 +6,7 @@ export const relevanceOf = ({ relevance, trouble }: InterleavingRow): number =>
   relevance ?? (trouble === undefined ? 1 : 5);
 
 /** Enough for two requests, each with a read and a write. */
-export const mainRowsMin = 6;
+const mainRowsMin = 6;
 const contextMax = 2;
 
 export const isConflict = (row: InterleavingRow): boolean => relevanceOf(row) >= 4;

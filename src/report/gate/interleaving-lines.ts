@@ -46,7 +46,8 @@ function rowText(row: InterleavingRow, width: number): string {
   const [result, trouble, note, place] = [row.result, row.trouble, row.note, row.place].map(
     oneLine,
   );
-  const outcome = `${trouble && ` ✗ ${trouble}`}${result && ` → ${result}`}`;
+  const failure = trouble && ` ✗ ${trouble}`;
+  const outcome = `${result && ` → ${result}`}${failure}`;
   const briefNote = note && ` (${note.replaceAll(/(?<!;) [^;]*/g, '')})`;
   const file = place && `  ${place.replace(/^\S*\/(?=[^/]+:\d+$)/, '')}`;
   const whole = [`${note && ` (${note})`}${file}`, `${briefNote}${file}`]
@@ -54,22 +55,22 @@ function rowText(row: InterleavingRow, width: number): string {
     .find((line) => widthOf(line) <= width);
   if (whole !== undefined) return whole;
   // A row count or a new row says less than the statement.
-  const needed = /^ → (OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(outcome) ? '' : outcome;
+  const needed =
+    failure || (/^ → (OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(outcome) ? '' : outcome);
   const room = width - widthOf(briefNote!);
-  const end = cutToWidth(needed, Math.max(room - widthOf(text), room / (trouble ? 2 : 3)));
-  return `${cutStatement(text, room - widthOf(end))}${end}${briefNote}`;
+  const brief = widthOf(text + needed) <= room ? text : withoutColumns(text);
+  const end = cutToWidth(needed, Math.max(room - widthOf(brief), room / (trouble ? 2 : 5), 12));
+  return `${cutBeforeWhere(brief, room - widthOf(end))}${end}${briefNote}`;
 }
 
-/** Cuts lists of columns first, and a `WHERE` last. */
-function cutStatement(text: string, width: number): string {
-  if (widthOf(text) <= width) return text;
-  const brief = text
+const withoutColumns = (text: string): string =>
+  text
     .replace(/^SELECT .*? FROM (?!\()/i, 'SELECT … FROM ')
     .replace(/^(INSERT INTO [^ (]+) ?\([^)]*\)/i, '$1 …');
-  const at = brief.search(/ WHERE |$/i);
-  const head = cutToWidth(
-    brief.slice(0, at),
-    Math.max(width - widthOf(brief.slice(at)), width / 2),
-  );
-  return cutToWidth(head + brief.slice(at), width);
+
+/** The `WHERE` is cut only if it needs more than half of the room. */
+function cutBeforeWhere(text: string, width: number): string {
+  const at = text.search(/ WHERE |$/i);
+  const head = cutToWidth(text.slice(0, at), Math.max(width - widthOf(text.slice(at)), width / 2));
+  return cutToWidth(head + text.slice(at), width);
 }

@@ -1,12 +1,12 @@
 /** The statements of a finding as a table: a column for each action, and time downwards. */
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
-import { mainRows, mainRowsMin, rowCount } from '../../core/findings/main-rows.ts';
+import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
 import { el, fill } from './dom.ts';
 import { duration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
-const rowsMax = 24;
+const [rowsMin, rowsMax] = [4, 24];
 const screenPx = 900;
 
 export function interleavingTable(interleaving: Interleaving): HTMLElement {
@@ -29,10 +29,10 @@ export function interleavingTable(interleaving: Interleaving): HTMLElement {
     fill(body, ...withFolds(interleaving, withRequests(mainRows(rows, count), rows)));
   const isRanked = rows.some(({ relevance }) => relevance !== undefined);
   show(isRanked ? rowsMax : Infinity);
-  // Heights are known only once the table is in the page.
-  if (isRanked)
+  // Heights are known only once the table is in the page. A narrow window scrolls anyway.
+  if (isRanked && innerWidth > 760)
     queueMicrotask(() => {
-      for (let count = rowsMax; count > mainRowsMin && leavesFirstScreen(table);) show(--count);
+      for (let count = rowsMax; count > rowsMin && leavesFirstScreen(table);) show(--count);
     });
   return table;
 }
@@ -76,7 +76,7 @@ function tableRows(
     if (row.column === undefined)
       return [el('td', { colspan: columns.length, class: across }, row.text)];
     const isNew =
-      row.kind !== 'reply' &&
+      row.kind === undefined &&
       row.connection !== undefined &&
       row.connection !== lastConnections[row.column];
     if (isNew && shown.has(row)) lastConnections[row.column] = row.connection;

@@ -1,4 +1,5 @@
 /** One cell of an interleaving: a statement with its outcome and its origin, or a request. */
+import { shortened } from '../../core/text/visible-text.ts';
 import type { InterleavingRow } from '../../core/findings/statements.ts';
 import { isConflict } from '../../core/findings/main-rows.ts';
 import { type Child, el, fill } from './dom.ts';
@@ -11,7 +12,7 @@ export function statementCell(row: InterleavingRow, namesConnection: boolean): H
     { class: `interleaving-${kind} column-${row.column}${weight}`, title: row.connection },
     part('kind', row.kind),
     part('guess', row.isGuess && '?'),
-    ...textOf(row),
+    ...textOf(withShortBody(row)),
     part('result', row.result && `→ ${row.result}`),
     part('trouble', row.trouble),
     part('note', row.note),
@@ -19,6 +20,12 @@ export function statementCell(row: InterleavingRow, namesConnection: boolean): H
     part('place', place && [place, ...callers].join(' ← ')),
   );
 }
+
+/** A long request or reply takes one line until it is unfolded. */
+const withShortBody = (row: InterleavingRow): InterleavingRow =>
+  row.kind === undefined || row.text.length <= 100
+    ? row
+    : { fullText: row.text, ...row, text: shortened(row.text, 56) };
 
 const part = (name: string, text: string | undefined): HTMLElement | undefined =>
   text ? el('span', { class: `statement-${name}` }, text) : undefined;
@@ -33,7 +40,7 @@ function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
     fill(code, ...(isOpen ? withTables(text) : [...withTables(fullText), ' ', parameters]));
     button.ariaExpanded = String(!isOpen);
   };
-  const title = 'The statement as it was sent';
+  const title = 'Show it as it was sent';
   const attributes = { title, 'aria-label': title, 'aria-expanded': 'false', click };
   const button = el('button', { type: 'button', ...attributes });
   // Selecting text ends with a click too.
