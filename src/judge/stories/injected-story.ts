@@ -1,5 +1,4 @@
 /** Adds the faults that the simulator injected by itself to what a story says about faults. */
-import { accessOf } from '../../core/wire/access.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
