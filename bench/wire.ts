@@ -101,7 +101,8 @@ async function measure(load: Load, upstream: Address, mode: (typeof modes)[numbe
   const settings = { runFolder: folder, originNs: 0, holdShare: 0, operationTimeoutMs: 1000 };
   await using recording = new WireRecording(links, settings);
   if (mode === 'reading') await recording.begin();
-  await load(listen, 8, 1);
+  // Warms up the relay's compiler.
+  await load(listen, 8, seconds);
   const { medianMs } = await load(listen, 1, 1);
   const [relayUs, ownUs] = [processorUs(pid), processorUs(process.pid)];
   const { requests, perSecond } = await load(listen, 8, seconds);

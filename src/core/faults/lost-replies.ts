@@ -13,7 +13,7 @@ export interface LostReply {
   readonly mode: 'reset' | 'hang';
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
-  /** Whole numbers in the request, or in its transaction. Not recorded in the simulator. */
+  /** Whole numbers in the request, or in its transaction. Only real runs before rules 9. */
   readonly numbers?: readonly number[];
 }
 

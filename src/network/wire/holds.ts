@@ -2,7 +2,6 @@
  * Holds some statements back, so that others overtake their transaction. For the server and its
  * client this is only a slow packet, but it comes where a race is most likely to be lost.
  */
-import type { Env } from '../../../nodes/sdk/env.ts';
 import type { Random } from '../../core/random.ts';
 import type { Policy } from './policy.ts';
 
@@ -28,9 +27,10 @@ export const holdPolicy = (random: Random, share: number): Policy => ({
  * Runs each action after its hold and after those before it, and tells it how long it has waited.
  * Holds overlap: if they added up, a busy connection would fall ever further behind.
  */
-export function heldQueue(
-  clock: Pick<Env, 'after' | 'monotonicNow'>,
-): (holdMs: number, act: (heldMs: number) => void) => void {
+export function heldQueue(clock: {
+  after(delayMs: number, callback: () => void): unknown;
+  monotonicNow(): number;
+}): (holdMs: number, act: (heldMs: number) => void) => void {
   const waiting: { readonly sinceMs: number; isDue: boolean; act(heldMs: number): void }[] = [];
   const runDue = (): void => {
     while (waiting[0]?.isDue === true) {

@@ -146,7 +146,7 @@ export class Tap {
 
   #brief(): string {
     const first = this.open.values().take(briefRequestsMax).toArray();
-    const briefs = first.map(({ exchange }) => briefOf(exchange.protocol!, exchange.text));
+    const briefs = first.map(({ exchange }) => briefOf(exchange.protocol, exchange.text));
     return shortened(briefs.join(this.#reader?.protocol === 'redis' ? ', ' : '; '), briefCharsMax);
   }
 

@@ -23,8 +23,9 @@ export interface RelayProcess extends AsyncDisposable {
 export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions | undefined {
   const { seed, needs, readsLinks, warn } = spec;
   if (!needsRelay(spec) && readsLinks !== true) return undefined;
-  const onFailure = (error: unknown) =>
-    void warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
+  const onFailure = (error: unknown): undefined => {
+    warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
+  };
   const reads = readsLinks ?? needs.includes('links.lose-replies');
   const options = { api: start(), scripts: probeScripts(spec), seed, reads };
   return needsRelay(spec) ? options : { ...options, onFailure };
