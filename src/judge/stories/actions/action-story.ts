@@ -9,6 +9,7 @@ import type { Finding } from '../../../core/findings/verdict.ts';
 import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../../core/history/performed-actions.ts';
 import { durationText } from '../../../core/text/duration.ts';
+import { lineLengthMax, linesOf } from '../../../core/text/sentences.ts';
 import type { StoryInput } from '../story-input.ts';
 import {
   type Action,
@@ -44,7 +45,6 @@ interface Run {
   readonly trafficAt: (atNs: number) => Traffic;
 }
 
-const lineLengthMax = 160;
 /** For the first finding of each kind, and for the others. */
 const [firstRowsMax, otherRowsMax] = [120, 24];
 
@@ -122,7 +122,7 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const race = raceSentences(misses, (each) => nameIn(traffic, each));
   const own = other === undefined ? ownStory(scene) : undefined;
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
-  const { story, faults } = storyOf(scene, own, culprits ? [...race, rowSentence(culprits)] : race);
+  const { story, faults } = storyOf(scene, own, race, culprits ? rowSentence(culprits) : '');
   const doubt =
     race.length > 0
       ? undefined
@@ -156,6 +156,7 @@ function storyOf(
   { finding, actions, traffic, strikes, input, isFirst }: Scene,
   own: WireStory | undefined,
   race: readonly string[],
+  aboutRow: string,
 ): { story: string[]; faults: SequenceStep[] } {
   const [action, other] = actions as [Action, Action?];
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
@@ -165,7 +166,7 @@ function storyOf(
   const isRepeat = finding.type === 'took-effect-twice' && own?.named.length === 2;
   const story = isRepeat
     ? [...own.sentences, request, ...copied]
-    : [request, ...race, ...copied, ...(own?.sentences ?? [])];
+    : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutRow];
   if (isRepeat && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
@@ -178,9 +179,10 @@ function storyOf(
     (strike) => drawn.has(strike) || !senders.has(strike.connection?.from ?? ''),
   );
   const isCompared = isFirst && !other && (!own || isRepeat) && copied.length === 0;
+  const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
-    pathStory(actions, relevant, outlookOf(finding.type, actions), input);
+    pathStory(actions, relevant, outlook, input);
   const connections = new Set([...drawn].flatMap((strike) => strike?.connection ?? []));
   const undrawn = onPath.strikes.filter(({ connection }) => !connections.has(connection!));
   return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfStrike) };
@@ -205,12 +207,4 @@ function pairSentence(one: Action, other: Action): string {
   };
   const full = sentence(({ requests, outcome }) => requestsText(requests) || outcomeWords[outcome]);
   return full.length <= lineLengthMax ? full : sentence(({ outcome }) => outcomeWords[outcome]);
-}
-
-/** Breaks a long entry between sentences, or else between clauses or words. */
-function linesOf(text: string): string[] {
-  if (text.length <= lineLengthMax) return [text];
-  const ends = ['. ', '; ', ' '].map((mark) => text.lastIndexOf(mark, lineLengthMax - 1) + 1);
-  const end = ends.find((at) => at > 0) ?? lineLengthMax;
-  return [text.slice(0, end).trim(), ...linesOf(text.slice(end).trim())];
 }

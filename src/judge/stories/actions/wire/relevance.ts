@@ -30,6 +30,10 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
   const readsAssigned = valuesOf(read).returned.some(([name]) =>
     assigns.some((column) => isColumn(name, column.toLowerCase())),
   );
+  // A lost update is plainest if both have read the same value.
+  const overwrites = valuesOf(write).sent.some(([name]) =>
+    assigns.some((column) => name === column.toLowerCase()),
+  );
   return (
     6 * overlap +
     3 * Number(mutual.length > 0) +
@@ -38,6 +42,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
     2 * Number(isOnTables(write, subject)) +
     Math.min(keyMatch, matchOf([read, write], subject)) +
     Number(readsAssigned) +
+    Number(overwrites && mutual.some((back) => back.read.result === read.result)) +
     // A check names one table. A join that includes it usually only loads an object.
     1 / read.access.reads.length
   );
@@ -104,15 +109,26 @@ export function rankStatements(
   }
   for (const each of central) {
     raise(each, ranks.central);
-    // The check that let the action go ahead may be an earlier read, which saw another value.
-    const own = each.access.kind === 'read' ? columns.find((some) => some.includes(each)) : [];
-    const first = own?.find(
-      ({ text, parameters }) =>
-        text === each.text && String(parameters) === String(each.parameters),
-    );
-    if (first?.result !== each.result) raise(first, ranks.evidence);
+    for (const earlier of leadingUpTo(each, columns)) raise(earlier, ranks.evidence);
     raise(each.transaction[0], ranks.related);
     raise(each.transaction.at(-1), each.access.kind === 'read' ? ranks.related : ranks.frame);
   }
   return ranked;
+}
+
+/** What may have let an action go ahead: the same read with another result, or a lock. */
+function leadingUpTo(read: Statement, columns: readonly (readonly Statement[])[]): Statement[] {
+  const own = columns.find((some) => some.includes(read));
+  if (read.access.kind !== 'read' || own === undefined) return [];
+  const before = own.slice(0, own.indexOf(read));
+  const first = before.find(
+    ({ text, parameters }) => text === read.text && String(parameters) === String(read.parameters),
+  );
+  const others = columns.filter((some) => some !== own).flat();
+  const lock = before.findLast((each) =>
+    each.protocol === 'redis'
+      ? others.some((other) => overlapOf(other, each) === 2)
+      : each.access.locks && each.access.reads.length === 0,
+  );
+  return [first?.result === read.result ? [] : (first ?? []), lock ?? []].flat();
 }

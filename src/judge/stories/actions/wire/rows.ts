@@ -63,8 +63,11 @@ export function statementRows(
   if (waitedFor === undefined) return [{ ...first, ...outcome }];
   const until = waitedFor.until === 'deadlock' ? '' : `, at the other's ${waitedFor.until}`;
   const note = `resumes after ${durationText(endNs(statement) - arrivedNs)}${until}`;
+  const relevance = outcome.trouble
+    ? position.relevance
+    : Math.min(position.relevance, ranks.related);
   const again = { timeNs: endNs(statement), text: `${/\S*/.exec(text)![0]} …`, note };
-  return [first, { ...position, ...again, ...outcome }];
+  return [first, { ...position, ...again, ...outcome, relevance }];
 }
 
 function outcomeOf(
