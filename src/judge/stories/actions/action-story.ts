@@ -124,7 +124,7 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
   const { story, faults } = storyOf(scene, own, race, culprits ? rowSentence(culprits) : '');
   const doubt =
-    race.length > 0
+    race.length > 0 || culprits?.isOnlyWriter
       ? undefined
       : unknownOutcomesSentence(finding, actions, performed, input.history);
   const steps = actions.flatMap((action) => {
@@ -167,7 +167,8 @@ function storyOf(
   const story = isRepeat
     ? [...own.sentences, request, ...copied]
     : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutRow];
-  if (isRepeat && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
+  const isExplained = isRepeat || (finding.type === 'invariant-broken' && own !== undefined);
+  if (isExplained && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );

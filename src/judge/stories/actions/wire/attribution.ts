@@ -9,10 +9,14 @@
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
+import { nsPerSecond } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
 import { type Choice, guesses, type Span, type Transaction } from './guess.ts';
 import { sentNs, type Statement } from './statement.ts';
 import { hasValue, valuesOf, wordsIn } from './values.ts';
+
+/** How long a node may go on with a request whose client has left. */
+const lingerNs = 2 * nsPerSecond;
 
 /** Sets `action` and `isGuess`. `sendsId` has the names of the actions that pass their id on. */
 export function attribute(
@@ -25,9 +29,21 @@ export function attribute(
   const tagged = new Set(all.filter(({ action }) => action !== undefined).map(linkOf));
   // Where tags are in use, a statement without one is background work.
   const untagged = transactions.filter(([first]) => !tagged.has(linkOf(first!)));
+  const keysSinceNs = new Map(
+    performed.toReversed().map(({ key, callNs }) => [String(key), callNs]),
+  );
+  // A number that is also a key in use says nothing.
+  const isTelling = ({ action, id, returnNs }: PerformedAction): boolean =>
+    sendsId.has(action) && (keysSinceNs.get(String(id)) ?? Infinity) >= returnNs + lingerNs;
   const rest: Choice[] = [];
-  for (const [transaction, spans] of withSpans(untagged, spansOf(all, performed))) {
-    const named = spans.filter((span) => isNamed(span, transaction, spans, sendsId));
+  for (const [transaction, open] of withSpans(untagged, spansOf(all, performed))) {
+    const spans = open.filter((span) => !isOnOtherKey(transaction, span, keysSinceNs));
+    const named = spans.filter(
+      ({ action }) =>
+        action &&
+        isTelling(action) &&
+        transaction.some((each) => hasValue(valuesOf(each).sent, action.id)),
+    );
     if (new Set(named.map(({ action }) => action)).size === 1)
       assign(transaction, named[0]!, false);
     else if (spans.length > 0) rest.push([transaction, named.length > 0 ? named : spans]);
@@ -58,7 +74,11 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
   const logged = new Set(requests.map(({ action }) => action));
   const ofRequests = requests.map((request): Span => {
     const action = byId.get(request.action!);
-    const { to: node, arrivedNs: fromNs, endedNs: toNs = action?.returnNs ?? fromNs } = request;
+    const {
+      to: node,
+      arrivedNs: fromNs,
+      endedNs: toNs = (action?.returnNs ?? fromNs) + lingerNs,
+    } = request;
     const values = [...valuesOf(request).sent, ...valuesOf(request).returned];
     return { action, node, fromNs, toNs, request, values, own: [] };
   });
@@ -89,14 +109,14 @@ function* withSpans(
   }
 }
 
-/** A number that is also a key in use says nothing. */
-const isNamed = (
-  { action }: Span,
-  transaction: Transaction,
-  spans: readonly Span[],
-  sendsId: ReadonlySet<string>,
-): boolean =>
-  action !== undefined &&
-  sendsId.has(action.action) &&
-  transaction.some((each) => hasValue(valuesOf(each).sent, action.id)) &&
-  !spans.some((span) => String(span.action?.key) === String(action.id));
+/** A Redis key such as `lock:cart:3` is not for a request about cart 5. */
+function isOnOtherKey(
+  [first]: Transaction,
+  { action, values }: Span,
+  keys: ReadonlyMap<string, number>,
+): boolean {
+  if (first!.protocol !== 'redis' || !hasValue(values, action?.key)) return false;
+  const { reads, writes } = first!.access;
+  const named = wordsIn([...reads, ...writes].join(' ')).filter(([, word]) => keys.has(word));
+  return named.length > 0 && !named.some(([, word]) => hasValue(values, word));
+}

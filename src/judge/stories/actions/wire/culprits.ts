@@ -17,6 +17,7 @@ export interface Culprits {
   /** The strength of the evidence; 0 if they only wrote to the invariant's tables. */
   readonly score: number;
   readonly hasRaced: boolean;
+  readonly isOnlyWriter: boolean;
 }
 
 interface Writer {
@@ -46,7 +47,7 @@ export function culpritsOf(
         actions.some((one) => one.callNs < each.returnNs && each.callNs < one.returnNs),
       );
     const score = Math.min(keyMatch, ...some.map(({ match }) => match)) * (1 + bonus);
-    return { actions, subject, others, hasRaced, score };
+    return { actions, subject, others, hasRaced, isOnlyWriter: writers.length === 1, score };
   };
   // A reader would blame a fault that merely coincided with the race.
   const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>

@@ -93,6 +93,11 @@ function likeliest(
   const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
   const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
   const hasWritten = transaction.some(tookEffect);
+  // A lock is requested, retried and released with one random value.
+  const token =
+    first.protocol === 'redis'
+      ? / [\da-f-]{20,}\b/.exec(first.text.replace(/^EVALSHA \w+/, ''))?.[0]
+      : undefined;
   const scoreOf = (span: Span): number => {
     const { action, request, toNs, values } = span;
     const own = span.own.slice(-recentMax);
@@ -104,11 +109,13 @@ function likeliest(
       (each) => sentNs(each[0]!) < endNs(last) && sentNs(first) < endNs(each.at(-1)!),
     );
     const isRepeat = own.some(
-      (each) => each[0]!.text === first.text && each[1]?.text === transaction[1]?.text,
+      (each) => shapeOf(each[0]!) === shapeOf(first) && each[1]?.text === transaction[1]?.text,
     );
+    const hasToken = token !== undefined && own.some(([each]) => each!.text.includes(token));
     return (
       3 * Math.min(given, 3) +
       3 * Math.min(copied, 2) +
+      6 * Number(hasToken) +
       Math.min(learned, 4) / 2 +
       Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
       2.5 * Number(isRepeat) -
@@ -120,5 +127,8 @@ function likeliest(
   const scored = spans.map((span) => ({ span, score: scoreOf(span) }));
   return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
 }
+
+const shapeOf = ({ protocol, text }: Statement): string =>
+  protocol === 'redis' ? text.split(' ', 2).join(' ') : text;
 
 const recentMax = 50;

@@ -93,7 +93,10 @@ export function rankStatements(
       const hasValue = isAbout && matchOf([each], subject) > 0;
       const isNew = !texts.has(each.text);
       texts.add(each.text);
-      const isContext = own.length <= fewMax || isWrite || (isNew && (conflicts || hasValue));
+      const isContext =
+        own.length <= fewMax ||
+        (isWrite && (isNew || each.protocol !== 'redis')) ||
+        (isNew && (conflicts || hasValue));
       raise(each, isContext ? ranks.context : ranks.folded);
       if (isNew && conflicts && own.length <= fewMax) raise(each, ranks.related);
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);

@@ -19,7 +19,9 @@ export function requestRows(request: Statement, position: Position): Interleavin
   const connection = `${from} → ${to}`;
   const start = { ...position, kind: 'request', timeNs: arrivedNs, text, connection } as const;
   if (endedNs === undefined || result === undefined) return [{ ...start, trouble: 'no reply' }];
-  const end = { kind: 'reply', timeNs: endedNs, text: shortened(result, resultLengthMax) } as const;
+  // The start of an HTML page says nothing.
+  const reply = shortened(result.replace(/(?<=^\d+) +<.*/s, ''), resultLengthMax);
+  const end = { kind: 'reply', timeNs: endedNs, text: reply } as const;
   const outcome = isReplyLost
     ? { trouble: 'the client never got this reply' }
     : { relevance: Math.min(position.relevance, ranks.related) };

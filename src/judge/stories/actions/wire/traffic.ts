@@ -67,16 +67,25 @@ function trafficOf(
   const inner = all.filter((each) => !isRequest(each));
   const statements = Map.groupBy(inner, ({ action }) => action);
   const actions = new Map(performed.map((action) => [action.id, action]));
+  const keys = new Set(performed.map(({ key }) => String(key)));
   return {
     all,
     actions,
     requestsOf: (id) => requests.get(id) ?? [],
     statementsOf: (id) => statements.get(id) ?? [],
     mentionsOf(id) {
-      const { action = '', callNs = 0 } = actions.get(id) ?? {};
+      const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
       if (!sendsId.has(action)) return [];
+      // A background loop of a node that also serves requests has been guessed to be one of those.
+      const isLate = (each: Statement): boolean =>
+        each.isGuess === true &&
+        each.action !== id &&
+        each.arrivedNs > returnNs &&
+        !keys.has(String(id)) &&
+        hasValue(valuesOf(each).rows, id);
       // Queues in Redis number their jobs, and those numbers look like ids.
-      const found = (statements.get(undefined) ?? [])
+      const found = inner
+        .filter((each) => each.action === undefined || isLate(each))
         .filter((each) => each.arrivedNs >= callNs && each.protocol !== 'redis')
         .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));
       return [...new Set(found.map(({ transaction }) => transaction))].slice(0, mentionsMax).flat();

@@ -10,6 +10,7 @@ test.each([
     'INSERT INTO t (a, b, c) VALUES (now(), $1, DEFAULT), (1, NULL, $2)',
     "b,7 a,1 c,it's",
   ],
+  ['postgresql', `DELETE FROM t WHERE a = ANY('{"1",2}')`, 'a,1 a,2'],
   ['mysql', 'SELECT 1 FROM t WHERE `a` IN (?, ?) /* b = 3 */', "a,7 a,it's"],
 ] as const)('finds the values that identify the rows in %s: %s', (protocol, text, rows) => {
   const parameters = ['7', "'it''s'"];

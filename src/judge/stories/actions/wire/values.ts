@@ -40,12 +40,18 @@ function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
     slots
       .map(([column, at]): Cell => [column, typeof at === 'string' ? at : (parameters[at] ?? '')])
       .filter(([, literal]) => !/^(NULL|true|false|''|)$/.test(literal))
-      .map(([column, literal]) => [column.toLowerCase(), unquoted(literal)]);
+      .flatMap(([column, literal]) =>
+        itemsOf(literal).map((item): Cell => [column.toLowerCase(), item]),
+      );
   const { sent, rows } = slotsOf[protocol](splitTags(text)[1]);
   const returned = cellsOf(resultCells(result));
   const generated = result.startsWith('INSERT') ? returned : [];
   return { sent: cellsOf(sent), rows: [...cellsOf(rows), ...generated], returned };
 }
+
+/** The elements of an array such as `'{1,2}'`, or else the one value. */
+const itemsOf = (literal: string): string[] =>
+  /^'\{[^:]*$/.test(literal) ? (literal.match(/[^{}'",]+/g) ?? []) : [unquoted(literal)];
 
 /** As they are written: `Order_state` and `'paid'`. */
 export const resultCells = (result: string): Cell[] =>
@@ -80,7 +86,7 @@ function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } 
     else if (key === '=' || key === 'IN') column = name;
     else if (/^(INSERT|VALUES|SET|WHERE|LIMIT|RETURNING)$/.test(key)) clause = key;
     else if (clause === 'INSERT' && depth === 1) inserted.push(unquoted(text));
-    else [name, column] = [kind === 'sign' ? '' : unquoted(text), ''];
+    else if (key !== 'ANY') [name, column] = [kind === 'sign' ? '' : unquoted(text), ''];
   }
   return { sent, rows };
 }
