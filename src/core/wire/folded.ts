@@ -52,7 +52,8 @@ function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piec
     if (kind === 'parameter')
       shown = parameters[text === '?' ? position++ : Number(text.slice(1)) - 1] ?? text;
     if (!isKept && shown[0] === "'" && shown.length > valueCharsMax)
-      shown = `${shortened(shown, valueCharsMax - 1)}'`;
+      // Lists that grow differ at their ends.
+      shown = shortened(shown, valueCharsMax - 14) + shown.slice(-14).toWellFormed();
     return { kind, text, key, start, isSpaced, shown, isKept };
   });
 }

@@ -7,6 +7,7 @@ import { leadingMisses, weightOf } from './relevance.ts';
 import { isInDoubt, type Statement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
 import type { Traffic } from './traffic.ts';
+import { hasValue, valuesOf } from './values.ts';
 
 export interface Culprits {
   /** One, or two that raced or wrote last. */
@@ -118,6 +119,9 @@ export function rivalOf(
   orWriter: boolean,
 ): number | undefined {
   const own = traffic.statementsOf(id);
+  // Only the row with its id can have lost it; a lock or a counter is shared with many.
+  const withId = own.filter((each) => tookEffect(each) && hasValue(valuesOf(each).sent, id));
+  const exposed = orWriter || withId.length === 0 ? own : withId;
   const scored = [...traffic.actions.values()]
     .filter((other) => other.id !== id && other.callNs <= returnNs)
     .filter((other) => orWriter || other.returnNs >= callNs || other.outcome === 'info')
@@ -126,16 +130,19 @@ export function rivalOf(
       const statements = traffic.statementsOf(other.id);
       const shared = statements
         .filter((write) => tookEffect(write) && (orWriter || write.arrivedNs >= callNs))
-        .findLast((write) => own.some((each) => overlapOf(each, write) === 2));
+        .findLast((write) => exposed.some((each) => overlapOf(each, write) === 2));
       const hasRaced = haveRaced(own, statements);
-      const lastNs = own.findLast((each) => shared && overlapOf(each, shared) === 2)?.arrivedNs;
+      const lastNs = exposed.findLast((each) => shared && overlapOf(each, shared) === 2)?.arrivedNs;
       const isLater = shared !== undefined && shared.arrivedNs > lastNs!;
-      const hasOverwritten = isLater && missesOf(statements, own).length > 0;
+      const hasOverwritten =
+        isLater && !hasValue(valuesOf(shared).sent, id) && missesOf(statements, own).length > 0;
       const score =
         2 * Number(hasRaced && shared !== undefined) +
         2 * Number(hasOverwritten) +
         Number(orWriter && shared !== undefined && !isLater);
-      return { id: other.id, score };
+      return { id: other.id, score, gapNs: Math.abs((shared?.arrivedNs ?? 0) - (lastNs ?? 0)) };
     });
-  return scored.toSorted((a, b) => a.score - b.score).findLast(({ score }) => score > 0)?.id;
+  return scored
+    .toSorted((a, b) => a.score - b.score || b.gapNs - a.gapNs)
+    .findLast(({ score }) => score > 0)?.id;
 }

@@ -1,5 +1,6 @@
 /** Chooses among the requests that a node was serving when it began a transaction. */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { overlapOf } from './conflicts.ts';
 import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
 import { type Cell, valuesOf } from './values.ts';
 
@@ -111,11 +112,15 @@ function likeliest(
     const isRepeat = own.some(
       (each) => shapeOf(each[0]!) === shapeOf(first) && each[1]?.text === transaction[1]?.text,
     );
+    const precedesWrite =
+      first.access.kind === 'read' &&
+      own.some(([each]) => each!.arrivedNs > endNs(last) && overlapOf(first, each!) === 2);
     const hasToken = token !== undefined && own.some(([each]) => each!.text.includes(token));
     return (
       3 * Math.min(given, 3) +
       3 * Math.min(copied, 2) +
       6 * Number(hasToken) +
+      2 * Number(precedesWrite) +
       Math.min(learned, 4) / 2 +
       Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
       2.5 * Number(isRepeat) -
