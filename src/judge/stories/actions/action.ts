@@ -61,8 +61,8 @@ export function actionsOf(finding: Finding, history: History): Action[] {
   const pairs = named.flatMap((one, i) =>
     named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
   );
-  const acknowledged = pairs.filter((both) => both.every(({ outcome }) => outcome === 'ok'));
-  const pair = acknowledged[0] ?? pairs[0];
+  const acknowledged = pairs.find((both) => both.every(({ outcome }) => outcome === 'ok'));
+  const pair = acknowledged ?? pairs[0];
   return (pair ?? named.slice(0, 2)).toSorted((a, b) => a.invoke.index - b.invoke.index);
 }
 

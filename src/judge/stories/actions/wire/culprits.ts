@@ -92,7 +92,7 @@ export function rowSentence({ subject, others, score, hasRaced }: Culprits): str
 }
 
 function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Writer[] {
-  // Nobody writes to a view.
+  // The query may read a view, which no write names.
   const hasTables = traffic.all.some((each) => tookEffect(each) && isOnTables(each, subject));
   const writers = [...traffic.actions.values()].flatMap((action) => {
     const statements = traffic.statementsOf(action.id);

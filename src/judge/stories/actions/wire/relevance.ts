@@ -48,7 +48,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
   );
 }
 
-/** For each action, the miss that explains most; of equal ones the first of its last transaction. */
+/** For each action, the miss that explains most: the first such of its latest transaction. */
 export function leadingMisses(
   [one = [], other = []]: readonly (readonly Statement[])[],
   subject: Subject,
@@ -113,6 +113,12 @@ export function rankStatements(
   for (const each of central) {
     raise(each, ranks.central);
     for (const earlier of leadingUpTo(each, columns)) raise(earlier, ranks.evidence);
+    const isOverwrite = (other: Statement): boolean =>
+      tookEffect(other) &&
+      other.arrivedNs > each.arrivedNs &&
+      other.action !== each.action &&
+      overlapOf(each, other) === 2;
+    if (each.access.assigns) raise(columns.flat().find(isOverwrite), ranks.evidence);
     raise(each.transaction[0], ranks.related);
     raise(each.transaction.at(-1), each.access.kind === 'read' ? ranks.related : ranks.frame);
   }
