@@ -16,14 +16,14 @@ const injectedSchema = object({ slowShare: amount, resets: z.array(reset) });
 /** Writes nothing if nothing was injected. */
 export function writeInjected(folder: string, injected: Injected | undefined): void {
   if (injected !== undefined && (injected.slowShare > 0 || injected.resets.length > 0))
-    write(join(folder, runFiles.injected), injected);
+    writeRecord(join(folder, runFiles.injected), injected);
 }
 
 export const readSimulatedRecord = (folder: string): SimulatedRecord => ({
   injected: read(join(folder, runFiles.injected), injectedSchema),
 });
 
-function write(path: string, value: unknown): void {
+export function writeRecord(path: string, value: unknown): void {
   writeFileSync(`${path}.tmp`, `${JSON.stringify(redactRecord(value))}\n`);
   renameSync(`${path}.tmp`, path);
 }
