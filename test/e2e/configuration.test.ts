@@ -131,3 +131,16 @@ test('a configuration that awaits something that happens is loaded', async () =>
   });
   expect(JSON.parse(stdout)).toMatchObject({ nodes: 4 });
 });
+
+test('a system that is defined but not selected gets a warning', async () => {
+  write({
+    'dsp.config.ts': `import { defineSystem } from '${new URL('../../src/index.ts', import.meta.url).href}';
+      const shop = defineSystem({ roles: { api: { command: () => ['true'], ports: { client: 3000 } } } });
+      export default { systems: { shop } };`,
+  });
+  const stderrOf = async (...flags: string[]): Promise<string> =>
+    (await execa(process.execPath, [launcher, 'test', '--dry-run', ...flags], { cwd: folder }))
+      .stderr;
+  expect(await stderrOf()).toContain("not shop: add system: 'shop' to dsp.config.ts");
+  expect(await stderrOf('--system', 'replicated-log')).toBe('');
+});

@@ -8,7 +8,7 @@ import { gateFlags } from '../gate-flags.ts';
 import { printJson, say } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
-import { systemNotes } from '../system-notes.ts';
+import { demoNote, systemNotes } from '../system-notes.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -66,6 +66,7 @@ export class Test extends DspCommand {
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
     const plans = plansOf(config, definitions, resolved.given);
+    say(demoNote(resolved, flags));
     if (!flags.quiet) say(systemNotes([config], definitions));
     if (flags['dry-run']) {
       const plan = plans.next().value as Plan;
