@@ -33,7 +33,7 @@ await symlink(join(root, 'node_modules/express'), join(shop, 'node_modules/expre
 const lostReply = '--nemesis lost-reply --option sim.conditions=calm --time-limit 5';
 await dsp(`test --runtime sim ${lostReply} --seed 2 --no-shrink --quiet`, shop);
 // Needs PostgreSQL, and `npm install` in the gallery.
-const race = '--nemesis none --time-limit 1 --option sim.conditions=calm --seed 1';
+const race = '--nemesis none --time-limit 0.3 --seed 1';
 await dsp(
   `test --runtime sim ${race} --no-shrink --quiet --out ${scratch}/sql`,
   join(root, 'examples/services/lost-update'),
@@ -59,8 +59,9 @@ const browser = await chromium.launch({
   args: ['--no-sandbox'],
 });
 try {
-  const page = await browser.newPage({ viewport: { width: 1000, height: 900 } });
+  const page = await browser.newPage();
   for (const [name, report, part] of pictures) {
+    await page.setViewportSize({ width: part === '.interleaving' ? 1150 : 1000, height: 900 });
     await page.goto(pathToFileURL(join(scratch, report)).href);
     const path = join(root, 'docs', 'pictures', `${name}.png`);
     await page.locator(part).first().screenshot({ path, animations: 'disabled' });

@@ -1,9 +1,11 @@
 /** Selects the rows of an interleaving that the page and the terminal have room for. */
 import type { InterleavingRow } from './statements.ts';
 
-/** Rows of older runs are not ranked. */
-export const relevanceOf = ({ relevance, trouble }: InterleavingRow): number =>
-  relevance ?? (trouble === undefined ? 1 : 5);
+/** Rows of older runs are not ranked. An isolation level is the best of the context. */
+const relevanceOf = ({ relevance, text, trouble }: InterleavingRow): number =>
+  relevance === contextMax && /isolation level/i.test(text)
+    ? contextMax + 0.5
+    : (relevance ?? (trouble === undefined ? 1 : 5));
 
 /** Enough for two requests, each with a read and a write. */
 const mainRowsMin = 6;

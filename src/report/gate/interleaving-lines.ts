@@ -54,17 +54,20 @@ function rowText(row: InterleavingRow, width: number): string {
     .map((end) => text + outcome + end)
     .find((line) => widthOf(line) <= width);
   if (whole !== undefined) return whole;
-  // A row count or a new row says less than the statement.
-  const needed =
-    failure || (/^ → (OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(outcome) ? '' : outcome);
   const room = width - widthOf(briefNote!);
-  const brief = widthOf(text + needed) <= room ? text : withoutColumns(text);
+  const brief = widthOf(text + outcome) <= room ? text : abridged(text);
+  if (widthOf(brief + outcome) <= room) return brief + outcome + briefNote;
+  // A row count or a new row says less than the statement, unless that may have done nothing.
+  const isRoutine = /^(OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(result!);
+  const needed = failure || (isRoutine && !/ DO NOTHING/i.test(text) ? '' : outcome);
   const end = cutToWidth(needed, Math.max(room - widthOf(brief), room / (trouble ? 2 : 5), 12));
   return `${cutBeforeWhere(brief, room - widthOf(end))}${end}${briefNote}`;
 }
 
-const withoutColumns = (text: string): string =>
+/** Without lists of columns, and with UUIDs cut short. */
+const abridged = (text: string): string =>
   text
+    .replaceAll(/(?<=')([\da-f]{4})[\da-f-]{28}([\da-f]{4})(?=')/g, '$1…$2')
     .replace(/^SELECT .*? FROM (?!\()/i, 'SELECT … FROM ')
     .replace(/^(INSERT INTO [^ (]+) ?\([^)]*\)/i, '$1 …');
 

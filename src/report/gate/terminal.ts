@@ -45,7 +45,10 @@ export function closingText(
 ): string[] {
   const { folder, verdict } = run;
   const report = join(folder, runFiles.report);
-  const opening = openingLines(run, paint, columns, briefly(explanationOf(verdict)));
+  const story = explanationOf(verdict);
+  // Any sentence may be needed to read the statements.
+  const hasStatements = verdict.findings[0]?.interleaving !== undefined;
+  const opening = openingLines(run, paint, columns, hasStatements ? story : briefly(story));
   if (verdict.verdict === 'valid')
     return [
       ...opening,
