@@ -4,6 +4,7 @@ import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { Injected, InjectedReset } from '../../core/model/simulated-record.ts';
+import { accessOf } from '../../core/wire/access.ts';
 
 interface Span {
   readonly fromNs: number;
