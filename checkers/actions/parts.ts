@@ -15,6 +15,7 @@ export interface Part {
 }
 
 const findingsMax = 20;
+const summariesMax = 3;
 
 /** The summary is that of the parts with the worst verdict. */
 export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
@@ -22,7 +23,7 @@ export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
   const worst = parts.filter((part) => describeVerdict(part.verdict) === describeVerdict(verdict));
   const summaries = [...new Set(worst.map(({ summary }) => summary))];
   // That of a violation is a headline, and the findings list the others.
-  const summariesMax = verdict.verdict === 'invalid' ? 1 : 3;
+  if (verdict.verdict === 'invalid') summaries.splice(1);
   const more = summaries.length - summariesMax;
   return {
     checker,

@@ -9,7 +9,7 @@ const server = `
 const db = new (require('pg').Pool)({ connectionString: 'postgres://postgres@db/postgres' });
 const server = require('node:http').createServer(async ({ url, headers }, response) => {
   await db.query('SELECT 1');
-  if (url === '/login/ann') response.setHeader('set-cookie', 'user=ann');
+  if (url === '/login/ann') response.setHeader('set-cookie', 'user=ann; Path=/');
   if (url === '/notes' && headers.cookie)
     await db.query('INSERT INTO notes VALUES ($1)', [headers.traceparent]);
   response.end('a page');

@@ -5,7 +5,7 @@
 import { disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
-import { actionTeller } from './actions/action-story.ts';
+import { actionTeller, retoldSummary } from './actions/action-story.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
@@ -48,5 +48,6 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     ];
     return { ...finding, ...(story.length > 0 && { story }), ...(clues.length > 0 && { clues }) };
   };
-  return { ...result, findings: result.findings.map(withStory) };
+  const findings = result.findings.map(withStory);
+  return { ...result, findings, summary: retoldSummary(result.summary, result.findings, findings) };
 }

@@ -8,7 +8,7 @@ import { eachEntry } from '../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { loadSource } from '../../judge/load-source.ts';
-import { actionTeller } from '../../judge/stories/actions/action-story.ts';
+import { actionTeller, retoldSummary } from '../../judge/stories/actions/action-story.ts';
 import { shownIds } from '../../judge/stories/actions/action.ts';
 import { withWireNotes } from '../../judge/stories/actions/wire/notes.ts';
 import type { StoryInput } from '../../judge/stories/story-input.ts';
@@ -78,9 +78,11 @@ function retold(verdict: VerdictFile, input: StoryInput): VerdictFile {
   const notes: Finding[] = [];
   const checks = verdict.checks.map((check) => {
     const findings = check.findings.map((finding) => told.get(finding) ?? tell(finding) ?? finding);
-    const noted = withWireNotes({ ...check, findings }, input);
+    const summary = retoldSummary(check.summary, check.findings, findings);
+    const noted = withWireNotes({ ...check, summary, findings }, input);
     notes.push(...noted.findings.slice(findings.length));
     return noted;
   });
-  return { ...verdict, findings: [...told.values(), ...notes], checks };
+  const summary = retoldSummary(verdict.summary, [...told.keys()], [...told.values()]);
+  return { ...verdict, summary, findings: [...told.values(), ...notes], checks };
 }

@@ -69,7 +69,7 @@ export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined):
 }
 
 /** `buy` for `mutation Order($n: Int) { result: buy(n: $n) { id } }`. */
-function firstField(query: string): string | undefined {
+export function firstField(query: string): string | undefined {
   const bare = query.replaceAll(/"(?:\\.|[^"\\])*"|#.*/g, '').replaceAll(/\([^()]*\)/g, '');
   return /(?:^|\})\s*(?:(?:query|mutation)\b[^{}]*)?\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(bare)?.[1];
 }

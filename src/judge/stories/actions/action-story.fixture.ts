@@ -112,7 +112,7 @@ export function told(
   return actionTeller({ ...input, ...recorded })({
     type,
     kind: 'safety',
-    summary: '',
+    summary: 'broken: found id=1 and more (a.ts:3)',
     entries: named,
     details,
   });

@@ -26,7 +26,7 @@ import { withOwners } from './reply-owners.ts';
 import { arranged, stepOfStrike, stepsOfHistory, stepsOfStatements } from './steps.ts';
 import { type Strike, strikesIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
-import { type Culprits, culpritsOf, rivalOf, rowSentence } from './wire/culprits.ts';
+import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
 import { interleavingOf, nameIn } from './wire/interleaving.ts';
 import { leadingMisses } from './wire/relevance.ts';
 import { subjectsOf } from './wire/subject.ts';
@@ -59,7 +59,8 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
     run ??= { input, performed, trafficAt: trafficReader(input, performed) };
     const culprits = given.type === 'invariant-broken' ? culpritsIn(given, run) : undefined;
     const entries = culprits?.actions.map(({ index }) => index) ?? given.entries;
-    const finding = { ...given, entries };
+    const summary = culprits ? withRow(given.summary, culprits) : given.summary;
+    const finding = { ...given, entries, summary };
     const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
     const traffic = run.trafficAt(actions[0]!.fromNs);
@@ -72,6 +73,14 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
     return tell(scene, culprits);
   };
 }
+
+/** A summary that quotes findings, after these have been told. */
+export const retoldSummary = (
+  summary: string,
+  before: readonly Finding[],
+  after: readonly Finding[],
+): string =>
+  before.reduce((text, each, at) => text.replace(each.summary, () => after[at]!.summary), summary);
 
 /** Of equal evidence the headline's row is taken, or else the one that fewest faults precede. */
 function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Culprits | undefined {
@@ -122,7 +131,7 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const race = raceSentences(misses, (each) => nameIn(traffic, each));
   const own = other === undefined ? ownStory(scene) : undefined;
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
-  const { story, faults } = storyOf(scene, own, race, culprits ? rowSentence(culprits) : '');
+  const { story, faults } = storyOf(scene, own, race, culprits ? othersSentence(culprits) : '');
   const doubt =
     race.length > 0 || culprits?.isOnlyWriter
       ? undefined
@@ -156,7 +165,7 @@ function storyOf(
   { finding, actions, traffic, strikes, input, isFirst }: Scene,
   own: WireStory | undefined,
   race: readonly string[],
-  aboutRow: string,
+  aboutOthers: string,
 ): { story: string[]; faults: SequenceStep[] } {
   const [action, other] = actions as [Action, Action?];
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
@@ -166,7 +175,7 @@ function storyOf(
   const isRepeat = finding.type === 'took-effect-twice' && own?.named.length === 2;
   const story = isRepeat
     ? [...own.sentences, request, ...copied]
-    : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutRow];
+    : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutOthers];
   const isExplained = isRepeat || (finding.type === 'invariant-broken' && own !== undefined);
   if (isExplained && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>

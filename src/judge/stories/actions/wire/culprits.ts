@@ -25,6 +25,8 @@ interface Writer {
   readonly action: PerformedAction;
   readonly statements: readonly Statement[];
   readonly match: number;
+  /** It is among the best matches. The others have the row's values in other columns. */
+  readonly isClose: boolean;
 }
 
 /** Comparing all pairs on a hot row would take quadratic time. */
@@ -37,7 +39,8 @@ export function culpritsOf(
   beforeIndex: number,
   strikes: readonly Strike[],
 ): Culprits[] {
-  const writers = writersOf(subject, traffic, beforeIndex);
+  const all = writersOf(subject, traffic, beforeIndex);
+  const writers = all.filter(({ isClose }) => isClose);
   if (writers.length === 0) return [];
   const culprits = (some: readonly Writer[], bonus: number, hasRaced = false): Culprits => {
     const actions = some.map(({ action }) => action);
@@ -47,22 +50,27 @@ export function culpritsOf(
       .filter((each) =>
         actions.some((one) => one.callNs < each.returnNs && each.callNs < one.returnNs),
       );
-    const score = Math.min(keyMatch, ...some.map(({ match }) => match)) * (1 + bonus);
+    const score = Math.min(keyMatch, Math.max(...some.map(({ match }) => match))) * (1 + bonus);
     return { actions, subject, others, hasRaced, isOnlyWriter: writers.length === 1, score };
   };
   // A reader would blame a fault that merely coincided with the race.
   const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>
     2 * Number(outcome === 'ok') +
     Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
-  const races = writers.flatMap((one, at) =>
-    writers.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {
+  const races = all.flatMap((one, at) =>
+    all.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {
       if (one.action.outcome !== 'info' && other.action.callNs > one.action.returnNs) return [];
-      if (!haveRaced(one.statements, other.statements)) return [];
+      if (!(one.isClose || other.isClose) || !haveRaced(one.statements, other.statements))
+        return [];
       const misses = leadingMisses([one.statements, other.statements], subject);
       const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
       const clarity =
         clarityOf(one) + clarityOf(other) + 3 * (misses[0]!.overlap + misses[1]!.overlap);
-      return { pair: [one, other], clarity, score: weight + clarity + one.match + other.match };
+      return {
+        pair: [one, other],
+        clarity,
+        score: weight + clarity + 4 * Number(one.isClose && other.isClose),
+      };
     }),
   );
   // Of equal races the last is shown, since a limit is only passed at the end.
@@ -74,21 +82,25 @@ export function culpritsOf(
   return [cutOff ? culprits([cutOff], 1) : culprits(writers.slice(-2), 0)];
 }
 
-/** Names the row if the headline has another, and the writers that the picture has no room for. */
-export function rowSentence({ subject, others, score, hasRaced }: Culprits): string {
-  if (score === 0)
-    return "The statements have none of the invariant's values, so others may have broken it.";
+/** The headline, with the row that the picture shows in place of the first. */
+export function withRow(summary: string, { subject, score }: Culprits): string {
   const { columns, values, isFirst } = subject;
+  if (isFirst || score === 0) return summary;
   const cells = values.map((value, at) =>
     columns.length === values.length ? `${columns[at]}=${value}` : value,
   );
-  const row = isFirst
-    ? ''
-    : `This is about another row that was found: ${shortened(cells.join(', '), 60)}. `;
+  const row = `${shortened(cells.join(', '), 60)} and more`;
+  return summary.replace(/(?<=: found ).*?(?=( \([^()]*\))?$)/, () => row);
+}
+
+/** What the picture leaves open, or an empty string. */
+export function othersSentence({ others, score, hasRaced }: Culprits): string {
+  if (score === 0)
+    return "The statements have none of the invariant's values, so others may have broken it.";
   const [first] = others;
-  if (first === undefined || !hasRaced) return row.trim();
+  if (first === undefined || !hasRaced) return '';
   const more = others.length > 1 ? ` and ${others.length - 1} more` : '';
-  return `${row}Meanwhile ${first.action} ${first.id}${more} wrote the same data.`;
+  return `Meanwhile ${first.action} ${first.id}${more} wrote the same data.`;
 }
 
 function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Writer[] {
@@ -96,7 +108,9 @@ function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Wri
   const hasTables = traffic.all.some((each) => tookEffect(each) && isOnTables(each, subject));
   const writers = [...traffic.actions.values()].flatMap((action) => {
     const statements = traffic.statementsOf(action.id);
-    const related = statements.filter((each) => !hasTables || isOnTables(each, subject));
+    const related = statements.filter((each) =>
+      hasTables ? isOnTables(each, subject) : each.protocol !== undefined,
+    );
     const writes = related.filter(tookEffect);
     if (writes.length === 0 || action.index > beforeIndex) return [];
     // A row may be found by its name, and then updated by its primary key.
@@ -106,7 +120,10 @@ function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Wri
   });
   const best = writers.reduce((most, { match }) => Math.max(most, match), 0);
   const least = best < keyMatch ? 0.6 * best : best - (best % keyMatch);
-  return writers.filter(({ match }) => match >= least).slice(-writersMax);
+  return writers
+    .filter(({ match }) => match >= Math.min(least, 1))
+    .map((each) => Object.assign(each, { isClose: each.match >= least }))
+    .slice(-writersMax);
 }
 
 /**

@@ -24,12 +24,15 @@ export type Choice = readonly [Transaction, candidates: readonly Span[]];
 export function* guesses(choices: readonly Choice[]): Generator<[Transaction, Span]> {
   const copies = usualCopies(choices);
   const seenBy = new Map<string, Set<unknown>>();
-  // Single statements say less, and may be background work, so they must not displace the others.
-  const ordered = choices.toSorted(
-    ([a], [b]) =>
-      Number(a.length === 1) - Number(b.length === 1) || endNs(a.at(-1)!) - endNs(b.at(-1)!),
-  );
-  for (const [transaction, spans] of ordered) {
+  // What says least about its request may be background work, and must not displace the rest.
+  const turnOf = ([transaction, spans]: Choice): number =>
+    spans.some((span) => copiesOf(transaction, span).some((each) => copies.has(each)))
+      ? 0
+      : 1 + Number(transaction.length === 1);
+  const ordered = choices
+    .map((choice) => ({ choice, turn: turnOf(choice), atNs: endNs(choice[0].at(-1)!) }))
+    .toSorted((a, b) => a.turn - b.turn || a.atNs - b.atNs);
+  for (const [transaction, spans] of ordered.map(({ choice }) => choice)) {
     const span = likeliest(transaction, spans, seenBy, copies);
     for (const value of allValues(transaction))
       seenBy.set(value, (seenBy.get(value) ?? new Set()).add(span.action ?? span));
@@ -124,8 +127,8 @@ function likeliest(
       Math.min(learned, 4) / 2 +
       Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
       2.5 * Number(isRepeat) -
-      (transaction.length > 1 ? 12 : 2) * Number(isBusy) -
-      4 * Number(hasWritten && request?.result?.startsWith('4') === true) -
+      (transaction.length === 1 ? 2 : isRepeat ? 12 : 6) * Number(isBusy) -
+      8 * Number(hasWritten && request?.result?.startsWith('4') === true) -
       12 * Number(last.arrivedNs > toNs && request?.isError !== true && action?.outcome !== 'info')
     );
   };

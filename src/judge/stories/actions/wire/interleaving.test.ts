@@ -21,7 +21,14 @@ const mark = (f: string, value: object) =>
 /** The history alone would blame the first action. */
 function tell(type: string, periods: readonly Period[], statements: readonly Exchange[]): Finding {
   const query = 'SELECT id, sold FROM stock WHERE sold > 1';
-  const failure = { message: 'expected [], got [{"id":1,"sold":2}]', rows: [[1, 2]], query };
+  const failure = {
+    message: 'expected [], got [{"id":1,"sold":2}]',
+    rows: [
+      [1, 2],
+      [9, 3],
+    ],
+    query,
+  };
   const last =
     type === 'invariant-broken'
       ? mark('invariant', { failure })
@@ -61,6 +68,21 @@ describe('attribution', () => {
     );
   });
 
+  test('a committed write is not given to a request that was refused', () => {
+    const refused = { ...request([18, 0, 50]), result: '422' };
+    const wire = logOf(request([17, 0, 60]), refused, ...sale(1, 1, 4));
+    expect(statementsIn(told('took-effect-twice', [17], historyOf(both), { wire })!)).toHaveLength(
+      4,
+    );
+  });
+
+  test('a GraphQL request is named by its first field', () => {
+    const parameters = ['{"query":"mutation { r: pay(by: \\"card\\") { i…'];
+    const wire = logOf({ ...request([17, 0, 60, '/api']), parameters }, ...sale(1, 1, 4));
+    const { interleaving } = told('took-effect-twice', [17], historyOf([[17, 0, 60]]), { wire })!;
+    expect(interleaving!.rows[0]!.text).toBe('POST /api pay');
+  });
+
   test('statements of another node or time belong to no action', () => {
     const statements = [sql(1, 5, write(5), { from: 'api-2' }), sql(2, 70, write(5))];
     expect(tell('took-effect-twice', both, statements).interleaving).toBeUndefined();
@@ -91,6 +113,15 @@ describe('a broken invariant', () => {
     const { interleaving, story } = tell('invariant-broken', periods, race);
     expect(interleaving!.columns).toEqual(['deposit 8', 'deposit 9']);
     expect(story![1]).toContain("probably each read stock before the other's write");
+  });
+
+  test('quotes the row that it shows in the headline', () => {
+    expect(tell('invariant-broken', periods, race).summary).toBe(
+      'broken: found id=1 and more (a.ts:3)',
+    );
+    expect(
+      tell('invariant-broken', periods, [...sale(1, 101, 9), ...sale(2, 103, 9)]).summary,
+    ).toBe('broken: found id=9, sold=3 and more (a.ts:3)');
   });
 
   test('claims no race if the second read waited for a lock', () => {

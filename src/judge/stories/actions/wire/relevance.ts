@@ -40,9 +40,9 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
     Number(mutual.some((back) => back.read.text === read.text)) +
     2 * Number(isCertain) +
     2 * Number(isOnTables(write, subject)) +
-    Math.min(keyMatch, matchOf([read, write], subject)) +
+    Math.min(keyMatch, Math.floor(matchOf([read, write], subject))) +
     Number(readsAssigned) +
-    Number(overwrites && mutual.some((back) => back.read.result === read.result)) +
+    3 * Number(overwrites && mutual.some((back) => back.read.result === read.result)) +
     // A check names one table. A join that includes it usually only loads an object.
     1 / read.access.reads.length
   );
@@ -119,7 +119,8 @@ export function rankStatements(
       other.action !== each.action &&
       overlapOf(each, other) === 2;
     if (each.access.assigns) raise(columns.flat().find(isOverwrite), ranks.evidence);
-    raise(each.transaction[0], ranks.related);
+    const [begin] = each.transaction;
+    raise(begin, /isolation/i.test(begin!.text) ? ranks.frame : ranks.related);
     raise(each.transaction.at(-1), each.access.kind === 'read' ? ranks.related : ranks.frame);
   }
   return ranked;

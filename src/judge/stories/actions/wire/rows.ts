@@ -1,4 +1,5 @@
 /** The rows of one statement or request in an interleaving. */
+import { firstField } from '../../../../config/definitions/actions/http-request.ts';
 import { present } from '../../../../core/data/present.ts';
 import type { InterleavingRow } from '../../../../core/findings/statements.ts';
 import { durationText } from '../../../../core/text/duration.ts';
@@ -15,9 +16,21 @@ const [textLengthMax, foldedLengthMax, resultLengthMax] = [4000, 600, 80];
 
 export function requestRows(request: Statement, position: Position): InterleavingRow[] {
   const { from, to, arrivedNs, endedNs, result, isReplyLost } = request;
-  const text = shortened([request.text, ...request.parameters].join(' ').trim(), 160);
+  const body = request.parameters.join(' ');
+  const fullText = `${request.text} ${body}`.trim();
+  // The body may be cut, so it is not parsed as JSON.
+  const query = /"query": ?"((?:[^"\\]|\\.)*)/.exec(body)?.[1] ?? '';
+  const field = firstField(query.replaceAll('\\n', '\n').replaceAll('\\"', '"'));
+  const text = shortened(field ? `${request.text} ${field}` : fullText, 160);
   const connection = `${from} → ${to}`;
-  const start = { ...position, kind: 'request', timeNs: arrivedNs, text, connection } as const;
+  const start = {
+    ...position,
+    kind: 'request',
+    timeNs: arrivedNs,
+    text,
+    connection,
+    ...(text !== fullText && { fullText }),
+  } as const;
   if (endedNs === undefined || result === undefined) return [{ ...start, trouble: 'no reply' }];
   // The start of an HTML page says nothing.
   const reply = shortened(result.replace(/(?<=^\d+) +<.*/s, ''), resultLengthMax);
