@@ -13,7 +13,7 @@ export function plainMessage(message: unknown): string {
   if (row !== undefined)
     return `found ${shortened(plain(row), lengthMax - 20)}${more ? ' and more' : ''}`;
   const list = /^expected \[\], got \[(.*?)\]?$/s.exec(text)?.[1];
-  if (list !== undefined) return shortened(`found ${plain(list)}`, lengthMax);
+  if (list !== undefined) return shortened(`found ${plain(list)}`, lengthMax / 2);
   const [, expected, got] = /^expected (.*?), got (.*)$/s.exec(text) ?? [];
   const part = (json: string, max: number): string =>
     shortened(/\{"|\[[[\]"\d-]/.test(json) ? plain(json) : json, max);
