@@ -15,7 +15,7 @@ export function systemNotes(
   return [...new Set(notes)];
 }
 
-/** Whoever defines a system and forgets to select it would take the demo's verdict for its own. */
+/** A user who forgets to select their system could mistake the demo for it. */
 export function demoNote(
   { config, file, given }: ResolvedConfig,
   flags: Readonly<Record<string, unknown>>,
