@@ -65,7 +65,10 @@ export function culpritsOf(
       const misses = leadingMisses([one.statements, other.statements], subject);
       const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
       const clarity =
-        clarityOf(one) + clarityOf(other) + 3 * (misses[0]!.overlap + misses[1]!.overlap);
+        clarityOf(one) +
+        clarityOf(other) +
+        3 * (misses[0]!.overlap + misses[1]!.overlap) -
+        Number(misses[0]!.write === misses[1]!.write);
       return {
         pair: [one, other],
         clarity,

@@ -109,6 +109,24 @@ describe('a broken invariant', () => {
   const onOtherRow = [...sale(1, 1, 2), ...sale(2, 3, 2)];
   const race = [...onOtherRow, ...sale(1, 101, 1), ...sale(2, 103, 1)];
 
+  test("shows a shared check that only one write followed, and not a joined table's ids", () => {
+    const pay = (order: number, payment: number) => [
+      `SELECT p.id FROM payment p JOIN orders o ON o.id = p.order_id WHERE o.id = ${order}`,
+      `UPDATE payment SET paid = true WHERE id = ${payment}`,
+    ];
+    const both: Period[] = [
+      [8, 0, 70],
+      [9, 2, 80],
+    ];
+    const statements = [
+      ...transaction(1, 1, read(1), ...pay(11, 12), write(1)),
+      ...transaction(2, 3, read(1), ...pay(12, 11), 'INSERT INTO stock (id, parent) VALUES (5, 1)'),
+    ];
+    expect(tell('invariant-broken', both, statements).story![1]).toContain(
+      "each read stock before deposit 8's write",
+    );
+  });
+
   test('shows those who raced on its row, not the action whose id is in the row', () => {
     const { interleaving, story } = tell('invariant-broken', periods, race);
     expect(interleaving!.columns).toEqual(['deposit 8', 'deposit 9']);

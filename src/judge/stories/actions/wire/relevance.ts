@@ -1,4 +1,5 @@
 /** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
+import { foldedText } from '../../../../core/wire/folded.ts';
 import { type Miss, missesOf, overlapOf } from './conflicts.ts';
 import { isInDoubt, type Statement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
@@ -55,7 +56,7 @@ export function leadingMisses(
 ): Miss[] {
   const sides = [missesOf(one, other), missesOf(other, one)];
   const all = sides.flat();
-  return sides.flatMap((misses, side) => {
+  const leading = sides.flatMap((misses, side) => {
     const own = (side === 0 ? one : other).filter(tookEffect);
     // A read after the action's own write of that table has not led to it.
     const hasLed = ({ read, write }: Miss): boolean =>
@@ -66,7 +67,17 @@ export function leadingMisses(
       .slice(0, 1)
       .map(({ miss }) => miss);
   });
+  const [sure, ...more] = leading.filter(({ overlap }) => overlap === 2);
+  if (sure === undefined || more.length > 0) return leading;
+  // Both passed the same check, and only one of them changed the row, as when a limit is reached.
+  const twin = (one.includes(sure.write) ? one : other).findLast(
+    (each) => each.arrivedNs <= sure.write.arrivedNs && isSameRead(each, sure.read),
+  );
+  return twin === undefined ? leading : [sure, { ...sure, read: twin }];
 }
+
+const isSameRead = (a: Statement, b: Statement): boolean =>
+  a.result === b.result && foldedText(a) === foldedText(b);
 
 const beganNs = ({ read }: Miss): number => read.transaction[0]!.arrivedNs;
 

@@ -1,8 +1,9 @@
 /** The values in a statement and its result, which show what rows and actions it is about. */
 import { memoize } from '../../../../core/data/memoize.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
+import { nameOf, tablesIn } from '../../../../core/wire/tables.ts';
 import { splitTags } from '../../../../core/wire/tags.ts';
-import { type Dialect, sqlTokens, unquoted } from '../../../../core/wire/tokens.ts';
+import { type Dialect, sqlTokens, type Token, unquoted } from '../../../../core/wire/tokens.ts';
 
 /** The column is in lower case, or empty if it is not known. */
 export type Cell = readonly [column: string, value: string];
@@ -73,7 +74,9 @@ function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } 
   const inserted: string[] = [];
   let [clause, name, column] = ['', '', ''];
   let [depth, position, marks] = [0, 0, 0];
-  for (const { kind, text, key } of sqlTokens(sql, dialect)) {
+  const tokens = sqlTokens(sql, dialect);
+  const columnAt = columnNames(tokens);
+  for (const [at, { kind, text, key }] of tokens.entries()) {
     if (kind === 'parameter' || kind === 'string' || kind === 'number') {
       const value =
         kind !== 'parameter' ? text : text === '?' ? marks++ : Number(text.slice(1)) - 1;
@@ -86,7 +89,18 @@ function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } 
     else if (key === '=' || key === 'IN') column = name;
     else if (/^(INSERT|VALUES|SET|WHERE|LIMIT|RETURNING)$/.test(key)) clause = key;
     else if (clause === 'INSERT' && depth === 1) inserted.push(unquoted(text));
-    else if (key !== 'ANY') [name, column] = [kind === 'sign' ? '' : unquoted(text), ''];
+    else if (key !== 'ANY') [name, column] = [kind === 'sign' ? '' : columnAt(at), ''];
   }
   return { sent, rows };
+}
+
+/** The `id` of a joined table is `order_id`, so that it is not taken for that of the main one. */
+function columnNames(tokens: readonly Token[]): (at: number) => string {
+  const joins = tablesIn(tokens).filter(({ clause }) => clause === 'JOIN');
+  const tables = new Map(joins.map(({ name, alias }) => [alias ?? name, name]));
+  return (at) => {
+    const column = unquoted(tokens[at]!.text);
+    const table = at > 1 && tokens[at - 1]!.key === '.' && tables.get(nameOf(tokens[at - 2]!));
+    return table && column.toLowerCase() === 'id' ? `${table}_id` : column;
+  };
 }

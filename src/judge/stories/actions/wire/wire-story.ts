@@ -35,7 +35,9 @@ export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => s
   const names = misses.map(({ read }) => nameOf(read.action!)).join(' and ');
   const data = [...new Set(misses.map(({ write }) => write.access.writes[0]))].join(' and ');
   const each = `${isSure ? '' : 'probably '}each read ${data}`;
-  return [`${names} ${each} before the other's write was committed${placed(misses[0]!.read)}.`];
+  const { read, write } = misses[0]!;
+  const whose = write === misses[1]!.write ? nameOf(write.action!) : 'the other';
+  return [`${names} ${each} before ${whose}'s write was committed${placed(read)}.`];
 }
 
 /** Undefined if every statement that may have had an effect got a good reply. */
