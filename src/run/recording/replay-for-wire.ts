@@ -21,7 +21,7 @@ import { simulate } from '../simulate.ts';
 import { budgetOf } from '../verdict/checker-specs.ts';
 import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
 
-const [findingsMax, suspectsMax, shortRunActionsMax] = [20, 50, 20];
+const [findingsMax, suspectsMax] = [20, 50];
 
 const aboutActions = ({ findings }: VerdictFile): Finding[] =>
   findings.filter(({ type }) => actionFindings.has(type)).slice(0, findingsMax);
@@ -36,8 +36,8 @@ export async function withWireLog(
   if (aboutActions(verdict).length === 0) return verdict;
   const { traceCalls } = await import('../../simulator/nodejs/calls/trace-calls.ts');
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
-  const replay = async (ids: readonly number[]): Promise<VerdictFile | undefined> => {
-    const { result, exchanges, unread } = await traceCalls(ids, (useClock) =>
+  const replay = async (ids: readonly number[]) => {
+    const { result, exchanges, unread, withFrames } = await traceCalls(ids, (useClock) =>
       simulate(plan, definitions, { signal, useClock }),
     );
     if (!compareRuns(linesInFolder(folder), linesOf(result)).same) return undefined;
@@ -49,20 +49,20 @@ export async function withWireLog(
     const explained = retold(verdict, { ...input, wire });
     const logged = wire?.between(-Infinity, Infinity) ?? [];
     writeExcerpts(folder, logged, aboutActions(explained).flatMap(shownIds));
-    return explained;
+    return { told: explained, withFrames };
   };
   const performed = actionsIn(eachEntry(input.history));
   const suspects = aboutActions(verdict).flatMap((finding) => suspectsOf(finding, performed));
-  const told = (await replay(suspects)) ?? verdict;
+  const first = await replay(suspects);
+  if (first === undefined) return verdict;
   // The log may point to actions that the history did not, and those have no frames yet.
-  const shown = aboutActions(told).map(shownIds);
-  const isComplete = shown[0]!.every((id) => suspects.includes(id));
-  return isComplete ? told : ((await replay(shown.flat())) ?? told);
+  const shown = aboutActions(first.told).map(shownIds);
+  if (shown[0]!.every((id) => first.withFrames.has(id))) return first.told;
+  return ((await replay(shown.flat())) ?? first).told;
 }
 
 /** The actions that the picture will probably show: those it cites, and rivals for their keys. */
 function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): number[] {
-  if (performed.length <= shortRunActionsMax) return performed.map(({ id }) => id);
   const [ids, cited] = [shownIds(finding), new Set(finding.entries)];
   const shown = performed.filter(({ id }) => ids.includes(id));
   const isSuspect = ({ index, key, callNs, returnNs }: PerformedAction): boolean =>

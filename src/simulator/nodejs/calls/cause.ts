@@ -11,7 +11,9 @@ import type { ApplicationFrames } from './frames.ts';
 /** The state of one traced simulation. */
 export interface Tracer extends Recording {
   /** Stacks are slow, so only these actions get frames. */
-  readonly wanted: ReadonlySet<number>;
+  readonly wanted: Set<number>;
+  /** While this is positive, each new action becomes a wanted one. */
+  spareStacks: number;
   readonly frames: ApplicationFrames;
   /** By the port of the end that dialled. */
   readonly conversations: Map<number, Conversation>;
@@ -34,5 +36,8 @@ export function noteFrames(): Cause | undefined {
   return causes.getStore();
 }
 
-export const framesOnStack = ({ tracer, action }: Cause): Owner['frames'] =>
-  action !== undefined && tracer.wanted.has(action) ? tracer.frames.onStack() : undefined;
+export function framesOnStack({ tracer, action }: Cause): Owner['frames'] {
+  if (action === undefined) return undefined;
+  if (tracer.spareStacks-- > 0) tracer.wanted.add(action);
+  return tracer.wanted.has(action) ? tracer.frames.onStack() : undefined;
+}

@@ -40,6 +40,20 @@ test('gives none while the application only awaits a library', async () => {
   expect(await framesIn(files, 'a.js')).toBeUndefined();
 });
 
+test.each([
+  ['skips a method that replaces one of an ORM', 'typeorm', ['a.js:3']],
+  ['keeps a method that another library calls', 'commands', ['a.js:2', 'a.js:3']],
+])('%s', async (_, library, frames) => {
+  const files = {
+    'a.js': `const Builder = require('${library}');
+      Builder.prototype.run = function (query) { return query(); };
+      module.exports = (query) => new Builder().get(query);`,
+    [`node_modules/${library}/index.js`]:
+      'module.exports = class Builder { get(query) { return this.run(query); } };',
+  };
+  expect(await framesIn(files, 'a.js')).toEqual(frames);
+});
+
 const mapTo = (source: string, mappings = 'AAIA'): string =>
   JSON.stringify({ version: 3, sources: [source], names: [], mappings });
 

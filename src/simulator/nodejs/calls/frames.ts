@@ -15,8 +15,11 @@ import { originOf } from '../stack-traces.ts';
 
 const [framesMax, depthMax] = [3, 40];
 
-const framework =
-  /^(?:express|fastify|koa|hono|restify|sails|next|knex|kysely|typeorm|sequelize|objection|drizzle-orm|prisma|@(?:nestjs|hapi|fastify|feathersjs|loopback|adonisjs|apollo|mikro-orm|prisma|sequelize)\/.*)$/;
+const orm =
+  /^(?:knex|kysely|typeorm|sequelize|objection|drizzle-orm|prisma|@(?:mikro-orm|prisma|sequelize)\/.*)$/;
+const web =
+  /^(?:express|fastify|koa|hono|restify|sails|next|@(?:nestjs|hapi|fastify|feathersjs|loopback|adonisjs|apollo)\/.*)$/;
+const isFramework = (name: string): boolean => orm.test(name) || web.test(name);
 /** Most packages in the scopes above are helpers, which any library may use. */
 const core = /^[^@]|\/(?:core|hapi|feathers|server)$|^@prisma\/client$/;
 
@@ -35,11 +38,13 @@ export class ApplicationFrames {
   /** Innermost first: `src/orders.ts:40`. Undefined if only a library is running. */
   onStack(): readonly string[] | undefined {
     const frames = new Set<string>();
-    for (const site of callSites()) {
+    const sites = callSites();
+    for (const [index, site] of sites.entries()) {
       // Without a running frame, this may be a middleware that awaits the whole handler.
       if (frames.size === 0 && site.isAsync()) break;
       const line = this.#cachedLineOf(site);
-      if (line !== undefined && frames.add(line).size === framesMax) break;
+      if (line === undefined || isOrmPatch(site, sites[index + 1])) continue;
+      if (frames.add(line).size === framesMax) break;
     }
     return frames.size === 0 ? undefined : [...frames];
   }
@@ -48,12 +53,12 @@ export class ApplicationFrames {
     const script = site.getFileName();
     if (!script?.startsWith('/')) return undefined;
     const [lines, offset] = [this.#lines(script), site.getPosition()];
-    if (!lines.has(offset)) lines.set(offset, this.#lineOf(script, site));
+    if (!lines.has(offset)) lines.set(offset, this.#lineOf(site));
     return lines.get(offset);
   }
 
-  #lineOf(script: string, site: NodeJS.CallSite): string | undefined {
-    const [path, line, column] = originOf(script, site.getLineNumber()!, site.getColumnNumber()!);
+  #lineOf(site: NodeJS.CallSite): string | undefined {
+    const [path, line, column] = originOfSite(site);
     if (!this.#isApplication(path)) return undefined;
     const mapped = this.#mapOf(path);
     if (mapped === null) return lineText(path, line);
@@ -75,11 +80,21 @@ export class ApplicationFrames {
 
   readonly #isApplicationPackage = memoize(
     (folder: string): boolean =>
-      !framework.test(afterNodeModules(folder)) &&
+      !isFramework(afterNodeModules(folder)) &&
       (this.entries.values().some((entry) => packageOf(entry) === folder) ||
-        dependenciesOf(folder).some((name) => framework.test(name) && core.test(name))),
+        dependenciesOf(folder).some((name) => isFramework(name) && core.test(name))),
   );
 }
+
+/** A method that the application has replaced in an ORM's class would be in every query's frames. */
+function isOrmPatch(site: NodeJS.CallSite, caller: NodeJS.CallSite | undefined): boolean {
+  const type = site.getTypeName() ?? 'Object';
+  if (type === 'Object' || caller?.getTypeName() !== type) return false;
+  return orm.test(afterNodeModules(packageOf(originOfSite(caller)[0]) ?? ''));
+}
+
+const originOfSite = (site: NodeJS.CallSite) =>
+  originOf(site.getFileName() ?? '', site.getLineNumber()!, site.getColumnNumber()!);
 
 const lineText = (path: string, line: number): string =>
   `${packageOf(path) ? afterNodeModules(path) : relative(process.cwd(), path)}:${line}`;

@@ -17,7 +17,12 @@ interface Traced<T> {
   /** Not redacted. */
   readonly exchanges: readonly Exchange[];
   readonly unread: readonly UnreadLink[];
+  /** The actions that were asked for, and the run's first ones. */
+  readonly withFrames: ReadonlySet<number>;
 }
+
+/** They take about a second, which is less than another replay for an action without frames. */
+const spareStacks = 50_000;
 
 /** `run` passes the simulation's clock to `useClock` before it starts. */
 export async function traceCalls<T>(
@@ -26,6 +31,7 @@ export async function traceCalls<T>(
 ): Promise<Traced<T>> {
   const tracer: Tracer = {
     wanted: new Set(actionsWithFrames),
+    spareStacks,
     frames: new ApplicationFrames(),
     nowNs: () => 0,
     calls: [],
@@ -36,7 +42,12 @@ export async function traceCalls<T>(
   };
   using _ = watchPromises(tracer);
   const result = await causes.run({ tracer }, () => run((nowNs) => void (tracer.nowNs = nowNs)));
-  return { result, exchanges: tracer.calls.map(exchangeOf), unread: tracer.unread };
+  return {
+    result,
+    exchanges: tracer.calls.map(exchangeOf),
+    unread: tracer.unread,
+    withFrames: tracer.wanted,
+  };
 }
 
 function watchPromises(tracer: Tracer): Disposable {
