@@ -37,6 +37,7 @@ import {
   networkOf,
 } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
+import { hideEventLoopFrames } from './nodejs/stack-traces.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
@@ -92,6 +93,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       simulation.time.turnAfterEveryEvent();
       for (const [node, { server }] of databases.byNode)
         simulation.network.databases.set(node, server.protocol);
+      if (rules.wireLayer) resources.use(hideEventLoopFrames());
       clients.join(place());
       resources.use(enforceLimits(limitsOf(spec.options)));
     },

@@ -19,7 +19,7 @@ import { WireLogWriter } from '../../store/wire-writer.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { simulate } from '../simulate.ts';
 import { budgetOf } from '../verdict/checker-specs.ts';
-import { compareRuns, linesInFolder, linesOf } from './same-run.ts';
+import { compareRuns, linesInFolder, linesOf, type RunLines } from './same-run.ts';
 
 const [findingsMax, suspectsMax] = [20, 50];
 
@@ -40,7 +40,8 @@ export async function withWireLog(
     const { result, exchanges, unread, withFrames } = await traceCalls(ids, (useClock) =>
       simulate(plan, definitions, { signal, useClock }),
     );
-    if (!compareRuns(linesInFolder(folder), linesOf(result)).same) return undefined;
+    if (!compareRuns(comparable(linesInFolder(folder)), comparable(linesOf(result))).same)
+      return undefined;
     const log = new WireLogWriter(folder);
     for (const link of unread) log.addUnread(link);
     for (const exchange of exchanges) log.add(exchange);
@@ -60,6 +61,13 @@ export async function withWireLog(
   if (shown[0]!.every((id) => first.withFrames.has(id))) return first.told;
   return ((await replay(shown.flat())) ?? first).told;
 }
+
+/** The body of a server error may have a stack trace, to which tracing adds frames. */
+const comparable = (run: RunLines): RunLines =>
+  run.map(([file, lines]) => [
+    file,
+    Iterator.from(lines).filter((line) => !line.includes('"f":"server-error"')),
+  ]);
 
 /** The actions that the picture will probably show: those it cites, and rivals for their keys. */
 function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): number[] {

@@ -22,8 +22,27 @@ export function mapStackTraces(payload: () => SourceMapPayload, folder: string):
 /** Node.js maps only modules that it loads itself. */
 function install(): void {
   Error.prepareStackTrace = (error, frames: readonly NodeJS.CallSite[]) =>
-    headOf(error) + frames.map((frame) => `\n    at ${textOf(frame)}`).join('');
+    headOf(error) +
+    frames
+      .filter(isShown)
+      .map((frame) => `\n    at ${textOf(frame)}`)
+      .join('');
 }
+
+let hidingRuns = 0;
+
+/**
+ * Hides the frames of the host's event loop. They depend on what else dsp is doing, such as writing
+ * the history, so a run would not repeat if a service sends a stack in a response, as Express does.
+ */
+export function hideEventLoopFrames(): Disposable {
+  hidingRuns += 1;
+  return { [Symbol.dispose]: () => void (hidingRuns -= 1) };
+}
+
+const isShown = (frame: NodeJS.CallSite): boolean =>
+  hidingRuns === 0 ||
+  !/^node:internal\/(?:timers|process\/task_queues)$/.test(frame.getFileName() ?? '');
 
 /** A program may throw errors whose name or message cannot be read. */
 function headOf(error: Error): string {

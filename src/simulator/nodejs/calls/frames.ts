@@ -86,7 +86,7 @@ export class ApplicationFrames {
   );
 }
 
-/** A method that the application has replaced in an ORM's class would be in every query's frames. */
+/** A method of an ORM that the application has replaced would be a frame of every query. */
 function isOrmPatch(site: NodeJS.CallSite, caller: NodeJS.CallSite | undefined): boolean {
   const type = site.getTypeName() ?? 'Object';
   if (type === 'Object' || caller?.getTypeName() !== type) return false;
