@@ -24,7 +24,8 @@ export function overlapOf(one: Statement, write: Statement): number {
   const { rows, returned } = valuesOf(one);
   const written = Map.groupBy(valuesOf(write).rows, ([column]) => column);
   // In a join, an `id` is usually that of the first table.
-  if (!write.access.writes.includes(writes[0] ?? reads[0]!)) written.delete('id');
+  if (!write.access.writes.includes(writes[0] ?? reads[0]!) && written.has('id'))
+    written.set(`${write.access.writes[0]!.toLowerCase()}_id`, written.get('id')!).delete('id');
   const agreementWith = (cells: typeof rows, isSame: typeof isColumn): boolean[] =>
     [...written].flatMap(([column, own]) => {
       const others = cells.filter(([name]) => isSame(name, column));

@@ -57,12 +57,17 @@ export function culpritsOf(
   const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>
     2 * Number(outcome === 'ok') +
     Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
+  const cutOff =
+    writers.findLast(({ statements }) => statements.some(isInDoubt)) ??
+    writers.findLast(({ action }) => action.outcome === 'info');
   const races = all.flatMap((one, at) =>
     all.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {
       if (one.action.outcome !== 'info' && other.action.callNs > one.action.returnNs) return [];
-      if (!(one.isClose || other.isClose) || !haveRaced(one.statements, other.statements))
-        return [];
+      if (!(one.isClose || other.isClose)) return [];
+      // A shared check with a single write is weaker evidence than a request that was cut off.
+      if (cutOff && !haveRaced(one.statements, other.statements)) return [];
       const misses = leadingMisses([one.statements, other.statements], subject);
+      if (misses.length < 2) return [];
       const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
       const clarity =
         clarityOf(one) +
@@ -79,9 +84,6 @@ export function culpritsOf(
   // Of equal races the last is shown, since a limit is only passed at the end.
   const race = races.toSorted((a, b) => a.score - b.score).at(-1);
   if (race !== undefined) return [culprits(race.pair, 2 + race.clarity, true)];
-  const cutOff =
-    writers.findLast(({ statements }) => statements.some(isInDoubt)) ??
-    writers.findLast(({ action }) => action.outcome === 'info');
   return [cutOff ? culprits([cutOff], 1) : culprits(writers.slice(-2), 0)];
 }
 

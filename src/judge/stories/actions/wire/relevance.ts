@@ -41,7 +41,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
     Number(mutual.some((back) => back.read.text === read.text)) +
     2 * Number(isCertain) +
     2 * Number(isOnTables(write, subject)) +
-    Math.min(keyMatch, Math.floor(matchOf([read, write], subject))) +
+    2 * Math.min(keyMatch, Math.floor(matchOf([read, write], subject))) +
     Number(readsAssigned) +
     3 * Number(overwrites && mutual.some((back) => back.read.result === read.result)) +
     // A check names one table. A join that includes it usually only loads an object.
@@ -67,7 +67,9 @@ export function leadingMisses(
       .slice(0, 1)
       .map(({ miss }) => miss);
   });
-  const [sure, ...more] = leading.filter(({ overlap }) => overlap === 2);
+  const onSameRow = leading.filter(({ overlap }) => overlap === 2);
+  const onKey = onSameRow.filter(({ read }) => matchOf([read], subject) >= keyMatch);
+  const [sure, ...more] = onKey.length > 0 ? onKey : onSameRow;
   if (sure === undefined || more.length > 0) return leading;
   // Both passed the same check, and only one of them changed the row, as when a limit is reached.
   const twin = (one.includes(sure.write) ? one : other).findLast(
