@@ -5,8 +5,7 @@
  * First the cost of one run, in CPU seconds of dsp and all its servers. Then, for each service, a
  * plain campaign until its first failure: simulated, and as processes.
  */
-import { globSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { configSchema } from '../src/config/schema.ts';
 import { loadConfig } from '../src/config/load.ts';
@@ -21,11 +20,12 @@ import { openDatabases } from '../src/simulator/stepped/databases.ts';
 import { topologyOf } from '../src/core/model/topology.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { ClusterSpec } from '../src/core/seams/runtime.ts';
+import { readGallery } from '../scripts/examples/gallery.ts';
 import { builtDsp } from './built-dsp.ts';
 
 const gallery = join(import.meta.dirname, '../examples/services');
-const all = globSync(`${gallery}/*/dsp.config.ts`).map((path) => basename(dirname(path)));
-const services = process.argv.length > 2 ? process.argv.slice(2) : all.toSorted();
+const all = readGallery().flatMap(({ name, build }) => (build === undefined ? [name] : []));
+const services = process.argv.length > 2 ? process.argv.slice(2) : all;
 
 await measureOneRun();
 for (const service of services) {

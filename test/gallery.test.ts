@@ -18,7 +18,7 @@ test('the gallery runs with the settings that dsp init writes', () => {
   expect(settings).toEqual(serviceSettings);
 });
 
-describe.each(gallery)('$name', ({ name, folder }) => {
+describe.each(gallery)('$name', ({ name, folder, build }) => {
   const read = (file: string, base = folder): string => readFileSync(new URL(file, base), 'utf8');
 
   test('has a workload of at most 25 lines, and no settings of its own', () => {
@@ -36,12 +36,19 @@ describe.each(gallery)('$name', ({ name, folder }) => {
       ([, command, status]) => `${command}: ${status}`,
     );
     expect(shown).toEqual(expect.arrayContaining([`${commands.bug}: 1`, `${commands.fix}: 0`]));
+    if (build === undefined) return;
+    expect(read('README.md')).toContain(`\n${build}\n`);
+    expect(read('Dockerfile')).toContain(`\nRUN ${build}\n`);
   });
 });
 
-test('a service needs the programs of the images in its Compose file', () => {
+test('a service needs the programs of the images in its Compose file, and its toolchain', () => {
   const needs = Object.fromEntries(gallery.map(({ name, needs }) => [name, needs]));
-  expect(needs).toMatchObject({ 'lost-update': ['initdb'], 'no-idempotency-key': [] });
+  expect(needs).toMatchObject({
+    'lost-update': ['initdb'],
+    'no-idempotency-key': [],
+    'on-call': ['initdb', 'go'],
+  });
 });
 
 const times = (count: number, seen: string): string[] => Array<string>(count).fill(seen);

@@ -6,6 +6,8 @@ export interface Service {
   readonly folder: URL;
   /** Programs that must be on PATH. */
   readonly needs: readonly string[];
+  /** The shell command that builds it. Absent for Node.js, the only kind that can be simulated. */
+  readonly build: string | undefined;
 }
 
 export const galleryFolder = new URL('../../examples/services/', import.meta.url);
@@ -13,6 +15,20 @@ export const galleryFolder = new URL('../../examples/services/', import.meta.url
 export const commands = { bug: 'npx dsp test', fix: 'npx dsp test --option fixed=true' } as const;
 
 const programsOfImages = { postgres: 'initdb', redis: 'redis-server|valkey-server' };
+
+const toolchains = [
+  {
+    file: 'requirements.txt',
+    programs: ['python3'],
+    build: 'python3 -m venv .venv && .venv/bin/pip install -r requirements.txt',
+  },
+  { file: 'go.mod', programs: ['go'], build: 'CGO_ENABLED=0 go build -o server' },
+  {
+    file: 'pom.xml',
+    programs: ['javac', 'mvn'],
+    build: 'mvn compile dependency:copy-dependencies',
+  },
+];
 
 export const readGallery = (): readonly Service[] =>
   readdirSync(galleryFolder)
@@ -24,7 +40,9 @@ export const readGallery = (): readonly Service[] =>
       const needs = Object.entries(programsOfImages)
         .filter(([image]) => compose.includes(`image: ${image}`))
         .map(([, program]) => program);
-      return { name, folder, needs };
+      const toolchain = toolchains.find(({ file }) => existsSync(new URL(file, folder)));
+      needs.push(...(toolchain?.programs ?? []));
+      return { name, folder, needs, build: toolchain?.build };
     });
 
 /** Every planted bug breaks safety: a service that crashed or stalled has not shown its bug. */

@@ -1,4 +1,5 @@
 /** Runs services of the gallery with their bugs and their fixes, and counts the verdicts. */
+import { execa } from 'execa';
 import { commands, galleryFolder, tally, verdictOf, type Service } from './gallery.ts';
 import { install, runCommand } from './run-pair.ts';
 
@@ -17,6 +18,8 @@ export async function runGallery(
   say: (line: string) => void,
 ): Promise<{ rows: readonly (readonly string[])[]; passes: boolean }> {
   await install(galleryFolder);
+  for (const { build, folder } of services)
+    if (build !== undefined) await execa('sh', ['-c', build], { cwd: folder });
   const results = services.map((service) => ({
     service,
     verdicts: { bug: [] as string[], fix: [] as string[] },

@@ -1,6 +1,6 @@
 /**
- * Every service of `examples/services` with its bug and its fix, in containers. The build has no
- * network, so the locked packages replace the Dockerfile's `npm install`. Without a registry,
+ * The gallery's services in Node.js and Go with their bugs and fixes, in containers. The build has
+ * no network, so packages are installed and programs compiled on the host. Without a registry,
  * `scripts/make-images --databases` provides the images of the databases.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,8 +9,15 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { readProject } from '../../src/config/compose/project.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
-import { expectBugAndFix, flagsByService, installGallery } from '../support/gallery.ts';
+import {
+  buildService,
+  expectBugAndFix,
+  flagsByService,
+  installGallery,
+} from '../support/gallery.ts';
+import { expectWriteSkew } from '../support/gallery-pictures.ts';
 import { serviceImage } from '../support/ledger-project.ts';
+import { hasProgram } from '../support/needs.ts';
 
 const docker = await dockerForTests();
 const base = `dsp-test-gallery:${process.pid}`;
@@ -54,6 +61,22 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
     async (service, flags) => {
       const folder = join(gallery, service);
       await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`, 2);
+      expect(await leftInDocker(docker!, folder)).toEqual([]);
+    },
+    600_000,
+  );
+
+  test.runIf(hasProgram('go', 'go', 'version'))(
+    'on-call shows the statements that conflict',
+    async () => {
+      const folder = await buildService(gallery, 'on-call');
+      const dockerfile = join(folder, 'Dockerfile');
+      const lastStage = readFileSync(dockerfile, 'utf8')
+        .split(/^FROM .*/m)
+        .at(-1)!;
+      writeFileSync(dockerfile, `FROM ${base}${lastStage.replace('--from=build /src/', '')}`);
+      const flags = `--runtime docker ${flagsByService(false)['write-skew']}${imageFlags(folder)}`;
+      expectWriteSkew(await expectBugAndFix(folder, flags, 2));
       expect(await leftInDocker(docker!, folder)).toEqual([]);
     },
     600_000,

@@ -1,5 +1,5 @@
 /**
- * Every service of `examples/services` with its bug and its fix, in the simulator under the fault
+ * Every Node.js service of `examples/services` with its bug and its fix, simulated under the fault
  * that exposes the bug. `npm run examples -- services` runs them as processes under all faults.
  */
 import { join } from 'node:path';
@@ -10,8 +10,9 @@ import { expectBugAndFix, flagsByService, installGallery } from '../support/gall
 
 const services = flagsByService(true);
 
-test('covers every service of the gallery', () => {
-  expect(Object.keys(services)).toEqual(readGallery().map(({ name }) => name));
+test('covers every Node.js service of the gallery', () => {
+  const simulated = readGallery().filter(({ build }) => build === undefined);
+  expect(Object.keys(services)).toEqual(simulated.map(({ name }) => name));
 });
 
 describe.runIf(hasDatabases())('in the simulator', () => {
@@ -24,6 +25,8 @@ describe.runIf(hasDatabases())('in the simulator', () => {
 
   test.each(Object.entries(services))(
     '%s is invalid, and valid with its fix under the same seed',
-    (service, flags) => expectBugAndFix(join(gallery, service), `--runtime sim ${flags}`),
+    async (service, flags) => {
+      await expectBugAndFix(join(gallery, service), `--runtime sim ${flags}`);
+    },
   );
 });

@@ -1,10 +1,10 @@
 /** Runs the services of `examples/services`, each under the fault that exposes its bug. */
-import { cpSync } from 'node:fs';
-import { basename } from 'node:path';
+import { cpSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
-import { galleryFolder } from '../../scripts/examples/gallery.ts';
-import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
+import { galleryFolder, readGallery } from '../../scripts/examples/gallery.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { builtPackage } from './built.ts';
 import { launcher } from './dsp.ts';
@@ -30,15 +30,31 @@ export function flagsByService(isSimulated: boolean): Readonly<Record<string, st
 }
 
 export async function installGallery(): Promise<Disposable & { readonly path: string }> {
-  const folder = temporaryFolder();
-  const filter = (path: string): boolean => !['node_modules', 'results'].includes(basename(path));
+  // The paths of `temporaryFolder` have colons, and Python creates no virtual environment there.
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'gallery-'));
+  const generated = new Set(['node_modules', 'results', '.venv', 'target']);
+  const filter = (path: string): boolean => !generated.has(basename(path));
   cpSync(galleryFolder, folder.path, { recursive: true, filter });
   await installLocked('examples/services', folder.path, builtPackage);
   return folder;
 }
 
-/** `retries` is how often the fix runs again after `unknown`, which a busy host may cause. */
-export async function expectBugAndFix(folder: string, flags: string, retries = 0): Promise<void> {
+/** Builds a service that is not in Node.js, in a copy of the gallery. Returns its folder. */
+export async function buildService(gallery: string, service: string): Promise<string> {
+  const cwd = join(gallery, service);
+  await execa('sh', ['-c', readGallery().find(({ name }) => name === service)!.build!], { cwd });
+  return cwd;
+}
+
+/**
+ * Returns the verdict on the bug. `retries` is how often the fix runs again after `unknown`, which
+ * a busy host may cause.
+ */
+export async function expectBugAndFix(
+  folder: string,
+  flags: string,
+  retries = 0,
+): Promise<VerdictFile> {
   // A seed repeats only in a simulation with the same database versions, so a miss tries the next.
   let seed = 0;
   let bug: VerdictFile;
@@ -50,6 +66,7 @@ export async function expectBugAndFix(folder: string, flags: string, retries = 0
   do fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
   while (fix.verdict === 'unknown' && seed++ < lastSeed);
   expect(fix, fix.summary).toMatchObject({ verdict: 'valid' });
+  return bug;
 }
 
 async function verdictOf(cwd: string, flags: string): Promise<VerdictFile> {

@@ -42,8 +42,8 @@ export function isAvailable(need: Need, whyNot: string | undefined): boolean {
   return false;
 }
 
-export const hasProgram = (need: Need, program: string): boolean =>
+export const hasProgram = (need: Need, program: string, argument = '--version'): boolean =>
   isAvailable(
     need,
-    spawnSync(program, ['--version']).status === 0 ? undefined : `${program} is not on PATH`,
+    spawnSync(program, [argument]).status === 0 ? undefined : `${program} is not on PATH`,
   );

@@ -1,0 +1,1 @@
+CREATE TABLE duties (shift int, doctor text, on_call boolean NOT NULL DEFAULT true, PRIMARY KEY (shift, doctor));
