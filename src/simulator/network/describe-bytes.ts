@@ -32,7 +32,7 @@ export const firstWord = (bytes: Uint8Array): string =>
 
 function briefOfChunk({ chunk }: StreamPart): string | undefined {
   const first = chunk?.requests.slice(0, 20) ?? [];
-  const briefs = first.map(({ exchange }) => briefOf(exchange.protocol!, exchange.text));
+  const briefs = first.map(({ exchange }) => briefOf(exchange.protocol, exchange.text));
   return short(briefs.join('; ')) || chunk?.brief?.();
 }
 
