@@ -13,7 +13,10 @@ test.each([
     const write = [`0 invoke ${input}`, `0 fail ${input}`];
     const read = [`1 invoke ${query}`, `1 ok ${result}`];
     const summaryOf = async (lines: string[]) =>
-      (await judged(checker, lines)).findings[0]!.summary;
+      (await judged(checker, lines)).findings
+        .slice(0, 1)
+        .flatMap(({ summary, story = [] }) => [summary].concat(story))
+        .join(' ');
     expect(await summaryOf([...write, ...read])).toContain('failed');
     const early = await summaryOf([...read, ...write]);
     expect(early).toContain('before');

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { MonotonicTimeMs } from '../../core/time.ts';
 import { VirtualTime } from '../../simulator/clock/virtual-time.ts';
 import { heldQueue } from './holds.ts';
 
@@ -7,7 +6,7 @@ test('requests keep their order behind a hold, and holds do not add up', async (
   const time = new VirtualTime();
   const inOrder = heldQueue({
     after: (delayMs, callback) => time.after(delayMs, callback),
-    monotonicNow: () => time.nowMs as MonotonicTimeMs,
+    monotonicNow: () => time.nowMs,
   });
   const held: string[] = [];
   for (const holdMs of [0, 50, 0, 30, 80])
