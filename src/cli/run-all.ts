@@ -122,7 +122,9 @@ function printResult(
     ...(definitions.file === undefined && isConfigLikelyMissing(plan)
       ? { tested: `dsp's own ${plan.system}: this folder has no dsp.config.ts` }
       : {}),
-    ...(checkDeterminism ? { 'made twice': 'the same history and traces, byte for byte' } : {}),
+    ...(checkDeterminism && result.verdict.error === undefined && !result.verdict.interrupted
+      ? { 'made twice': 'the same history and traces, byte for byte' }
+      : {}),
     ...(verdict === 'invalid'
       ? { shrink: `${shrinkCommand(result.folder)}${binFlagOf(plan)}` }
       : {}),

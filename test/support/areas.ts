@@ -41,7 +41,7 @@ const quick = [
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
     shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
-    server-stdin wire wire-drivers statements-report`),
+    server-stdin wire wire-drivers statements-report simulated-wire`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',

@@ -41,7 +41,7 @@ const sourceHint = (): HTMLElement =>
   el(
     'caption',
     { class: 'hint' },
-    'For the source line of each statement, turn on SQL comments: docs/sql-comments.md',
+    'SQL comments can tie each statement to its request and its code: docs/sql-comments.md',
   );
 
 function leavesFirstScreen(element: HTMLElement): boolean {
