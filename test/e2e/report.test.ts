@@ -274,7 +274,7 @@ describe.skipIf(!hasBrowser())('report.html', () => {
 
     test('is shown as text, wherever it stands', async () => {
       const page = await open({ seed: '3', kind: 'invalid', hostile });
-      expect(await page.locator('.why').innerText()).toContain(visible);
+      expect(await page.locator('.why-rest').innerText()).toContain(visible);
       await page.getByText('Whole run').last().click();
       await page.getByPlaceholder('value, error or number').fill('onerror');
       await page.locator('.rows').getByText('<img src=x').first().click();
