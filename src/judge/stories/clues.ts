@@ -72,7 +72,7 @@ function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject
 }
 
 function subjectOf(
-  { type, summary }: Finding,
+  { type, summary, story = [] }: Finding,
   { calls, evidence, fromNs, toNs }: Occurrence,
   events: readonly Traced[],
   { history, nodes }: CheckInput,
@@ -81,7 +81,7 @@ function subjectOf(
   return {
     type,
     summary,
-    key: /(?<!\ba )\bkey "?([^\s":,]+)/.exec(summary)?.[1],
+    key: /(?<!\ba )\bkey "?([^\s":,]+)/i.exec([summary, ...story].join(', '))?.[1],
     evidence,
     calls: calls.map((call) => ({
       client: Number(call.invoke.process),
