@@ -85,11 +85,16 @@ test('a campaign names the line too, and goes on', async () => {
 
 test('SIGTERM ends an endless loop before its limit', async () => {
   const running = run('test', 'loop', '--option sim.busy-seconds=100000');
+  // `running.kill` would send SIGKILL after 5 s, before a busy host has given the loop its time.
+  const terminate = (): void => {
+    try {
+      process.kill(running.pid!, 'SIGTERM');
+    } catch {
+      // It has just exited.
+    }
+  };
   // The first signals may come before the loop, and end the run in the usual way.
-  const first = setTimeout(
-    () => timers.push(setInterval(() => running.kill('SIGTERM'), 500)),
-    8000,
-  );
+  const first = setTimeout(() => timers.push(setInterval(terminate, 500)), 8000);
   const timers = [first];
   const { exitCode, signal } = await running;
   for (const timer of timers) clearTimeout(timer);
