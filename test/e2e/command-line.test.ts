@@ -247,7 +247,10 @@ describe('text of others commands neither a terminal nor a CI', () => {
     expect(exitCode).toBe(1);
     const ours = '\u001b[31minvalid (safety)\u001b[39m: ';
     expect(stdout.slice(0, ours.length)).toBe(ours);
-    expect(stdout.slice(ours.length).replace('\n', '')).not.toMatch(/\p{Cc}|\p{Bidi_Control}/u);
+    // dsp indents its further lines, and the file's line break is followed by `FAKE`.
+    expect(stdout.slice(ours.length).replaceAll('\n  ', '')).not.toMatch(
+      /\p{Cc}|\p{Bidi_Control}/u,
+    );
   });
 });
 
