@@ -1,0 +1,47 @@
+/** The steps of `--nemesis sweep`, and the marks that it leaves in the history. */
+
+export const sweepName = 'sweep';
+
+export interface SweepStep {
+  /** The same in every run, for `--option sweep.only=ID`: `calm`, `kill:db`, `slow:api:db`. */
+  readonly id: string;
+  /** The table's column: `kill`, `lost-reply`. */
+  readonly fault: string;
+  /** The table's row: a role or a link between roles, such as `api → db`. Empty for `calm`. */
+  readonly target: string;
+}
+
+/** Damage that outlasts a fault. */
+export interface Leftover {
+  readonly type: 'idle-in-transaction' | 'pool-shrunk' | 'consumer-stopped';
+  readonly from: string;
+  readonly to: string;
+  /** One short sentence with the evidence. */
+  readonly summary: string;
+  /** Otherwise it is a warning. */
+  readonly isCertain: boolean;
+}
+
+/** By name. All lie in the load phase. A step has all entries from its start to the next one's. */
+export interface SweepMarks {
+  'sweep-step': SweepStep;
+  /** After the calm step: what was derived from it, and the steps that follow. */
+  'sweep-planned': {
+    readonly clients: number;
+    readonly rateOpsPerSec: number;
+    readonly timeoutMs: number;
+    readonly latencyMs: number;
+    readonly steps: readonly SweepStep[];
+    /** With the flags of `dsp test` that try it, if there are any. */
+    readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
+  };
+  'sweep-leftover': Leftover;
+  /** Absent for a step that a time limit or an interruption has cut off. */
+  'sweep-step-ended': {
+    readonly id: string;
+    /** From healing until every action worked at every instance; absent if that never happened. */
+    readonly recoverySeconds?: number;
+    /** Whether `once` and all invariants gave a result. */
+    readonly isInspected: boolean;
+  };
+}
