@@ -4,6 +4,7 @@
  * locks, sessions and places in pools.
  */
 import { usageError } from '../src/core/errors.ts';
+import type { HalfOpenMode } from '../src/core/seams/connections.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
@@ -18,18 +19,19 @@ const ofNodes = nodeFaultNemesis({
   kinds: {
     options: {
       [option]:
-        'what becomes of idle half-open connections when the host is back: reset, as by TCP keepalive, or stay [reset]',
+        'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (for ever) [reset]',
     },
     choose(options) {
       const [connections, ...others] =
-        option in options ? choice(options, option, ['reset', 'stay']) : ['reset'];
-      if (others.length > 0) throw usageError(`option ${option} is either reset or stay`);
+        option in options ? choice(options, option, ['reset', 'stay', 'silent']) : ['reset'];
+      if (others.length > 0)
+        throw usageError(`option ${option} takes one of reset, stay and silent`);
       return { fields: { connections }, options };
     },
   },
   async apply({ links, nodes }, node, start) {
-    const stays = 'connections' in start && start.connections === 'stay';
-    const halfOpen = await links.connections!.vanish(node, stays);
+    const { connections = 'reset' } = start as { connections?: HalfOpenMode };
+    const halfOpen = await links.connections!.vanish(node, connections);
     await nodes.kill(node);
     return { state: 'dead', halfOpen };
   },

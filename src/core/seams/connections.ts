@@ -1,5 +1,12 @@
 /** The part of the runtime seam that acts on single connections. Probes are never affected. */
 import type { HostPair, NodeId } from '../model/ids.ts';
+import type { LinkActivity } from './activity.ts';
+
+/**
+ * When a half-open connection is reset: as soon as its host is back, when its peer has also sent
+ * something, or never.
+ */
+export type HalfOpenMode = 'reset' | 'stay' | 'silent';
 
 export interface Connections {
   /**
@@ -14,14 +21,16 @@ export interface Connections {
    * Called before the node is killed. Its peers get no FIN or RST, and new connections get no
    * response. Resolves with the number of its connections.
    */
-  vanish(node: NodeId, staysHalfOpen: boolean): Promise<number>;
+  vanish(node: NodeId, mode: HalfOpenMode): Promise<number>;
   /**
-   * The hosts return without their connection state. Each old connection is reset now or, if it
-   * stays half open, when the peer next sends. Resolves with the number that stay half open.
+   * The hosts return without their connection state. Resolves with the number of connections that
+   * stay half open.
    */
   reappear(): Promise<number>;
   /** How many messages nodes have sent to each other until now. */
   messageCount(): Promise<number>;
+  /** The links that have had traffic. Their counts begin with the first call. */
+  activity(): Promise<readonly LinkActivity[]>;
 }
 
 export interface LateTotals {

@@ -87,13 +87,41 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
   test('hides the end of a vanished host until the other end sends to it again', async () => {
     const socket = await greeted();
     await ask(socket);
-    expect(await links.connections!.vanish(link.to, true)).toBe(1);
+    expect(await links.connections!.vanish(link.to, 'stay')).toBe(1);
     await node[Symbol.asyncDispose]();
     expect(await links.probe(link, 300)).toMatchObject({ forward: 'silent' });
     expect(await links.connections!.reappear()).toBe(1);
     expect(await links.probe(link, answerMs)).toMatchObject({ forward: 'refused' });
     expect(socket.readyState).toBe('open');
     expect(await ask(socket)).toBe('ECONNRESET');
+  });
+
+  test('keeps a silent connection open whatever it sends, and serves new ones', async () => {
+    const socket = await greeted();
+    await ask(socket);
+    await links.connections!.vanish(link.to, 'silent');
+    const reply = ask(socket);
+    expect(await links.connections!.reappear()).toBe(1);
+    socket.write(request);
+    expect(
+      await Promise.race([
+        reply,
+        greeted()
+          .then(ask)
+          .then(() => 'new'),
+      ]),
+    ).toBe('new');
+    expect(await links.connections!.reappear()).toBe(1);
+  });
+
+  test('counts the messages of an unread link, but no probes', async () => {
+    await links.connections!.activity();
+    await links.probe(link, answerMs);
+    expect(await links.connections!.activity()).toEqual([]);
+    await ask(await greeted());
+    expect(await links.connections!.activity()).toMatchObject([
+      { ...link, requests: 1, writes: 1, waiting: 0 },
+    ]);
   });
 
   test('loses nothing of a request that never arrived', async () => {

@@ -13,6 +13,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
+import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
 import { holdPolicy } from '../wire/holds.ts';
 import { Backlog } from './backlog.ts';
@@ -46,6 +47,7 @@ export function createRelay(): RelayApi & Disposable {
   const parts = { policies: [holds, dropper], late, backlog, reads: false };
   const state: RelayState = {
     ...parts,
+    activity: new Activity(),
     gone: new Set(),
     open: new Set(),
     accepted: 0,
@@ -90,15 +92,17 @@ export function createRelay(): RelayApi & Disposable {
     delay: async (pairs, delayMs) => late.start(pairs, delayMs),
     lateCount: async () => late.count,
     stopDelaying: async () => late.stop(performance.now()),
-    async vanish(node, staysHalfOpen) {
+    async vanish(node, mode) {
       state.gone.add(node);
-      return [...state.open].filter((each) => each.abandon(node, staysHalfOpen)).length;
+      return [...state.open].filter((each) => each.abandon(node, mode)).length;
     },
     async reappear() {
       state.gone.clear();
       return [...state.open].filter((each) => each.reappear()).length;
     },
     messageCount: async () => state.messages,
+    activity: async () =>
+      state.activity.view([...state.open].flatMap((each) => each.liveTap ?? [])),
     [Symbol.dispose]: close,
   };
 }

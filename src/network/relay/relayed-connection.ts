@@ -1,9 +1,11 @@
 /** One connection through the relay, with the faults that act on single connections. */
 import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
+import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
 import { resetSocket } from '../links/reset-socket.ts';
+import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import { type Chunk, Tap } from '../wire/tap.ts';
 import type { Backlog } from './backlog.ts';
@@ -13,6 +15,7 @@ import type { LateMessages } from './late-messages.ts';
 export interface RelayState {
   readonly policies: readonly Policy[];
   readonly backlog: Backlog;
+  readonly activity: Activity;
   reads: boolean;
   readonly late: LateMessages;
   /** The hosts that have vanished. */
@@ -34,7 +37,7 @@ export class RelayedConnection {
   #unread: UnreadLink | undefined;
   #isProbe = true;
   /** Present once the host at one end has vanished. */
-  #halfOpen: { readonly survivor: Socket; readonly lost: HostId; stays: boolean } | undefined;
+  #halfOpen: { readonly survivor: Socket; readonly lost: HostId; mode: HalfOpenMode } | undefined;
 
   /** `ask` is what a probe sends, once or several times, and nothing else. */
   constructor(link: Link, sender: Socket, receiver: Socket, ask: Uint8Array, state: RelayState) {
@@ -46,6 +49,7 @@ export class RelayedConnection {
     sender.on('data', (bytes: Buffer) => {
       if (this.#isProbe && bytes.some((byte, i) => byte !== ask[(sentBytes + i) % ask.length])) {
         this.#isProbe = false;
+        tap.observer = state.activity;
         this.#policies.push(...state.policies);
       }
       sentBytes += bytes.length;
@@ -58,7 +62,7 @@ export class RelayedConnection {
     const senderEnded = (act: () => void) => () => this.#hidesEnd(sender) || forward.next(act);
     const receiverEnded = (act: () => void) => () => {
       // A host that is gone does not refuse new connections either.
-      if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, false);
+      if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, 'reset');
       // A sender that hangs does not learn that the receiver has gone.
       if (!this.#hidesEnd(receiver) && !tap.isBroken) backward.next(act);
     };
@@ -84,22 +88,28 @@ export class RelayedConnection {
       socket.on('close', () => sender.destroyed && receiver.destroyed && state.open.delete(this));
   }
 
+  /** Undefined for a probe, and once either end has gone. */
+  get liveTap(): Tap | undefined {
+    const isOpen = this.#sender.readable && this.#receiver.readable && !this.#halfOpen;
+    return isOpen && !this.#isProbe ? this.#tap : undefined;
+  }
+
   recordOpen(): void {
     for (const request of this.#tap.open) this.#record(request);
   }
 
   /** Whether this made it half open. */
-  abandon(host: HostId, stays: boolean): boolean {
+  abandon(host: HostId, mode: HalfOpenMode): boolean {
     const { from, to } = this.#link;
     if ((host !== from && host !== to) || host === this.#halfOpen?.lost) return false;
     if (this.#halfOpen !== undefined) return this.#reset();
-    this.#halfOpen = { survivor: host === to ? this.#sender : this.#receiver, lost: host, stays };
+    this.#halfOpen = { survivor: host === to ? this.#sender : this.#receiver, lost: host, mode };
     return true;
   }
 
   /** Whether it stays half open. */
   reappear(): boolean {
-    return this.#halfOpen !== undefined && (this.#halfOpen.stays || this.#reset());
+    return this.#halfOpen !== undefined && (this.#halfOpen.mode !== 'reset' || this.#reset());
   }
 
   #openTap(): Tap {
@@ -126,8 +136,8 @@ export class RelayedConnection {
   /** Whether data from this socket is lost. TCP would send it again until it gets a reset. */
   #swallows(from: Socket): boolean {
     const halfOpen = this.#halfOpen;
-    if (halfOpen?.survivor === from) {
-      halfOpen.stays = false;
+    if (halfOpen?.survivor === from && halfOpen.mode !== 'silent') {
+      halfOpen.mode = 'reset';
       if (!this.#state.gone.has(halfOpen.lost)) this.#reset();
     }
     return halfOpen !== undefined;

@@ -33,6 +33,11 @@ export interface TapOptions {
   readonly unread?: (link: UnreadLink) => void;
 }
 
+export interface TapObserver {
+  delivered(tap: Tap, chunk: Chunk): void;
+  answered(tap: Tap, request: OpenExchange, result: Result): void;
+}
+
 /** One piece of a sender's data. It is held as a whole. */
 export interface Chunk {
   /** Those whose last byte it has. */
@@ -51,6 +56,7 @@ export class Tap {
   session: number | undefined;
   /** The delivered requests that have no result yet, the oldest first. */
   readonly open = new Set<OpenExchange>();
+  observer: TapObserver | undefined;
   readonly #options: TapOptions;
   #reader: Reader | undefined;
   #begun: OpenExchange[] = [];
@@ -81,6 +87,25 @@ export class Tap {
     if (options.protocol !== 'none') this.#reader = readerFor(listener, options.protocol);
   }
 
+  get link(): Link {
+    return this.#options.link;
+  }
+
+  /** Undefined while the connection is not read. */
+  get protocol(): Protocol | undefined {
+    return this.#reader?.protocol;
+  }
+
+  get isWaiting(): boolean {
+    // Some messages get no reply, such as the one that closes a prepared statement of MySQL.
+    const chunk = this.#unanswered;
+    return this.open.size > 0 || (this.protocol ? chunk?.brief : chunk) !== undefined;
+  }
+
+  get isInTransaction(): boolean {
+    return this.#isInTransaction && (this.#last && transactionAfter(this.#last)) !== 'closed';
+  }
+
   /** Takes the sender's next bytes, or the name of a whole message. */
   fromSender(data: Uint8Array | string): Chunk {
     const requests: OpenExchange[] = (this.#begun = []);
@@ -97,6 +122,7 @@ export class Tap {
   deliver(chunk: Chunk, heldMs = 0): boolean {
     if (this.isBroken) return false;
     this.#unanswered = chunk;
+    this.observer?.delivered(this, chunk);
     if (chunk.requests.length === 0) return true;
     const nowNs = this.#options.nowNs();
     for (const request of chunk.requests) {
@@ -184,6 +210,7 @@ export class Tap {
       // Only the server knows of a transaction that began without `BEGIN`, as JDBC's do on MySQL.
       if (result.transaction !== undefined && request === this.#last)
         this.#settle(result.transaction);
+      this.observer?.answered(this, request, result);
       if (this.open.delete(request)) ended?.(request, result);
     };
   }

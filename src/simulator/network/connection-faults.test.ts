@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nodeId } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
+import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { VirtualTime } from '../clock/virtual-time.ts';
 import { quietConditions } from '../conditions.ts';
 import { simulatedConnections } from './connection-faults.ts';
@@ -32,8 +33,8 @@ function twoHosts() {
     return { seen, send: (kind: string) => (end.send({ kind }), wait(10)) };
   };
   const faults = simulatedConnections(network);
-  const vanish = async (stays: boolean): Promise<void> => {
-    await faults.vanish(to, stays);
+  const vanish = async (mode: HalfOpenMode): Promise<void> => {
+    await faults.vanish(to, mode);
     network.processEnded(receiver!);
   };
   return { faults, dial, wait, vanish };
@@ -56,7 +57,7 @@ describe('a host that has vanished', () => {
   test('is silent, also to new connections, and resets what was used when it is back', async () => {
     const { faults, dial, vanish } = twoHosts();
     const [used, idle] = [await dial(), await dial()];
-    await vanish(true);
+    await vanish('stay');
     await used.send('a');
     const fresh = await dial();
     expect([used.seen, idle.seen, fresh.seen]).toEqual([[], [], []]);
@@ -66,10 +67,21 @@ describe('a host that has vanished', () => {
     expect(idle.seen).toEqual(['reset']);
   });
 
+  test('can leave its old connections silent, but not those dialled while it was gone', async () => {
+    const { faults, dial, vanish } = twoHosts();
+    const used = await dial();
+    await vanish('silent');
+    await used.send('a');
+    const fresh = await dial();
+    expect(await faults.reappear()).toBe(1);
+    await used.send('b');
+    expect([used.seen, fresh.seen]).toEqual([[], ['reset']]);
+  });
+
   test('resets idle connections too, unless they are to stay', async () => {
     const { faults, dial, vanish } = twoHosts();
     const idle = await dial();
-    await vanish(false);
+    await vanish('reset');
     expect(await faults.reappear()).toBe(0);
     expect(idle.seen).toEqual(['reset']);
   });

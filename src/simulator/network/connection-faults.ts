@@ -6,13 +6,15 @@ export const simulatedConnections = (network: SimulatedNetwork): Connections => 
   delay: async (pairs, delayMs) => network.late.start(pairs, delayMs),
   lateCount: async () => network.late.count,
   stopDelaying: async () => network.late.stop(network.time.nowMs),
-  async vanish(node, staysHalfOpen) {
+  async vanish(node, mode) {
     network.gone.add(node);
-    return [...network.connections].filter((each) => each.abandon(node, staysHalfOpen)).length;
+    return [...network.connections].filter((each) => each.abandon(node, mode)).length;
   },
   async reappear() {
     network.gone.clear();
     return [...network.connections].filter((each) => each.reappear()).length;
   },
   messageCount: async () => network.messages,
+  activity: async () =>
+    network.activity.view([...network.connections].flatMap((each) => each.liveTap ?? [])),
 });

@@ -3,8 +3,10 @@
  * sent, or not at all.
  */
 import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
+import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
+import { Tap } from '../../network/wire/tap.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
 import type {
@@ -34,7 +36,7 @@ export class SimulatedConnection {
   readonly isTraffic: boolean;
   readonly isBetweenNodes: boolean;
   /** Present once the host at one end has vanished. */
-  #halfOpen: { readonly lost: SimulatedHostId; stays: boolean } | undefined;
+  #halfOpen: { readonly lost: SimulatedHostId; mode: HalfOpenMode } | undefined;
   readonly #tap: ConnectionTap | undefined;
   /** The first bytes that the dialler has delivered since it last received any. */
   unanswered: StreamPart | undefined;
@@ -60,6 +62,13 @@ export class SimulatedConnection {
     this.#tap = from.isProbe
       ? undefined
       : network.tapOf({ from: from.host, to } as Link, () => this.break('reset'));
+    if (this.isTraffic && this.#tap instanceof Tap) this.#tap.observer = network.activity;
+  }
+
+  /** Undefined unless the connection is traffic, and open at both ends. */
+  get liveTap(): Tap | undefined {
+    const isOpen = this.dialler.state === 'open' && this.#acceptor?.state === 'open';
+    return isOpen && this.isTraffic && this.#tap instanceof Tap ? this.#tap : undefined;
   }
 
   /** Whether the frame, or the close, is a lost reply or follows one. */
@@ -92,7 +101,7 @@ export class SimulatedConnection {
   }
 
   /** Closes the host's end without a sign to the other. Returns whether that one is still open. */
-  abandon(host: SimulatedHostId, stays: boolean): boolean {
+  abandon(host: SimulatedHostId, mode: HalfOpenMode): boolean {
     const { from, to } = this.forward;
     if (!this.isTraffic || (host !== from && host !== to)) return false;
     const [own, other] =
@@ -100,20 +109,21 @@ export class SimulatedConnection {
     if (own?.state === 'closed' || other === undefined || other.state === 'closed') return false;
     if (own !== undefined) own.state = 'closed';
     // A dial is repeated until it gets an answer.
-    this.#halfOpen = { lost: host, stays: stays && other.state === 'open' };
+    this.#halfOpen = { lost: host, mode: other.state === 'open' ? mode : 'reset' };
     return true;
   }
 
   /** Returns whether it stays half open. */
   reappear(): boolean {
-    if (this.#halfOpen?.stays === false) this.break('reset');
-    return this.#halfOpen?.stays === true;
+    if (this.#halfOpen?.mode === 'reset') this.break('reset');
+    return this.#halfOpen !== undefined && this.#halfOpen.mode !== 'reset';
   }
 
   /** A frame has found no open end. TCP would send it again until it gets a reset. */
   undelivered(link: SimulatedLink): void {
     if (this.#halfOpen === undefined || link.to !== this.#halfOpen.lost) return;
-    this.#halfOpen.stays = false;
+    if (this.#halfOpen.mode === 'silent') return;
+    this.#halfOpen.mode = 'reset';
     if (link.faults.blackhole !== undefined) this.dropped(link);
     else if (!this.network.gone.has(link.to)) this.resetAfter(0);
   }

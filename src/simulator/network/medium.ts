@@ -1,7 +1,7 @@
 /** The simulated network as its connections, datagrams and processes see it. */
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import type { Link } from '../../core/model/ids.ts';
-import type { Tap } from '../../network/wire/tap.ts';
+import type { Tap, TapObserver } from '../../network/wire/tap.ts';
 import type { LateMessages } from '../../network/relay/late-messages.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -41,6 +41,7 @@ export interface Medium {
   readonly onDelivery: ((delivery: Delivery) => void) | undefined;
   readonly sharesFrames: boolean;
   readonly late: LateMessages;
+  readonly activity: TapObserver;
   readonly gone: ReadonlySet<SimulatedHostId>;
   messages: number;
   tapOf(link: Link, reset: () => void): ConnectionTap | undefined;

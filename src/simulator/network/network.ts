@@ -15,6 +15,7 @@ import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
 import type { Injected } from '../../core/model/simulated-record.ts';
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
+import { Activity } from '../../network/wire/activity.ts';
 import type { ReplyDropper } from '../../network/wire/dropper.ts';
 import { Tap } from '../../network/wire/tap.ts';
 import { LateMessages } from '../../network/relay/late-messages.ts';
@@ -41,6 +42,7 @@ export class SimulatedNetwork {
   readonly databases = new Map<SimulatedHostId, Protocol>();
   hasWireLayer = true;
   readonly late = new LateMessages();
+  readonly activity = new Activity();
   /** The hosts that have vanished. */
   readonly gone = new Set<SimulatedHostId>();
   /** How many frames and datagrams nodes have sent to each other. */
@@ -138,7 +140,7 @@ export class SimulatedNetwork {
         forward.faults.disconnect !== undefined ||
         (listener?.isLocal === true && process.host !== to);
       // A host that is gone does not refuse either.
-      if (listener === undefined && this.gone.has(to) && connection.abandon(to, false)) return;
+      if (listener === undefined && this.gone.has(to) && connection.abandon(to, 'reset')) return;
       connection.accept(isRefused ? undefined : listener);
     });
     this.#losses.schedule(connection);

@@ -1,0 +1,126 @@
+/** Keeps the live view of the links, for the relay and the simulator. */
+import type { Writable } from '../../core/data/writable.ts';
+import { type Link, linkName } from '../../core/model/ids.ts';
+import type { Consumer, IdleTransaction, LinkActivity } from '../../core/seams/activity.ts';
+import type { Protocol } from '../../core/wire/exchange.ts';
+import {
+  isBlockingPop,
+  isClaim,
+  isEmptyResult,
+  shapeOf,
+  updateSubscriptions,
+  withoutTimes,
+} from './consumers.ts';
+import type { OpenExchange } from './policy.ts';
+import type { Result } from './reader.ts';
+import type { Chunk, Tap, TapObserver } from './tap.ts';
+
+interface Totals extends Link {
+  protocol?: Protocol | undefined;
+  requests: number;
+  writes: number;
+  /** By shape, the least recently used first. */
+  readonly polls: Map<string, Writable<Consumer> & { last?: string }>;
+}
+
+interface Session {
+  readonly totals: Totals;
+  readonly subscriptions: Set<string>;
+  transaction?: IdleTransaction | undefined;
+}
+
+const pollsMax = 200;
+
+export class Activity implements TapObserver {
+  readonly #links = new Map<string, Totals>();
+  readonly #sessions = new WeakMap<Tap, Session>();
+  /** Most runs never ask, and need not pay for classifying every request. */
+  #isCounting = false;
+  #statements = 0;
+
+  delivered(tap: Tap, { requests }: Chunk): void {
+    if (!this.#isCounting) return;
+    const { totals } = this.#sessionOf(tap);
+    const unread = tap.protocol === undefined ? 1 : 0;
+    totals.requests += unread + requests.length;
+    totals.writes += unread + requests.filter(({ access }) => access.kind === 'write').length;
+  }
+
+  answered(tap: Tap, request: OpenExchange, result: Result): void {
+    const session = this.#sessionOf(tap);
+    const { protocol, text } = request.exchange;
+    session.totals.protocol = protocol;
+    if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);
+    if (protocol === 'redis' || !tap.isInTransaction) session.transaction = undefined;
+    else {
+      const { kind, locks = false } = request.access;
+      const earlier = request.isInTransaction ? session.transaction : undefined;
+      const shown = earlier?.hasLocks ? earlier : { text, hasLocks: kind === 'write' || locks };
+      session.transaction = { ...shown, id: ++this.#statements };
+    }
+    if (this.#isCounting && !result.isError) countPoll(session.totals, request, result);
+  }
+
+  /** `open` has the taps of the connections that are open at both ends. */
+  view(open: readonly Tap[]): LinkActivity[] {
+    this.#isCounting = true;
+    const working = open.filter((tap) => !tap.isBroken);
+    const byLink = Map.groupBy(working, (tap) => this.#sessionOf(tap).totals);
+    return [...this.#links.values()].map((totals) => this.#viewOf(totals, byLink.get(totals)));
+  }
+
+  #viewOf({ polls, ...totals }: Totals, taps: readonly Tap[] = []): LinkActivity {
+    const consumers = new Map<string, Consumer>();
+    for (const [shape, { last: _, ...poll }] of polls) consumers.set(shape, poll);
+    const listens = (kind: Consumer['kind'], shape: string, text: string) =>
+      consumers.set(shape, {
+        kind,
+        shape,
+        text,
+        ...unused,
+        ...consumers.get(shape),
+        isListening: true,
+      });
+    const idleTransactions: IdleTransaction[] = [];
+    let waiting = 0;
+    for (const tap of taps) {
+      const { subscriptions, transaction } = this.#sessionOf(tap);
+      for (const text of subscriptions) listens('subscription', text, text);
+      const [first] = tap.open;
+      if (first && isBlockingPop(first.exchange))
+        listens('claim', shapeOf(first.exchange), first.exchange.text);
+      else if (tap.isWaiting) waiting += 1;
+      else if (transaction && tap.protocol && tap.isInTransaction)
+        idleTransactions.push(transaction);
+    }
+    return { ...totals, waiting, idleTransactions, consumers: [...consumers.values()] };
+  }
+
+  #sessionOf(tap: Tap): Session {
+    const known = this.#sessions.get(tap);
+    if (known !== undefined) return known;
+    const [{ from, to }, name] = [tap.link, linkName(tap.link)];
+    const totals = this.#links.get(name) ?? { from, to, requests: 0, writes: 0, polls: new Map() };
+    const session = { totals, subscriptions: new Set<string>() };
+    this.#links.set(name, totals);
+    this.#sessions.set(tap, session);
+    return session;
+  }
+}
+
+const unused = { replies: 0, emptyReplies: 0, isListening: false };
+
+function countPoll({ polls }: Totals, { exchange, access }: OpenExchange, result: Result): void {
+  if (access.kind !== 'read' && access.kind !== 'write') return;
+  const [shape, isEmpty] = [shapeOf(exchange), isEmptyResult(result.text)];
+  const kind = isClaim(exchange) ? 'claim' : 'poll';
+  if (kind === 'poll' && !isEmpty && !polls.has(shape)) return;
+  const poll = polls.get(shape) ?? { shape, kind, text: exchange.text, ...unused, last: '' };
+  const values = withoutTimes(exchange);
+  poll.replies += 1;
+  // A worker that looks up one new id after another also finds nothing, but does not poll.
+  if (isEmpty && (kind === 'claim' || values === poll.last)) poll.emptyReplies += 1;
+  poll.last = values;
+  polls.delete(shape);
+  if (polls.set(shape, poll).size > pollsMax) polls.delete(polls.keys().next().value!);
+}

@@ -1,0 +1,42 @@
+/** Recognises the requests with which a consumer asks for work. */
+import { accessOf } from '../../core/wire/access.ts';
+import type { Exchange } from '../../core/wire/exchange.ts';
+import { splitTags } from '../../core/wire/tags.ts';
+
+type Request = Pick<Exchange, 'protocol' | 'text'>;
+
+export const isBlockingPop = ({ protocol, text }: Request): boolean =>
+  protocol === 'redis' && /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text);
+
+export const isClaim = ({ protocol, text }: Request): boolean =>
+  (protocol === 'redis' ? /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/ : /\bSKIP\s+LOCKED\b/i).test(text);
+
+export const isEmptyResult = (result: string): boolean =>
+  /(^|; )(no rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
+
+/** The request without its values. */
+export function shapeOf({ protocol, text }: Request): string {
+  if (protocol === 'postgresql' || protocol === 'mysql')
+    return splitTags(text)[1].replaceAll(/'[^']*'|\d+/g, '?');
+  const { reads, writes } = accessOf(protocol, text);
+  return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0]}`.replaceAll(/\d+/g, '?');
+}
+
+/** The request with its values, except for dates and Unix times, which differ in each poll. */
+export const withoutTimes = ({ text, parameters }: Exchange): string =>
+  [splitTags(text)[1], ...parameters].join().replaceAll(/\d{4}-\d\d-[\dT :.]+|\b\d{10}[\d.]*/g, '');
+
+/** Applies a successful request to a connection's subscriptions, such as `LISTEN jobs`. */
+export function updateSubscriptions(subscriptions: Set<string>, { text }: Request): void {
+  if (/^(RESET$|DISCARD ALL)/i.test(text)) subscriptions.clear();
+  const commands = text.matchAll(/(?:^|;|\*\/)\s*([PS]?)(UN)?(LISTEN|SUBSCRIBE)\b([^;]*)/gi);
+  for (const [, prefix, ends, name, rest] of commands) {
+    const verb = `${prefix}${name}`.toUpperCase();
+    const named = (rest!.match(/[^\s'"]+/g) ?? ['*']).map((channel) => `${verb} ${channel}`);
+    if (ends === undefined) for (const each of named) subscriptions.add(each);
+    else
+      for (const each of subscriptions)
+        if (named.includes(each) || (named[0] === `${verb} *` && each.startsWith(verb)))
+          subscriptions.delete(each);
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * Finds pools that have lost slots. Open connections say nothing, since pools grow and shrink. So
+ * replies are delayed during a burst, which makes a pool use every slot that it has.
+ */
+import { clientsHost, type HostId } from '../../core/model/ids.ts';
+import type { Leftover } from '../../core/model/sweep.ts';
+import {
+  type LinkView,
+  pause,
+  sumBy,
+  viewLinks,
+  type WatchContext,
+  watchUntil,
+} from './leftovers-view.ts';
+
+/** Of one instance in one burst. */
+interface Use {
+  readonly node: HostId;
+  /** The most connections that awaited a reply at once. */
+  slots: number;
+  /** The requests that the instance was serving at that time. */
+  demand: number;
+}
+
+interface Pool {
+  /** From all instances of one role to another role. */
+  readonly links: readonly LinkView[];
+  usual: readonly Use[];
+}
+
+/** No longer than a held statement, so that it trips no timeout that the calm step would not. */
+const delay = { kind: 'delay', latencyMs: 200, jitterMs: 0 } as const;
+/** How long the count must not grow, at first and when a loss is to be confirmed. */
+const [steadyMs, confirmingMs, burstMsMax] = [150, 500, 2000];
+/** The pauses before the repeated measurements, as shares of the bound. */
+const pauses = [0, 0.05, 0.15, 0.3, 0.5];
+
+export async function watchPools(context: WatchContext): Promise<() => Promise<Leftover[]>> {
+  const used = (await viewLinks(context)).filter(({ requests }) => requests > 0);
+  const serving = used.filter(
+    ({ from }) => from !== clientsHost && used.some(({ to }) => to === from),
+  );
+  const pools: Pool[] = [];
+  for (const links of Map.groupBy(serving, ({ route }) => route).values()) {
+    const first = await measure(context, links, steadyMs);
+    if (first.every(({ slots }) => slots < 2)) continue;
+    const second = await measure(context, links, steadyMs);
+    const rounds = [first, second];
+    if (total(first) !== total(second)) rounds.push(await measure(context, links, steadyMs));
+    pools.push({ links, usual: rounds.toSorted((a, b) => total(a) - total(b))[1]! });
+  }
+  return async () => {
+    const found: Leftover[] = [];
+    for (const pool of pools) found.push(...(await checkPool(context, pool)));
+    return found;
+  };
+}
+
+async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]> {
+  const { links, usual } = pool;
+  const isShort = ({ slots, demand }: Use, i: number): boolean =>
+    slots < usual[i]!.slots && demand >= usual[i]!.slots;
+  const rounds: Use[][] = [];
+  for (const share of pauses) {
+    await pause(context, share * context.boundSeconds * 1000);
+    const uses = await measure(context, links, share === 0 ? steadyMs : confirmingMs, total(usual));
+    // The total decides: the connection that holds a leader's lock moves between instances.
+    if (total(uses) >= total(usual) || !uses.some(isShort)) return [];
+    rounds.push(uses);
+  }
+  const last = (pool.usual = rounds.at(-1)!);
+  // A pool has a fixed limit. A count that varies follows the mix of actions, or is still growing.
+  const index = last.findIndex(({ slots }, i) =>
+    rounds.slice(1).every((uses) => isShort(uses[i]!, i) && uses[i]!.slots === slots),
+  );
+  if (index === -1) return [];
+  const [{ node, slots, demand }, { roles, protocol }] = [last[index]!, links[0]!];
+  const summary = `${node} uses only ${slots} of its ${usual[index]!.slots} connections to ${roles.to} while ${demand} requests wait`;
+  return [{ type: 'pool-shrunk', ...roles, summary, isCertain: protocol !== undefined }];
+}
+
+/** Ends the delay as soon as `enough` connections are in use. */
+async function measure(
+  context: WatchContext,
+  links: readonly LinkView[],
+  patienceMs: number,
+  enough = Infinity,
+): Promise<Use[]> {
+  const uses = [...new Set(links.map(({ from }) => from))].map((node) => ({
+    node,
+    slots: 0,
+    demand: 0,
+  }));
+  const outgoing = (all: readonly LinkView[], node: HostId, count: 'waiting' | 'requests') =>
+    sumBy(all, (each) => (each.from === node && each.route === links[0]!.route ? each[count] : 0));
+  const replies = links.map(({ from, to }) => ({ from: to, to: from }));
+  const before = await viewLinks(context);
+  await Promise.all(replies.map((pair) => context.cluster.links.install(pair, delay)));
+  let [grewMs, isOver] = [Infinity, false];
+  const counting = watchUntil(context, burstMsMax, (all, elapsedMs) => {
+    for (const use of uses) {
+      const slots = outgoing(all, use.node, 'waiting');
+      const demand = sumBy(all, ({ to, waiting }) => (to === use.node ? waiting : 0));
+      if (slots > use.slots) [use.slots, use.demand, grewMs] = [slots, 0, elapsedMs];
+      else if (slots === use.slots) use.demand = Math.max(use.demand, demand);
+    }
+    return isOver || total(uses) >= enough || elapsedMs - grewMs >= patienceMs;
+  }).finally(() => Promise.all(replies.map((pair) => context.cluster.links.heal(pair, ['delay']))));
+  await Promise.all([counting, context.burst().finally(() => (isOver = true))]);
+  const after = await viewLinks(context);
+  // Requests that a cache has served did not wait for the pool.
+  for (const use of uses)
+    use.demand = Math.min(
+      use.demand,
+      outgoing(after, use.node, 'requests') - outgoing(before, use.node, 'requests'),
+    );
+  return uses;
+}
+
+const total = (uses: readonly Use[]): number => sumBy(uses, ({ slots }) => slots);

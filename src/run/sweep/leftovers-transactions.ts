@@ -1,0 +1,49 @@
+/** Finds connections that stay idle in a transaction while no request is in flight. */
+import type { Leftover } from '../../core/model/sweep.ts';
+import type { IdleTransaction } from '../../core/seams/activity.ts';
+import { type LinkView, quoted, type WatchContext, watchUntil } from './leftovers-view.ts';
+
+type Idle = IdleTransaction & { readonly link: LinkView };
+
+const calmIdleMs = 1000;
+
+export async function watchTransactions(context: WatchContext): Promise<() => Promise<Leftover[]>> {
+  // A leader may hold its lock in a transaction, and some drivers leave one open after any read.
+  const usual = await stayingIdle(context, calmIdleMs, () => true);
+  const reported = new Set<number>();
+  const isNew = ({ id, link, hasLocks }: Idle): boolean =>
+    !reported.has(id) &&
+    !usual.some((each) => each.link.route === link.route && (each.hasLocks || !hasLocks));
+  return async () => {
+    const idle = await stayingIdle(context, context.boundSeconds * 1000, isNew);
+    for (const { id } of idle) reported.add(id);
+    // A mere warning is not worth this wait after every step.
+    usual.push(...idle.filter(({ hasLocks }) => !hasLocks));
+    return Array.from(Map.groupBy(idle, ({ link }) => link.route).values(), (all) => {
+      const { link, text, hasLocks } = all.find((each) => each.hasLocks) ?? all[0]!;
+      const more = all.length > 1 ? `, and ${all.length - 1} more` : '';
+      return {
+        type: 'idle-in-transaction',
+        ...link.roles,
+        summary: `${link.from} left a transaction on ${link.to} idle for ${context.boundSeconds} s after ${quoted(link, text)}${more}`,
+        isCertain: hasLocks,
+      };
+    });
+  };
+}
+
+/** The wanted transactions that are idle now, and stay so for `ms`. */
+async function stayingIdle(
+  context: WatchContext,
+  ms: number,
+  isWanted: (idle: Idle) => boolean,
+): Promise<Idle[]> {
+  let idle: Idle[] | undefined;
+  await watchUntil(context, ms, (links) => {
+    const now = links.flatMap((link) => link.idleTransactions.map((each) => ({ ...each, link })));
+    const ids = new Set(now.map(({ id }) => id));
+    idle = idle?.filter(({ id }) => ids.has(id)) ?? now.filter(isWanted);
+    return idle.length === 0;
+  });
+  return idle!;
+}

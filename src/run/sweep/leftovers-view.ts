@@ -1,0 +1,57 @@
+/** What the checks for leftovers share: the links by their roles, and waiting for a change. */
+import { redactExchange } from '../../core/redaction/exchange.ts';
+import type { LinkActivity } from '../../core/seams/activity.ts';
+import type { Cluster } from '../../core/seams/runtime.ts';
+import { nsPerMs, sleep } from '../../core/time.ts';
+import { briefOf } from '../../core/wire/brief.ts';
+
+export interface WatchContext {
+  readonly cluster: Pick<Cluster, 'clock' | 'topology' | 'links'>;
+  /** Damage is a leftover if it lasts this long. */
+  readonly boundSeconds: number;
+  /** Sends many actions at once, and resolves when all have completed. */
+  readonly burst: () => Promise<void>;
+  readonly signal: AbortSignal;
+}
+
+export interface LinkView extends LinkActivity {
+  readonly roles: { readonly from: string; readonly to: string };
+  /** The same for all links between these roles. */
+  readonly route: string;
+}
+
+export async function viewLinks({ cluster }: WatchContext): Promise<LinkView[]> {
+  const roleOf = (host: string): string =>
+    cluster.topology.roles.find(({ nodes }) => nodes.some((node) => node === host))?.name ?? host;
+  return ((await cluster.links.connections?.activity()) ?? []).map((link) => {
+    const roles = { from: roleOf(link.from), to: roleOf(link.to) };
+    return Object.assign(link, { roles, route: `${roles.from} ${roles.to}` });
+  });
+}
+
+export const pause = ({ cluster, signal }: WatchContext, ms: number): Promise<void> =>
+  sleep(cluster.clock, ms * nsPerMs, signal);
+
+/** Shows the links to `isDone` until it agrees, or `limitMs` have passed. Returns its last word. */
+export async function watchUntil(
+  context: WatchContext,
+  limitMs: number,
+  isDone: (links: readonly LinkView[], elapsedMs: number) => boolean,
+): Promise<boolean> {
+  const { clock } = context.cluster;
+  for (const startNs = clock.now(); ;) {
+    const elapsedMs = (clock.now() - startNs) / nsPerMs;
+    if (isDone(await viewLinks(context), elapsedMs)) return true;
+    if (elapsedMs >= limitMs) return false;
+    await pause(context, elapsedMs < 1000 ? 20 : 100);
+  }
+}
+
+/** Redaction comes first, because it would not recognise a secret that has been cut short. */
+export function quoted({ protocol = 'redis' }: LinkView, text: string): string {
+  const redacted = redactExchange({ protocol, text, parameters: [] }).text;
+  return `\`${/^[PS]?SUBSCRIBE /.test(text) ? redacted : briefOf(protocol, redacted)}\``;
+}
+
+export const sumBy = <T>(all: readonly T[], count: (each: T) => number): number =>
+  all.reduce((sum, each) => sum + count(each), 0);

@@ -1,0 +1,54 @@
+/** Finds what a fault leaves behind, by comparing the live connections with the calm step's. */
+import type { Leftover } from '../../core/model/sweep.ts';
+import type { Protocol } from '../../core/wire/exchange.ts';
+import { watchConsumers } from './leftovers-consumers.ts';
+import { watchPools } from './leftovers-pools.ts';
+import { watchTransactions } from './leftovers-transactions.ts';
+import { sumBy, viewLinks, type WatchContext } from './leftovers-view.ts';
+
+/** The traffic from one role, or from the clients, to a role. See `LinkActivity`. */
+export interface UsedLink {
+  readonly from: string;
+  readonly to: string;
+  readonly protocol?: Protocol | undefined;
+  readonly requests: number;
+  readonly writes: number;
+}
+
+/** `baseline` and `check` need idle clients, and send bursts. */
+export interface LeftoverWatcher {
+  usedLinks(): Promise<UsedLink[]>;
+  baseline(): Promise<void>;
+  /** Reports each leftover once. It waits only while something looks wrong. */
+  check(): Promise<Leftover[]>;
+}
+
+/** Traffic counts from this call on. */
+export async function watchLeftovers(context: WatchContext): Promise<LeftoverWatcher> {
+  await viewLinks(context);
+  const checks: (() => Promise<Leftover[]>)[] = [];
+  return {
+    async usedLinks() {
+      // A subscriber uses its link without sending anything.
+      const used = (await viewLinks(context)).filter(
+        ({ requests, consumers }) => requests + consumers.length > 0,
+      );
+      return Array.from(Map.groupBy(used, ({ route }) => route).values(), (links) => ({
+        ...links[0]!.roles,
+        protocol: links.find(({ protocol }) => protocol)?.protocol,
+        requests: sumBy(links, ({ requests }) => requests),
+        writes: sumBy(links, ({ writes }) => writes),
+      }));
+    },
+    async baseline() {
+      checks.push(...(await Promise.all([watchTransactions(context), watchConsumers(context)])));
+      // Pools come last, because a burst may reuse a connection and end its transaction.
+      checks.push(await watchPools(context));
+    },
+    async check() {
+      const found: Leftover[] = [];
+      for (const check of checks) found.push(...(await check()));
+      return found;
+    },
+  };
+}
