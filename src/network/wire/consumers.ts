@@ -12,7 +12,7 @@ export const isClaim = ({ protocol, text }: Request): boolean =>
   (protocol === 'redis' ? /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/ : /\bSKIP\s+LOCKED\b/i).test(text);
 
 export const isEmptyResult = (result: string): boolean =>
-  /(^|; )(no rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
+  /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
 
 /** The request without its values. */
 export function shapeOf({ protocol, text }: Request): string {
