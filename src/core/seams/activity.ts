@@ -18,6 +18,7 @@ export interface IdleTransaction {
   readonly id: number;
   /** Its first statement that wrote or locked, or else its last one. */
   readonly text: string;
+  readonly shape: string;
   readonly hasLocks: boolean;
 }
 

@@ -26,7 +26,7 @@ interface Totals extends Link {
 interface Session {
   readonly totals: Totals;
   readonly subscriptions: Set<string>;
-  transaction?: IdleTransaction | undefined;
+  transaction?: Omit<IdleTransaction, 'shape'> | undefined;
 }
 
 const pollsMax = 200;
@@ -39,8 +39,9 @@ export class Activity implements TapObserver {
   #statements = 0;
 
   delivered(tap: Tap, { requests }: Chunk): void {
-    if (!this.#isCounting) return;
     const { totals } = this.#sessionOf(tap);
+    if (requests.length > 0) totals.protocol = tap.protocol;
+    if (!this.#isCounting) return;
     const unread = tap.protocol === undefined ? 1 : 0;
     totals.requests += unread + requests.length;
     totals.writes += unread + requests.filter(({ access }) => access.kind === 'write').length;
@@ -49,7 +50,6 @@ export class Activity implements TapObserver {
   answered(tap: Tap, request: OpenExchange, result: Result): void {
     const session = this.#sessionOf(tap);
     const { protocol, text } = request.exchange;
-    session.totals.protocol = protocol;
     if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);
     if (protocol === 'redis' || !tap.isInTransaction) session.transaction = undefined;
     else {
@@ -91,7 +91,10 @@ export class Activity implements TapObserver {
         listens('claim', shapeOf(first.exchange), first.exchange.text);
       else if (tap.isWaiting) waiting += 1;
       else if (transaction && tap.protocol && tap.isInTransaction)
-        idleTransactions.push(transaction);
+        idleTransactions.push({
+          ...transaction,
+          shape: shapeOf({ ...transaction, protocol: tap.protocol }),
+        });
     }
     return { ...totals, waiting, idleTransactions, consumers: [...consumers.values()] };
   }

@@ -32,8 +32,8 @@ interface Pool {
 const delay = { kind: 'delay', latencyMs: 200, jitterMs: 0 } as const;
 /** How long the count must not grow, at first and when a loss is to be confirmed. */
 const [steadyMs, confirmingMs, burstMsMax] = [150, 500, 2000];
-/** The pauses before the repeated measurements, as shares of the bound. */
-const pauses = [0, 0.05, 0.15, 0.3, 0.5];
+/** The pauses before each measurement, as shares of the bound. */
+const pauses = [0, 0, 0.1, 0.3, 0.6];
 
 export async function watchPools(context: WatchContext): Promise<() => Promise<Leftover[]>> {
   const used = (await viewLinks(context)).filter(({ requests }) => requests > 0);
@@ -63,7 +63,8 @@ async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]>
   const rounds: Use[][] = [];
   for (const share of pauses) {
     await pause(context, share * context.boundSeconds * 1000);
-    const uses = await measure(context, links, share === 0 ? steadyMs : confirmingMs, total(usual));
+    const patienceMs = rounds.length === 0 ? steadyMs : confirmingMs;
+    const uses = await measure(context, links, patienceMs, total(usual));
     // The total decides: the connection that holds a leader's lock moves between instances.
     if (total(uses) >= total(usual) || !uses.some(isShort)) return [];
     rounds.push(uses);

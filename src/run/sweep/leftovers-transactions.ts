@@ -11,9 +11,9 @@ export async function watchTransactions(context: WatchContext): Promise<() => Pr
   // A leader may hold its lock in a transaction, and some drivers leave one open after any read.
   const usual = await stayingIdle(context, calmIdleMs, () => true);
   const reported = new Set<number>();
-  const isNew = ({ id, link, hasLocks }: Idle): boolean =>
+  const isNew = ({ id, link, shape, hasLocks }: Idle): boolean =>
     !reported.has(id) &&
-    !usual.some((each) => each.link.route === link.route && (each.hasLocks || !hasLocks));
+    !usual.some((each) => each.link.route === link.route && (each.shape === shape || !hasLocks));
   return async () => {
     const idle = await stayingIdle(context, context.boundSeconds * 1000, isNew);
     for (const { id } of idle) reported.add(id);
