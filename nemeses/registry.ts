@@ -8,6 +8,8 @@ import { diskDamage } from './disk-damage.ts';
 import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
 import { duplicateRequest } from './duplicate-request.ts';
+import { errorReply } from './error-reply.ts';
+import { failover } from './failover.ts';
 import { failpoint } from './failpoint.ts';
 import { flakyLink } from './flaky-link.ts';
 import { kill } from './kill.ts';
@@ -50,6 +52,8 @@ export const nemeses = {
   failpoint,
   'lost-message': lostMessage,
   'duplicate-message': duplicateMessage,
+  'error-reply': errorReply,
+  failover,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

@@ -11,6 +11,7 @@ import type { System } from '../core/seams/system.ts';
 /** These follow single connections, which Toxiproxy cannot do. */
 const relayCapabilities: readonly Capability[] = [
   'links.lose-replies',
+  'links.errors',
   'links.late',
   'links.half-open',
   'links.count',

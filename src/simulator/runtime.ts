@@ -28,7 +28,7 @@ import { simulatedDisks } from './disk/disks.ts';
 import { simulatedConnections } from './network/connection-faults.ts';
 import { simulatedLinks } from './network/links.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
-import { simulatedReplies } from './network/replies.ts';
+import { simulatedErrors, simulatedReplies } from './network/replies.ts';
 import type { SimulatedNetwork } from './network/network.ts';
 import { conditionsOf } from './options.ts';
 import { mayStartNodeJs, onlyNodeJs } from './command/launchers.ts';
@@ -181,6 +181,7 @@ const linksOf = (simulation: Simulation, spec: ClusterSpec): Links => ({
   ...simulatedLinks(simulation, spec.topology.links),
   ...(needsRelay(spec) && {
     replies: simulatedReplies(simulation.network),
+    errors: simulatedErrors(simulation.network),
     connections: simulatedConnections(simulation.network),
   }),
 });

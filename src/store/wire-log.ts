@@ -28,6 +28,8 @@ const exchangeSchema = object({
   result: text.exactOptional(),
   isError: z.literal(true).exactOptional(),
   isReplyLost: z.literal(true).exactOptional(),
+  injectedBy: text.exactOptional(),
+  replacedStatus: amount.exactOptional(),
   waitedFor: object({ connection: z.number(), until: text }).exactOptional(),
 });
 const lineSchema = exchangeSchema.extend({ text: text.or(z.array(text.or(amount)).max(10_000)) });

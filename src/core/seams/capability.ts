@@ -14,6 +14,7 @@ export type Capability =
   | 'links.reset'
   | 'links.break'
   | 'links.lose-replies'
+  | 'links.errors'
   | 'links.late'
   | 'links.half-open'
   | 'links.count'

@@ -89,6 +89,8 @@ export interface Nemesis {
   readonly needsNextVersion?: true;
   /** `all` leaves it out for dsp's own systems, whose planted bugs do not need it. */
   readonly isForServers?: true;
+  /** `all` leaves it out, and a user's nemesis of the same name replaces it. */
+  readonly isOnlyByName?: true;
   /** It has no effect on a workload that declares no action idempotent. */
   readonly needsIdempotentActions?: true;
   /** `all` includes it only for systems that declare failpoints. */

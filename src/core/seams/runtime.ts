@@ -12,6 +12,7 @@ import type { Topology } from '../model/topology.ts';
 import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
+import type { Errors } from './errors.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { MessageCounts, MessageFaults } from './stdio.ts';
@@ -331,9 +332,10 @@ export interface Links {
    * has opened a connection, tried to, or sent a datagram. Probes and status requests do not count.
    */
   wasUsed(link: Link, kind: LinkFaultKind): Promise<boolean>;
-  /** Both are present if the run needs a capability that follows single connections. */
+  /** These three are present if the run needs a capability that follows single connections. */
   readonly replies?: Replies;
   readonly connections?: Connections;
+  readonly errors?: Errors;
   /** Present if real links have a relay. */
   readonly wire?: Wire;
   /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */

@@ -33,6 +33,10 @@ export interface Exchange extends Sent {
   readonly isError?: true;
   /** The sender never got the result. */
   readonly isReplyLost?: true;
+  /** The nemesis that has caused its error or, without a result, reset its connection. */
+  readonly injectedBy?: string;
+  /** The HTTP status that the receiver had responded with, before dsp replaced it. */
+  readonly replacedStatus?: number;
   readonly waitedFor?: LockWait;
 }
 

@@ -93,6 +93,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     ...(relayed && {
       replies: relayed.replies,
       connections: relayed.connections,
+      errors: relayed.errors,
       wire: relayed.wire,
     }),
     address: (link) => linkOf(link).address,

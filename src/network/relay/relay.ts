@@ -9,12 +9,14 @@ import { connect, createServer, type Server } from 'node:net';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
+import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
+import { errorPolicy } from '../wire/error-policy.ts';
 import { holdPolicy } from '../wire/holds.ts';
 import { Backlog } from './backlog.ts';
 import { LateMessages } from './late-messages.ts';
@@ -30,7 +32,7 @@ export interface Route {
   readonly probe: string;
 }
 
-export interface RelayApi extends Connections, Replies, Omit<Wire, 'take'> {
+export interface RelayApi extends Connections, Errors, Replies, Omit<Wire, 'take'> {
   /** Listens for all routes, or rejects and listens for none. */
   open(routes: readonly Route[], seed: string, reads: boolean): Promise<void>;
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
@@ -42,9 +44,11 @@ export interface RelayApi extends Connections, Replies, Omit<Wire, 'take'> {
 /** A relay in this process, without routes. */
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
-  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction: () => random.fraction() });
+  const fraction = (): number => random.fraction();
+  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
   const [late, holds, backlog] = [new LateMessages(), new RationedHolds(), new Backlog()];
-  const parts = { policies: [holds, dropper], late, backlog, reads: false };
+  const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
+  const parts = { policies: [holds, dropper, policy], late, backlog, reads: false };
   const state: RelayState = {
     ...parts,
     activity: new Activity(),
@@ -64,6 +68,7 @@ export function createRelay(): RelayApi & Disposable {
   }
 
   return {
+    ...errors,
     async open(routes, seed, reads) {
       state.reads = reads;
       random = seededRandom(seed).fork('lost replies');

@@ -57,7 +57,8 @@ export class RelayedConnection {
     });
     receiver.on('data', (bytes: Buffer) => {
       wasAnswered = true;
-      if (!this.#swallows(receiver) && tap.fromReceiver(bytes)) backward.pass(bytes);
+      if (!this.#swallows(receiver) && tap.fromReceiver(bytes))
+        backward.pass(tap.editedReply ?? bytes);
     });
     const senderEnded = (act: () => void) => () => this.#hidesEnd(sender) || forward.next(act);
     const receiverEnded = (act: () => void) => () => {
@@ -158,7 +159,7 @@ export class RelayedConnection {
   #lane(from: Socket, to: Socket, pair: HostPair) {
     let behind: (() => void)[] | undefined;
     const next = (act: () => void): void => void (behind ? behind.push(act) : act());
-    const write = (bytes: Buffer): void => {
+    const write = (bytes: Uint8Array): void => {
       if (to.write(bytes) || to.destroyed) return;
       from.pause();
       to.once('drain', () => from.resume());
@@ -169,7 +170,7 @@ export class RelayedConnection {
       from.resume();
       for (const act of waiting) act();
     };
-    const pass = (bytes: Buffer, chunk?: Chunk): void => {
+    const pass = (bytes: Uint8Array, chunk?: Chunk): void => {
       const state = this.#state;
       if (!this.#isProbe && this.#link.from !== clientsHost) state.messages += 1;
       if (this.#unread && !this.#isProbe && state.backlog.isRecording) {
@@ -184,7 +185,11 @@ export class RelayedConnection {
         from.pause();
         setTimeout(release, delayMs).unref();
       }
-      next(() => (chunk === undefined || this.#tap.deliver(chunk, chunk.holdMs)) && write(bytes));
+      next(() => {
+        if (chunk !== undefined && !this.#tap.deliver(chunk, chunk.holdMs)) return;
+        write(chunk?.edited ?? bytes);
+        if (chunk?.response) to.emit('data', chunk.response);
+      });
     };
     return { next, pass };
   }

@@ -2,6 +2,7 @@
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
+import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
@@ -21,6 +22,7 @@ export interface RelayOptions {
 export interface Relayed {
   readonly replies: Replies;
   readonly connections: Connections;
+  readonly errors: Errors;
   readonly wire: Wire;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
@@ -44,6 +46,7 @@ export async function openRoutes(
     },
     refuses: (link) => refused.get(linkName(link)) === true,
     connections: api,
+    errors: api,
     wire: {
       record: (isOn) => api.record(isOn),
       hold: (share, msMax) => api.hold(share, msMax),

@@ -14,6 +14,8 @@ export interface Framing {
 export class Frames {
   /** Where the last complete message ends. */
   offset = 0;
+  /** Where it begins. */
+  start = 0;
   readonly #framing: Framing;
   readonly #handle: (bytes: Buffer, start: number, size: number) => void;
   /** The start of a message that spans chunks; only its header, until the size is known. */
@@ -32,6 +34,7 @@ export class Frames {
       const size = hasHeader ? this.#framing.sizeOf(bytes, at) : Infinity;
       if (at + size > bytes.length) at += this.#addPart(bytes, at);
       else {
+        this.start = this.offset;
         this.offset += size;
         this.#handle(bytes, at, size);
         at += size;
@@ -51,6 +54,7 @@ export class Frames {
       this.#kept = Buffer.concat([this.#kept], Math.min(this.#size, keptBytesMax));
     }
     if (this.#arrived === this.#size) {
+      this.start = this.offset;
       this.offset += this.#size;
       this.#handle(this.#kept, 0, this.#size);
       [this.#kept, this.#size, this.#arrived] = [undefined, undefined, 0];

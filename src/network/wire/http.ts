@@ -1,6 +1,7 @@
 /** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import { actionOfTraceparent } from '../../core/wire/tags.ts';
+import type { Injection } from './injector.ts';
 import { isBinary, startOf } from './literals.ts';
 import { Queue } from './queue.ts';
 import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
@@ -9,10 +10,16 @@ type Head = Parameters<OnHeadersCompleteParser>[0];
 
 const [bodyBytesMax, targetCharsMax] = [1000, 1000];
 
+interface Pending {
+  readonly method: string;
+  finish?: ((result: Result) => void) | undefined;
+  injection?: Injection;
+}
+
 export class HttpReader implements ProtocolReader {
   readonly #listener: Listener;
-  readonly #pending = new Queue<{ method: string; finish: (result: Result) => void }>();
-  readonly #client = new Messages('REQUEST', () => this.#request());
+  readonly #pending = new Queue<Pending>();
+  readonly #client = new Messages('REQUEST', () => this.#request(true));
   readonly #server = new Messages(
     'RESPONSE',
     () => this.#response(),
@@ -35,12 +42,20 @@ export class HttpReader implements ProtocolReader {
     this.#server.add(bytes);
   }
 
+  holdFrom(isClient: boolean): number | undefined {
+    const { start, head, isInBody } = isClient ? this.#client : this.#server;
+    if (!isInBody) return start;
+    // The rest of any other body may depend on the peer.
+    const isDue = head && headerOf(head, 'content-length') && !headerOf(head, 'expect');
+    return isClient && isDue ? start : undefined;
+  }
+
   closed(): void {
     this.#server.end();
   }
 
-  #request(): void {
-    const { head, body, offset } = this.#client;
+  #request(isComplete = false): void {
+    const { head, body, start, offset } = this.#client;
     if (head === undefined) return;
     this.#client.head = undefined;
     const method = HTTPParser.methods[head.method]!;
@@ -51,13 +66,30 @@ export class HttpReader implements ProtocolReader {
       ? Number(id)
       : actionOfTraceparent(headerOf(head, 'traceparent'));
     const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
-    this.#pending.push({ method, finish: this.#listener.began(sent, offset) });
+    const pending: Pending = { method, finish: this.#listener.began(sent, offset) };
+    this.#pending.push(pending);
+    const { injector } = this.#listener;
+    const mayFail = isComplete && pending === this.#pending.first && method !== 'CONNECT';
+    const injection = mayFail ? injector?.decide(start) : undefined;
+    if (injection?.isAfter) pending.injection = injection;
+    else if (injection) {
+      // After `Connection: close` a server processes no further request.
+      injector!.requests.replace(start, Infinity);
+      injection.respond();
+    }
   }
 
   #hasBody({ statusCode }: Head): boolean {
     if (statusCode < 200) return false;
     // A server may respond before the request is complete, as with 413.
     if (this.#pending.first === undefined) this.#request();
+    const { first, last } = this.#pending;
+    // The error does not wait for the body, which may be an endless stream.
+    if (first?.injection && first === last && statusCode < 300) {
+      first.injection.replaceReply(this.#server.start, Infinity, statusCode);
+      first.finish!({ text: `${statusCode}` });
+      first.finish = undefined;
+    }
     const isEmpty = statusCode === 204 || statusCode === 304 || this.#isTunnel(statusCode);
     return !isEmpty && this.#pending.first?.method !== 'HEAD';
   }
@@ -71,7 +103,7 @@ export class HttpReader implements ProtocolReader {
     const status = head!.statusCode;
     if (status < 200 && status !== 101) return;
     const isTunnel = this.#isTunnel(status);
-    this.#pending.shift()?.finish({ text: `${status} ${body}`.trim(), isError: status >= 400 });
+    this.#pending.shift()?.finish?.({ text: `${status} ${body}`.trim(), isError: status >= 400 });
     if (isTunnel)
       throw new Unreadable(headerOf(head!, 'upgrade') === 'h2c' ? 'HTTP/2' : 'an unknown protocol');
   }
@@ -89,6 +121,9 @@ const sliceBytes = 8192;
 /** The messages of one direction. */
 class Messages {
   head: Head | undefined;
+  /** Where the current message begins. */
+  start = 0;
+  isInBody = false;
   /** With the fields that its declarations leave out. */
   readonly #parser: InstanceType<typeof HTTPParser> & {
     offset?: number;
@@ -106,9 +141,13 @@ class Messages {
     hasBody?: (head: Head) => boolean,
   ) {
     this.#parser = new HTTPParser(type);
-    this.#parser[HTTPParser.kOnMessageComplete] = complete;
+    this.#parser[HTTPParser.kOnMessageComplete] = () => {
+      complete();
+      [this.start, this.isInBody] = [this.offset, false];
+    };
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
       this.head = head;
+      this.isInBody = true;
       this.#bodyBytes = 0;
       // The parser misses `gzip, chunked`, and chunks beside the upgrade that Java's client offers.
       this.#parser.isChunked = /chunked$/i.test(headerOf(head, 'transfer-encoding'));

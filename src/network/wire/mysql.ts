@@ -1,10 +1,12 @@
 /** Reads statements and their results from the protocol of MySQL and MariaDB. */
 import { sqlTokens } from '../../core/wire/tokens.ts';
+import { mysqlHeader, mysqlSubstitute } from './error-messages.ts';
+import type { Injection } from './injector.ts';
 import { skipped } from './literals.ts';
 import { type Packet, packets, type ValueType } from './mysql-packet.ts';
 import { type Reply, Session, type Statement } from './mysql-session.ts';
 import { Queue } from './queue.ts';
-import { type Listener, type ProtocolReader, Unreadable } from './reader.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
 import { parametersMax } from './rows.ts';
 import { StatementCache, unknownStatement } from './statement-cache.ts';
 
@@ -32,6 +34,8 @@ interface Prepared extends Statement {
   types: readonly ValueType[];
   /** The parameters that were sent ahead of the next execution. */
   streamed?: Set<number> | undefined;
+  /** Types that the server has missed, because their execution was replaced by an error. */
+  unsentTypes?: Buffer | undefined;
 }
 
 export class MysqlReader implements ProtocolReader {
@@ -43,6 +47,8 @@ export class MysqlReader implements ProtocolReader {
   readonly #replies = new Queue<Reply>();
   #hasGreeted = false;
   #hasAccepted = false;
+  /** Where the current packet has its flag for new types, and where those end. */
+  #typesAt: readonly [number, number] | undefined;
 
   constructor(listener: Listener) {
     this.#listener = listener;
@@ -54,6 +60,10 @@ export class MysqlReader implements ProtocolReader {
 
   fromServer(bytes: Buffer): void {
     this.#server.add(bytes);
+  }
+
+  holdFrom(isClient: boolean): number {
+    return (isClient ? this.#client : this.#server).offset;
   }
 
   #request(packet: Packet): void {
@@ -92,6 +102,7 @@ export class MysqlReader implements ProtocolReader {
 
   /** Reads the command at once, so that what awaits the reply does not keep its packet. */
   #command(packet: Packet): Reply | undefined {
+    const packetAt = packet.at - 4;
     const command = packet.byte();
     switch (command) {
       case commands.query:
@@ -99,19 +110,27 @@ export class MysqlReader implements ProtocolReader {
           const [count] = [packet.count(), packet.count()];
           this.#values({ types: [] }, count, packet);
         }
-        return this.#run({ sql: packet.rest(), columns: [] }, [], false);
+        return this.#run({ sql: packet.rest(), columns: [] }, [], false, () => this.#inject());
       case commands.execute:
       case commands.bulk: {
         const prepared = this.#prepared.get(packet.integer(4));
         if (prepared === undefined)
           return this.#run({ sql: unknownStatement, columns: [] }, [], true);
         prepared.count ??= sqlTokens(prepared.sql, 'mysql').filter((t) => t.text === '?').length;
+        this.#typesAt = undefined;
         const values =
           command === commands.bulk
             ? firstOfBatch(prepared, packet)
             : this.#parameters(prepared, packet);
+        // The server would keep streamed values for the next execution.
+        const mayFail = prepared.streamed === undefined;
         prepared.streamed = undefined;
-        return this.#run(prepared, values.slice(0, Math.min(prepared.count, parametersMax)), true);
+        const shown = values.slice(0, Math.min(prepared.count, parametersMax));
+        return this.#run(prepared, shown, true, () => {
+          const injection = mayFail ? this.#inject() : undefined;
+          this.#keepTypes(prepared, packet, packetAt, injection !== undefined);
+          return injection;
+        });
       }
       case commands.prepare:
         return this.#prepare(packet.rest());
@@ -157,15 +176,53 @@ export class MysqlReader implements ProtocolReader {
   #values(owner: Pick<Prepared, 'types' | 'streamed'>, count: number, packet: Packet): string[] {
     if (count === 0) return [];
     const isNull = packet.nulls(count, 0);
+    const flagAt = packet.at;
     if (packet.byte() === 1) owner.types = packet.types(count, this.#session.has('attributes'));
+    this.#typesAt = [flagAt, packet.at];
     return owner.types.map((type, i) =>
       owner.streamed?.has(i) ? skipped : isNull(i) ? 'NULL' : packet.binaryValue(type),
     );
   }
 
-  *#run(statement: Statement, parameters: readonly string[], isBinary: boolean): Reply {
+  #run(
+    statement: Statement,
+    parameters: readonly string[],
+    isBinary: boolean,
+    inject?: () => Injection | undefined,
+  ): Reply {
     const finish = this.#listener.began({ text: statement.sql, parameters }, this.#client.offset);
-    finish(yield* this.#session.result(statement, isBinary));
+    return this.#result(this.#session.result(statement, isBinary), finish, inject?.());
+  }
+
+  *#result(reply: Reply<Result>, finish: (result: Result) => void, injection?: Injection): Reply {
+    const result = yield* reply;
+    if (!result.isError) injection?.replaceReply(this.#server.start, this.#server.offset);
+    finish(result);
+  }
+
+  #inject(): Injection | undefined {
+    const [{ injector }, { start, offset }] = [this.#listener, this.#client];
+    const injection = injector?.decide(start);
+    if (injection === undefined) return undefined;
+    const substitute = mysqlSubstitute(this.#session.has('attributes'), injection.rollsBack);
+    injector!.requests.replace(start, offset, substitute);
+    return injection;
+  }
+
+  /** Moves the types of a replaced execution into the next one that has none. */
+  #keepTypes(prepared: Prepared, { bytes }: Packet, packetAt: number, isReplaced: boolean): void {
+    if (this.#typesAt === undefined) return;
+    const [[from, to], { unsentTypes }] = [this.#typesAt, prepared];
+    const hasTypes = bytes[from] === 1;
+    if (!isReplaced) prepared.unsentTypes = undefined;
+    else if (hasTypes) prepared.unsentTypes = Buffer.from(bytes.subarray(from, to));
+    if (isReplaced || hasTypes || unsentTypes === undefined) return;
+    const [injector, { start, offset }] = [this.#listener.injector!, this.#client];
+    // Too large to be edited. Without its types the server would misread the values.
+    if (!injector.requests.canReplaceFrom(start)) return void (injector.response = 'reset');
+    const header = mysqlHeader(offset - start - 5 + unsentTypes.length);
+    const head = Buffer.concat([header, bytes.subarray(packetAt + 4, from), unsentTypes]);
+    injector.requests.replace(start, start + to - packetAt, head);
   }
 }
 

@@ -1,8 +1,10 @@
 /** A policy decides what happens to each exchange. Without a decision, the exchange passes. */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Link } from '../../core/model/ids.ts';
+import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
+import type { ErrorCode } from './error-messages.ts';
 
 /** An exchange that has begun. */
 export interface OpenExchange {
@@ -31,10 +33,27 @@ export type RequestDecision = { readonly kind: 'hold'; readonly ms: number };
 /** After a lost reply nothing passes, in either direction. */
 export type ReplyDecision = { readonly kind: 'lose' };
 
+export interface ErrorDecision {
+  readonly by: ErrorFamily;
+  readonly code: ErrorCode | 'reset';
+  /** An HTTP server does the work first. */
+  readonly isAfter: boolean;
+  /** Called when the error is sent. A request may fail by itself first, or get no reply. */
+  readonly injected: () => void;
+}
+
 /** Of several policies, the first with a decision wins. */
 export interface Policy {
   /** Before the receiver gets the request. `arrivedNs` is still the time at which it was sent. */
   request?(request: OpenExchange): RequestDecision | undefined;
   /** Before the sender gets the reply. */
   reply?(reply: WireReply): ReplyDecision | undefined;
+  /** Whether `error` is to be asked about the requests of this connection. */
+  mayFail?(link: Link, connection: number): boolean;
+  /** `conflicts` lists the errors that concurrent transactions could cause for the request. */
+  error?(
+    link: Link,
+    request: OpenExchange,
+    conflicts: () => readonly ErrorCode[],
+  ): ErrorDecision | undefined;
 }

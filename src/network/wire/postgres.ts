@@ -4,7 +4,9 @@
  * A statement that a Sync follows ends with ReadyForQuery, not with CommandComplete: the Sync
  * commits it, so `INSERT 0 1` can still be followed by the error of a deferred constraint.
  */
+import { marker, postgresSubstitute } from './error-messages.ts';
 import { Frames } from './frames.ts';
+import type { Injection } from './injector.ts';
 import { type Column, framingOf, Message } from './postgres-message.ts';
 import { Queue } from './queue.ts';
 import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
@@ -31,6 +33,7 @@ interface Pending {
   readonly statement?: Statement | undefined;
   readonly run?: { portal: Portal; results: Results; finish: (result: Result) => void };
   endsWithReady: boolean;
+  injection?: Injection | undefined;
 }
 
 const [clientFraming, serverFraming] = [
@@ -57,6 +60,9 @@ export class PostgresReader implements ProtocolReader {
   #awaitsOneByte = false;
   #error: Result | undefined;
   #isInTransaction = false;
+  #isAborted = false;
+  /** How many statements have no result yet. */
+  #running = 0;
   /** A write outside of a transaction has had its result, and the next Sync commits it. */
   #isCommitDue = false;
 
@@ -73,7 +79,12 @@ export class PostgresReader implements ProtocolReader {
     this.#awaitsOneByte = false;
     const response = bytes.toString('latin1', 0, 1);
     if (response === 'S' || response === 'G') throw new Unreadable('TLS');
+    if (response === 'N') this.#server.offset += 1;
     this.#server.add(response === 'N' ? bytes.subarray(1) : bytes);
+  }
+
+  holdFrom(isClient: boolean): number {
+    return (isClient ? this.#client : this.#server).offset;
   }
 
   closed(): void {
@@ -101,6 +112,15 @@ export class PostgresReader implements ProtocolReader {
       if (!this.#awaitsOneByte) this.#pending.push({ endsWithReady: true });
       this.#listener.login?.();
     }
+    if (type === 'Q' || type === 'E') this.#inject(type === 'Q');
+  }
+
+  #inject(isSimple: boolean): void {
+    const [{ injector }, { start, offset }] = [this.#listener, this.#client];
+    const injection = injector?.decide(start, !this.#isAborted && this.#running === 1);
+    if (injection === undefined) return;
+    this.#pending.last!.injection = injection;
+    injector!.requests.replace(start, offset, postgresSubstitute(isSimple, injection.rollsBack));
   }
 
   #parse(message: Message): void {
@@ -132,6 +152,7 @@ export class PostgresReader implements ProtocolReader {
   #run(portal: Portal, endsWithReady: boolean): void {
     const { sql: text, statement, parameters } = portal;
     const finish = this.#listener.began({ text, parameters }, this.#client.offset);
+    this.#running += 1;
     this.#pending.push({
       statement,
       run: { portal, results: new Results(), finish },
@@ -151,11 +172,19 @@ export class PostgresReader implements ProtocolReader {
   #reply(message: Message): void {
     const type = message.type();
     const { first } = this.#pending;
-    if (type === 'Z') this.#ready(message.byte() === 0x49 ? 'closed' : 'open');
-    else if (type === 'K') this.#listener.identified?.(message.int32());
+    const { start, offset } = this.#server;
+    // The client has not sent the ROLLBACK that precedes the error of a commit.
+    if (first?.injection?.rollsBack && !this.#error && (type === 'C' || type === 'Z'))
+      this.#listener.injector!.replies.replace(start, offset);
+    else if (type === 'Z') {
+      const status = String.fromCodePoint(message.byte());
+      this.#isAborted = status === 'E';
+      this.#ready(status === 'I' ? 'closed' : 'open');
+    } else if (type === 'K') this.#listener.identified?.(message.int32());
     else if (type === 'W') throw new Unreadable('replication');
     else if (type === 'E') {
       const { error, isFatal } = message.error();
+      if (error.text.includes(marker)) first?.injection?.replaceReply(start, offset);
       this.#error ??= error;
       if (isFatal) this.#ready('closed');
     } else if (first === undefined) return;
@@ -190,6 +219,7 @@ export class PostgresReader implements ProtocolReader {
     this.#isInTransaction ||= tag === 'BEGIN' || tag === 'START TRANSACTION';
     this.#isCommitDue = !this.#isInTransaction && (this.#isCommitDue || !isRead);
     this.#pending.shift();
+    this.#running -= 1;
     finish({ text: results.text });
   }
 
@@ -202,6 +232,7 @@ export class PostgresReader implements ProtocolReader {
     for (let pending; (pending = this.#pending.shift());) {
       const { run, endsWithReady } = pending;
       run?.finish(error ? { ...error, transaction } : { text: run.results.text, transaction });
+      if (run) this.#running -= 1;
       if (run && error) error = notRun;
       if (endsWithReady) return;
     }

@@ -1,5 +1,6 @@
 /** What the readers of the wire protocols have in common. */
 import type { Protocol, Sent } from '../../core/wire/exchange.ts';
+import type { Injector } from './injector.ts';
 
 export type { Sent };
 
@@ -14,6 +15,7 @@ export interface Result {
 
 /** Gets values as they are on the wire: redaction comes later. Logins are never among them. */
 export interface Listener {
+  readonly injector?: Injector;
   /** `endOffset`: where it ends in the client's bytes. The returned function takes its result. */
   began(sent: Sent, endOffset: number): (result: Result) => void;
   /** Nothing follows this call, not even the results that are due. */
@@ -41,6 +43,8 @@ export interface Reader {
   readonly protocol: Protocol | undefined;
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
+  /** Where the incomplete message of a side begins, if it can wait for its end. */
+  holdFrom(isClient: boolean): number | undefined;
   /** The server has closed the connection, which ends an HTTP response without a length. */
   closed(): void;
 }
@@ -49,6 +53,7 @@ export interface Reader {
 export interface ProtocolReader {
   fromClient(bytes: Buffer): void;
   fromServer(bytes: Buffer): void;
+  holdFrom(isClient: boolean): number | undefined;
   closed?(): void;
 }
 

@@ -39,6 +39,10 @@ class ConnectionReader implements Reader {
     this.#read(bytes, false);
   }
 
+  holdFrom(isClient: boolean): number | undefined {
+    return this.#reader?.holdFrom(isClient);
+  }
+
   closed(): void {
     this.#reader?.closed?.();
     this.#stop();

@@ -1,4 +1,6 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
+import { redisSubstitute } from './error-messages.ts';
+import type { Injection } from './injector.ts';
 import { Queue } from './queue.ts';
 import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
 import { type Collection, textOf, Values } from './redis-values.ts';
@@ -13,6 +15,7 @@ interface Pending {
   readonly name: string;
   readonly finish: (result: Result) => void;
   readonly isPrivate: boolean;
+  readonly injection: Injection | undefined;
   /** SUBSCRIBE and its relatives get a confirmation for each argument. */
   unconfirmed: number;
 }
@@ -29,6 +32,9 @@ export class RedisReader implements ProtocolReader {
   #isMonitor = false;
   /** The reply to EXEC has those of the queued commands. */
   #hasQueuedPrivate = false;
+  /** Where the last complete values end. */
+  #commandEnd = 0;
+  #replyEnd = 0;
 
   constructor(listener: Listener) {
     this.#listener = listener;
@@ -42,7 +48,13 @@ export class RedisReader implements ProtocolReader {
     this.#server.add(bytes);
   }
 
+  holdFrom(isClient: boolean): number {
+    return isClient ? this.#commandEnd : this.#replyEnd;
+  }
+
   #command(value: string | Collection): void {
+    const start = this.#commandEnd;
+    this.#commandEnd = this.#client.offset;
     if (typeof value === 'string') return;
     const { items, length } = value;
     const name = (items[0] = items[0]!.toUpperCase());
@@ -54,10 +66,15 @@ export class RedisReader implements ProtocolReader {
     if (name === 'CLIENT' && /^CLIENT REPLY (?:OFF|SKIP)/i.test(text))
       throw new Unreadable('requests without replies');
     const finish = this.#listener.began({ text, parameters }, this.#client.offset);
-    this.#pending.push({ name, finish, isPrivate, unconfirmed: length - 1 });
+    const { injector } = this.#listener;
+    const injection = injector?.decide(start);
+    if (injection) injector!.requests.replace(start, this.#commandEnd, redisSubstitute);
+    this.#pending.push({ name, finish, isPrivate, injection, unconfirmed: length - 1 });
   }
 
   #reply(type: string, value: string | Collection): void {
+    const start = this.#replyEnd;
+    this.#replyEnd = this.#server.offset;
     const isEvent =
       typeof value === 'string'
         ? this.#isMonitor && /^\d+\.\d+ \[/.test(value)
@@ -69,7 +86,8 @@ export class RedisReader implements ProtocolReader {
       if (isError) return;
       throw new Unreadable();
     }
-    const { name, isPrivate, finish } = pending;
+    const { name, isPrivate, finish, injection } = pending;
+    injection?.replaceReply(start, this.#replyEnd);
     if (name === 'MONITOR') this.#isMonitor = true;
     if (name === 'RESET')
       [this.#subscriptions, this.#arraysAreMessages] = [{ '': 0, p: 0, s: 0 }, false];

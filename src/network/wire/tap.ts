@@ -1,13 +1,13 @@
 /**
  * Follows one connection: reads its bytes into exchanges, asks the policies about each, and records
- * it. A tap has no socket and no timer, and never changes a byte. Its owner, the relay or the
- * simulator, moves the bytes:
+ * it. A tap has no socket and no timer, and changes bytes only to inject an error. Its owner,
+ * the relay or the simulator, moves the bytes:
  *
  *     const chunk = tap.fromSender(bytes);
  *     // After `chunk.holdMs`, and behind earlier chunks:
- *     if (tap.deliver(chunk, heldMs)) receiver.write(bytes);
- *
- *     if (tap.fromReceiver(bytes)) sender.write(bytes);
+ *     if (tap.deliver(chunk, heldMs)) receiver.write(chunk.edited ?? bytes);
+ *     // `chunk.response` is then handled like data from the receiver:
+ *     if (tap.fromReceiver(bytes)) sender.write(tap.editedReply ?? bytes);
  */
 import type { Link } from '../../core/model/ids.ts';
 import { shortened } from '../../core/text/visible-text.ts';
@@ -15,6 +15,7 @@ import { nsPerMs } from '../../core/time.ts';
 import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
+import { Injector } from './injector.ts';
 import type { OpenExchange, Policy } from './policy.ts';
 import type { Listener, Reader, Result, Sent } from './reader.ts';
 import { readerFor } from './readers.ts';
@@ -45,6 +46,11 @@ export interface Chunk {
   readonly holdMs: number;
   /** Describes what is not an exchange: a login, a `PREPARE`, or a message that is not bytes. */
   readonly brief: (() => string) | undefined;
+  /** What the receiver gets in its place. */
+  readonly edited?: Uint8Array | undefined;
+  /** An injected error that does not come from the receiver. */
+  readonly response?: Uint8Array | undefined;
+  readonly resets?: boolean;
 }
 
 const [briefRequestsMax, briefCharsMax] = [20, 80];
@@ -57,7 +63,10 @@ export class Tap {
   /** The delivered requests that have no result yet, the oldest first. */
   readonly open = new Set<OpenExchange>();
   observer: TapObserver | undefined;
+  /** What the sender gets in place of the receiver's last data. */
+  editedReply: Uint8Array | undefined;
   readonly #options: TapOptions;
+  readonly #injector: Injector;
   #reader: Reader | undefined;
   #begun: OpenExchange[] = [];
   /** The last request, until the server reports the state of the transaction after it. */
@@ -71,7 +80,9 @@ export class Tap {
   constructor(options: TapOptions) {
     this.#options = options;
     const { from, to } = options.link;
+    this.#injector = new Injector(options.link, options.connection, options.policies);
     const listener: Listener = {
+      injector: this.#injector,
       began: (sent, endOffset) => this.#began(sent, endOffset),
       identified: (session) => (this.session = session),
       login: () => (this.#preamble = () => 'login'),
@@ -115,7 +126,11 @@ export class Tap {
     let holdMs = 0;
     for (const request of requests)
       for (const policy of this.#options.policies) holdMs ||= policy.request?.(request)?.ms ?? 0;
-    return { requests, holdMs, brief: this.#preamble };
+    const chunk = { requests, holdMs, brief: this.#preamble, edited: this.#edited(data, true) };
+    const { response } = this.#injector;
+    if (response === undefined) return chunk;
+    this.#injector.response = undefined;
+    return response === 'reset' ? { ...chunk, resets: true } : { ...chunk, response };
   }
 
   /** Notes that the receiver gets the chunk now. False if it must not pass. */
@@ -133,15 +148,19 @@ export class Tap {
       this.open.add(request);
     }
     if (this.#reader === undefined) this.close();
-    return true;
+    if (!chunk.resets) return true;
+    this.isBroken = true;
+    this.#options.reset();
+    return false;
   }
 
   /** Takes the receiver's next data. False if it must not pass. */
   fromReceiver(data: Uint8Array | string): boolean {
     const chunk = this.#unanswered;
     this.#unanswered = undefined;
-    const mustReset = chunk !== undefined && this.#decideReply(chunk);
+    const mustReset = chunk !== undefined && !this.isBroken && this.#decideReply(chunk);
     if (typeof data !== 'string') this.#readerNow()?.fromServer(data);
+    this.editedReply = typeof data === 'string' ? undefined : this.#edited(data, false);
     if (mustReset) this.#options.reset();
     return !this.isBroken;
   }
@@ -152,6 +171,13 @@ export class Tap {
     this.#reader = undefined;
     for (const request of this.open) this.#options.ended?.(request);
     this.open.clear();
+  }
+
+  #edited(data: Uint8Array, isClient: boolean): Uint8Array | undefined {
+    const { requests, replies, isActive } = this.#injector;
+    const holdFrom = isActive ? this.#reader?.holdFrom(isClient) : undefined;
+    const bytes = (isClient ? requests : replies).pass(data, holdFrom);
+    return bytes === data ? undefined : bytes;
   }
 
   /** Returns whether to reset. That waits until the reply is read, since it may close the tap. */
@@ -203,7 +229,10 @@ export class Tap {
     const request = new Request(exchange, this.#isInTransaction, endOffset);
     this.#last = request;
     this.#begun.push(request);
-    return (result) => {
+    this.#injector.began(request);
+    return (read) => {
+      const injected = exchange.injectedBy && exchange.result;
+      const result = injected ? { ...read, text: injected, isError: true } : read;
       exchange.endedNs = this.#nowNs;
       exchange.result = result.text;
       if (result.isError === true) exchange.isError = true;

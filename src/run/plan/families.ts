@@ -30,6 +30,7 @@ export function familiesOf(
   return [...Object.values<Nemesis>(nemeses), ...(entry.isVirtual ? [] : custom)]
     .filter(
       (nemesis) =>
+        nemesis.isOnlyByName !== true &&
         missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0 &&
         (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
         (kind === 'server' || nemesis.isForServers !== true) &&

@@ -26,7 +26,8 @@ export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions
   const onFailure = (error: unknown): undefined => {
     warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
   };
-  const reads = readsLinks ?? needs.includes('links.lose-replies');
+  const reads =
+    readsLinks ?? (needs.includes('links.lose-replies') || needs.includes('links.errors'));
   const options = { api: start(), scripts: probeScripts(spec), seed, reads };
   return needsRelay(spec) ? options : { ...options, onFailure };
 }

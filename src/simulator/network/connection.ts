@@ -6,7 +6,7 @@ import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
-import { Tap } from '../../network/wire/tap.ts';
+import { type Chunk, Tap } from '../../network/wire/tap.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
 import type {
@@ -83,6 +83,20 @@ export class SimulatedConnection {
     const chunk = tap.fromSender(data);
     if (isStreamPart(frame!)) frame.chunk = chunk;
     return !tap.deliver(chunk);
+  }
+
+  /** What the tap makes of a part that has just passed it. Undefined if nothing is left. */
+  edited(sender: Endpoint, part: StreamPart): StreamPart | undefined {
+    if (!(this.#tap instanceof Tap) || part.bytes.length === 0) return part;
+    const chunk = sender === this.dialler ? part.chunk : undefined;
+    const bytes = chunk ? chunk.edited : this.#tap.editedReply;
+    const removedBytes = part.bytes.length - (bytes ?? part.bytes).length;
+    this.dialler.onTapped?.(removedBytes, chunk);
+    if (bytes === undefined) return part;
+    part.sender?.wasRead(removedBytes);
+    if (chunk?.response)
+      this.#acceptor!.send({ kind: 'bytes', bytes: chunk.response, isLast: false } as StreamPart);
+    return bytes.length > 0 || part.isLast ? { ...part, bytes } : undefined;
   }
 
   /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
@@ -171,6 +185,7 @@ class Endpoint implements NetworkConnection {
   readonly process: NetworkProcess;
   events: ConnectionEvents | undefined;
   peer: Endpoint | undefined;
+  onTapped?: (removedBytes: number, chunk?: Chunk) => void;
   state: 'dialling' | 'open' | 'closed' = 'dialling';
   readonly inFlight: InFlight;
   readonly #connection: SimulatedConnection;
@@ -258,7 +273,10 @@ class Endpoint implements NetworkConnection {
     const lose = isOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
     const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
     if (frame !== undefined) this.#report(frame, sentMs, arrives);
-    if (arrives) peer.process.run(() => peer.#receive(frame));
+    if (arrives && frame !== undefined && isStreamPart(frame)) {
+      const part = this.#connection.edited(this, frame);
+      if (part !== undefined) peer.process.run(() => peer.#receive(part));
+    } else if (arrives) peer.process.run(() => peer.#receive(frame));
     else if (isOpen) lose?.();
     else this.#connection.undelivered(this.link);
   }

@@ -1,7 +1,7 @@
 /** The simulated network as its connections, datagrams and processes see it. */
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import type { Link } from '../../core/model/ids.ts';
-import type { Tap, TapObserver } from '../../network/wire/tap.ts';
+import type { Chunk, Tap, TapObserver } from '../../network/wire/tap.ts';
 import type { LateMessages } from '../../network/relay/late-messages.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -31,6 +31,8 @@ export interface NetworkConnection extends Connection {
   readonly process: NetworkProcess;
   /** Carries the frames sent from this end. */
   readonly link: SimulatedLink;
+  /** At the dialling end: a tap has passed on so many bytes less of a chunk, or else of a reply. */
+  onTapped?: (removedBytes: number, chunk?: Chunk) => void;
 }
 
 export type ConnectionTap = Pick<Tap, 'isBroken' | 'fromSender' | 'deliver' | 'fromReceiver'>;

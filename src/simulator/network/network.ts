@@ -17,6 +17,7 @@ import type { Injected } from '../../core/model/simulated-record.ts';
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
 import { Activity } from '../../network/wire/activity.ts';
 import type { ReplyDropper } from '../../network/wire/dropper.ts';
+import type { Policy } from '../../network/wire/policy.ts';
 import { Tap } from '../../network/wire/tap.ts';
 import { LateMessages } from '../../network/relay/late-messages.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -38,6 +39,8 @@ export class SimulatedNetwork {
   sharesFrames = false;
   /** Present in runs that lose replies. */
   dropper: ReplyDropper | undefined;
+  /** For new connections. */
+  readonly policies: Policy[] = [];
   /** Their connections are always read, for the holds. */
   readonly databases = new Map<SimulatedHostId, Protocol>();
   hasWireLayer = true;
@@ -67,6 +70,10 @@ export class SimulatedNetwork {
     return this.#connections;
   }
 
+  get lastConnection(): number {
+    return this.#dialled;
+  }
+
   /** The faults that its conditions have caused until now. */
   get injected(): Injected {
     return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
@@ -88,11 +95,11 @@ export class SimulatedNetwork {
 
   /** Undefined if no policy applies to the connection. */
   tapOf(link: Link, reset: () => void): ConnectionTap | undefined {
-    const { dropper, time } = this;
+    const { dropper, policies, time } = this;
     if (!this.hasWireLayer) return dropper && legacyTap(dropper, link, reset);
     const protocol = this.databases.get(link.to);
     if (dropper === undefined && protocol === undefined) return undefined;
-    const [policies, nowNs] = [dropper ? [dropper] : [], () => time.nowMs * nsPerMs];
+    const nowNs = (): number => time.nowMs * nsPerMs;
     return new Tap({ link, connection: this.#dialled, protocol, policies, nowNs, reset });
   }
 

@@ -1,8 +1,10 @@
-/** Lost replies on a simulated network. */
+/** Lost replies and injected errors on a simulated network. */
 import type { Link } from '../../core/model/ids.ts';
+import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { ReplyDropper } from '../../network/wire/dropper.ts';
+import { errorPolicy } from '../../network/wire/error-policy.ts';
 import type { SimulatedNetwork } from './network.ts';
 
 /** From now on the network follows the requests and replies of new connections. */
@@ -12,9 +14,19 @@ export function simulatedReplies(network: SimulatedNetwork): Replies {
     fraction: ({ from, to }: Link) => network.link(from, to).replyFraction(network.time.nowMs),
   });
   network.dropper = dropper;
+  network.policies.push(dropper);
   return {
     lose: async (links, fault) => dropper.start(links, fault),
     lostCount: async () => dropper.count,
     heal: async () => dropper.stop(),
   };
+}
+
+export function simulatedErrors(network: SimulatedNetwork): Errors {
+  const { policy, errors } = errorPolicy({
+    fraction: ({ from, to }) => network.link(from, to).replyFraction(network.time.nowMs),
+    lastConnection: () => network.lastConnection,
+  });
+  network.policies.push(policy);
+  return errors;
 }

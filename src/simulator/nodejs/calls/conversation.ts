@@ -9,7 +9,7 @@ import type { Writable } from '../../../core/data/writable.ts';
 import type { Link } from '../../../core/model/ids.ts';
 import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
 import type { OpenExchange } from '../../../network/wire/policy.ts';
-import { Tap } from '../../../network/wire/tap.ts';
+import { type Chunk, Tap } from '../../../network/wire/tap.ts';
 import { firstWord } from '../../network/describe-bytes.ts';
 
 export interface Recording {
@@ -42,6 +42,8 @@ export interface Call {
   /** The session that the server has named in a deadlock. */
   blockedBy?: number | undefined;
   reply?: Reply;
+  /** As the network's tap has read it, which knows of injected errors. */
+  tapped?: Exchange | undefined;
 }
 
 /** What ends some calls for their sender: one write of the receiver, or a closed connection. */
@@ -97,6 +99,20 @@ export class Conversation {
     const sent = { text: firstWord(bytes), parameters: [], arrivedNs: 0 };
     const exchange = { ...this.#link, connection: this.number, ...sent };
     this.#underWay.push({ exchange, endOffset, ...origin });
+  }
+
+  /** Keeps the offsets of both ends in step while the network injects errors. */
+  tapped(removedBytes: number, chunk?: Chunk): void {
+    this.#bytes[chunk ? 'arrived' : 'received'] += removedBytes;
+    if (chunk === undefined || chunk.requests.length === 0) return;
+    const byOffset = new Map(chunk.requests.map((each) => [each.endOffset, each.exchange]));
+    for (const call of this.#underWay) {
+      if (call.endOffset > chunk.requests.at(-1)!.endOffset) break;
+      call.tapped ??= byOffset.get(call.endOffset);
+    }
+    if (chunk.response === undefined) return;
+    this.arrived(0);
+    this.answered(chunk.response);
   }
 
   /** The receiver reads more bytes. Returns the calls that they complete. */

@@ -69,7 +69,14 @@ function watchPromises(tracer: Tracer): Disposable {
 }
 
 function exchangeOf(call: Call): Exchange {
-  const { exchange, writer } = call;
+  const { exchange, writer, tapped } = call;
+  if (tapped?.injectedBy !== undefined) {
+    const { injectedBy, replacedStatus, result, isError, isReplyLost } = tapped;
+    // The sender does not read the rest of a response that was replaced.
+    if (replacedStatus !== undefined && !isReplyLost) delete exchange.isReplyLost;
+    const endedNs = exchange.endedNs ?? tapped.endedNs;
+    Object.assign(exchange, present({ injectedBy, replacedStatus, result, isError, endedNs }));
+  }
   const { action, frames } = ownerOf(call) ?? writer;
   const isWritersOwn = action === writer.action && (writer.isOnStack || frames === undefined);
   return { ...present({ action, frames: isWritersOwn ? writer.frames : frames }), ...exchange };

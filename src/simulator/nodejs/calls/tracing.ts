@@ -33,9 +33,11 @@ export function watchDialled(host: string): SocketWatch | undefined {
     else causes.run({ tracer, action, frames, handling }, run);
   };
   return {
-    dialled({ process, link: { from, to }, diallerPort }) {
+    dialled(connection) {
+      const { process, link, diallerPort } = connection;
       if (process.isProbe) return void tracer.conversations.delete(diallerPort);
-      conversation = new Conversation(tracer, { from, to } as Link);
+      conversation = new Conversation(tracer, { from: link.from, to: link.to } as Link);
+      connection.onTapped = conversation.tapped.bind(conversation);
       tracer.conversations.set(diallerPort, conversation);
     },
     around: (events) => ({

@@ -1,0 +1,34 @@
+/**
+ * failover: the open connections to a database lead to a server that has become a replica, and new
+ * ones to the new primary. Healing does not change that: the service must replace its connections.
+ */
+import type { Nemesis } from '../src/core/seams/nemesis.ts';
+import { cycle } from './cycle.ts';
+import { dependencyOption, drawDependencies, injectErrors } from './injected-errors.ts';
+import type { TargetedLinks } from './link-targets.ts';
+import { asksForLeader } from './targets.ts';
+
+const family = 'failover';
+
+export const failover: Nemesis = {
+  family,
+  description:
+    'makes the open connections to PostgreSQL, MySQL and Redis read-only for good; new ones work',
+  needs: ['links.errors'],
+  isOnlyByName: true,
+  options: dependencyOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  generator: (context) => cycle({ ...context, draw: drawDependencies(family, context) }),
+  apply: ({ value }, cluster) =>
+    injectErrors(
+      family,
+      value as TargetedLinks,
+      cluster,
+      (links) => cluster.links.errors!.demote(links),
+      'no connection to PostgreSQL, MySQL or Redis that was open at its start sent a write',
+    ),
+  heal: async ({ links }) => ({
+    outcome: 'installed',
+    evidence: { errors: await links.errors!.injectedErrors(family) },
+  }),
+};

@@ -1,0 +1,57 @@
+/** What `error-reply` and `failover` share: their links, and how their effect is read back. */
+import { usageError } from '../src/core/errors.ts';
+import { clientsHost, type Link, linkName } from '../src/core/model/ids.ts';
+import type { Random } from '../src/core/random.ts';
+import type { ErrorFamily } from '../src/core/seams/errors.ts';
+import type { FaultEffect, FaultReport, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
+import { drawLinkTargets, resolveLinks, type TargetedLinks } from './link-targets.ts';
+
+export const dependencyOption = (family: ErrorFamily): Record<string, string> => ({
+  [`${family}.target`]:
+    'the links to draw from, never those of clients: all (the default), peers, one, leader, a node, a role, or ROLE:TARGET',
+});
+
+export function drawDependencies(
+  family: ErrorFamily,
+  context: NemesisContext,
+): (random: Random) => TargetedLinks {
+  const option = `${family}.target`;
+  const target = context.options[option] ?? 'all';
+  if (target.split(/[,:]/).includes('clients'))
+    throw usageError(`option ${option}: ${family} never affects the links of clients`, 'all');
+  const draw = drawLinkTargets(family, { [option]: target }, context);
+  return (random) => {
+    const drawn = draw(random);
+    return drawn.target === 'clients' ? { ...drawn, target: 'all' } : drawn;
+  };
+}
+
+/** `whyMissed` is the reason for no effect on links that are read. */
+export async function injectErrors(
+  family: ErrorFamily,
+  drawn: TargetedLinks,
+  cluster: Cluster,
+  install: (links: readonly Link[]) => Promise<void>,
+  whyMissed: string,
+): Promise<FaultReport> {
+  const all = cluster.links.all.filter(({ from }) => from !== clientsHost);
+  const inner = { ...cluster, links: { ...cluster.links, all } };
+  const { links, evidence } = await resolveLinks(drawn, inner, 'reset', 'if targeted');
+  if (links.length === 0)
+    return { outcome: 'skipped', evidence: { why: 'its target has no link between nodes' } };
+  const [{ errors, connections }, names] = [cluster.links, links.map(linkName)];
+  // The first call starts the counts.
+  await connections!.activity();
+  await install(links);
+  const measure = async (): Promise<FaultEffect> => {
+    if (Object.keys(await errors!.injectedErrors(family)).length > 0) return { hit: true };
+    const unread = (await connections!.activity()).find(
+      (link) => !link.protocol && link.requests > 0 && names.includes(linkName(link)),
+    );
+    const causes = 'TLS, an unknown protocol or wire.read=false';
+    const why = unread && `dsp cannot read ${unread.from} → ${unread.to} (${causes})`;
+    return { hit: false, why: why ?? whyMissed };
+  };
+  return { outcome: 'installed', evidence: { ...evidence, links: names }, measure };
+}

@@ -1,0 +1,25 @@
+/** The part of the runtime seam that makes dependencies respond with errors. */
+import type { Link } from '../model/ids.ts';
+
+export const errorFamilies = ['error-reply', 'failover'] as const;
+export type ErrorFamily = (typeof errorFamilies)[number];
+
+export const errorStatuses = [500, 503, 429] as const;
+export const errorMoments = ['before', 'after'] as const;
+
+export interface ErrorFault {
+  /** Of the requests that could fail. */
+  readonly share: number;
+  /** For HTTP. Both default to all. */
+  readonly statuses?: readonly (typeof errorStatuses)[number][];
+  readonly moments?: readonly (typeof errorMoments)[number][];
+}
+
+export interface Errors {
+  /** Replaces the active fault. No links end it. */
+  failRequests(links: readonly Link[], fault: ErrorFault): Promise<void>;
+  /** The connections that are open on these links refuse writes for as long as they last. */
+  demote(links: readonly Link[]): Promise<void>;
+  /** Counts by error, such as `40P01` or `500 after`, since the family's last fault began. */
+  injectedErrors(family: ErrorFamily): Promise<Readonly<Record<string, number>>>;
+}

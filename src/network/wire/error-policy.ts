@@ -1,0 +1,72 @@
+/** The policy of `error-reply` and `failover`: decides which requests fail, and counts them. */
+import { type Link, linkName } from '../../core/model/ids.ts';
+import {
+  type ErrorFamily,
+  type ErrorFault,
+  errorMoments,
+  type Errors,
+  errorStatuses,
+} from '../../core/seams/errors.ts';
+import type { ErrorCode } from './error-messages.ts';
+import type { ErrorDecision, OpenExchange, Policy } from './policy.ts';
+import { asksForRole, readOnlyErrorOf } from './possible-errors.ts';
+
+interface ErrorWorld {
+  /** A random number from 0 up to 1, for a request that arrives on the link now. */
+  fraction(link: Link): number;
+  /** The number of the newest connection. */
+  lastConnection(): number;
+}
+
+export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors } {
+  let [fault, failing]: [ErrorFault, Set<string>] = [{ share: 0 }, new Set()];
+  /** By link, the number of the last connection to the old primary. */
+  const demoted = new Map<string, number>();
+  const counts: Record<ErrorFamily, Record<string, number>> = { 'error-reply': {}, failover: {} };
+  const isDemoted = (link: Link, connection: number): boolean =>
+    demoted.size > 0 && connection <= (demoted.get(linkName(link)) ?? -1);
+  const isFailing = (link: Link): boolean => failing.size > 0 && failing.has(linkName(link));
+
+  function decide(by: ErrorFamily, code: ErrorDecision['code'], isAfter = false): ErrorDecision {
+    const [own, name] = [counts[by], isAfter ? `${code} after` : code];
+    return { by, code, isAfter, injected: () => void (own[name] = (own[name] ?? 0) + 1) };
+  }
+
+  const httpErrors = ({ statuses = errorStatuses, moments = errorMoments }: ErrorFault) =>
+    statuses.flatMap((status) =>
+      moments
+        .filter((moment) => status !== 429 || moment === 'before')
+        .map((moment) => decide('error-reply', `${status}`, moment === 'after')),
+    );
+
+  function error(link: Link, request: OpenExchange, conflicts: () => readonly ErrorCode[]) {
+    const { protocol, connection } = request.exchange;
+    if (protocol !== 'http' && isDemoted(link, connection)) {
+      // The real server would claim to be the primary. A failover may also break a connection.
+      const code = readOnlyErrorOf(request) ?? (asksForRole(request) ? 'reset' : undefined);
+      return code && decide('failover', code);
+    }
+    const fraction = isFailing(link) ? world.fraction(link) / fault.share : 1;
+    if (fraction >= 1) return undefined;
+    const possible =
+      protocol === 'http'
+        ? httpErrors(fault)
+        : conflicts().map((code) => decide('error-reply', code));
+    return possible[Math.floor(fraction * possible.length)];
+  }
+
+  return {
+    policy: { mayFail: (link, number) => isFailing(link) || isDemoted(link, number), error },
+    errors: {
+      async failRequests(links, given) {
+        [fault, failing] = [given, new Set(links.map(linkName))];
+        if (links.length > 0) counts['error-reply'] = {};
+      },
+      async demote(links) {
+        for (const link of links) demoted.set(linkName(link), world.lastConnection());
+        counts.failover = {};
+      },
+      injectedErrors: async (family) => ({ ...counts[family] }),
+    },
+  };
+}
