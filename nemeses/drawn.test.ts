@@ -36,8 +36,8 @@ describe.each(aimed)('the targets of %s', (family, nemesis) => {
       ? linkTargetNames
       : targetNames;
     // These never hit a client's link, and are mild enough for all others at once.
-    const isOfMessages = family === 'lost-message' || family === 'duplicate-message';
-    expect([...seen].toSorted()).toEqual(isOfMessages ? ['all'] : names.toSorted());
+    const isForAll = /^(lost-message|duplicate-message|error-reply|failover)$/.test(family);
+    expect([...seen].toSorted()).toEqual(isForAll ? ['all'] : names.toSorted());
   });
 
   test('are those that the option names', () => {

@@ -109,6 +109,12 @@ function faultsOnPath(
         source?.family === 'upgrade' && role?.replicated === false && touched?.has(node),
     ),
   );
-  const withUpgrades = [...restarts, ...resets, ...others].toSorted((a, b) => a.fromNs - b.fromNs);
+  // A pool learns that a connection is read-only when it next writes on it, however late that is.
+  const lasting = others
+    .filter(({ source }) => source?.family === 'failover' && source.evidence.custom !== true)
+    .map(({ fromNs }) => ({ fromNs, toNs: Infinity }));
+  const withUpgrades = [...restarts, ...resets, ...others, ...lasting].toSorted(
+    (a, b) => a.fromNs - b.fromNs,
+  );
   return { faults: withUpgrades.filter((fault) => !upgrades.has(fault)), withUpgrades };
 }

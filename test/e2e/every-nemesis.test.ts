@@ -32,6 +32,8 @@ const elsewhere = {
   'disk-full': 'disk-habits',
   'duplicate-message': 'maelstrom',
   'duplicate-request': 'actions',
+  'error-reply': 'injected-errors',
+  failover: 'injected-errors',
   failpoint: 'assertions',
   'lost-message': 'maelstrom',
   'lost-reply': 'lost-reply',

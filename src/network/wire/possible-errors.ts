@@ -74,9 +74,8 @@ const rowVerbs = keywords('INSERT UPDATE DELETE MERGE REPLACE WITH SELECT');
 function rowAccessOf(sql: string, dialect: Dialect): 'write' | 'lock' | undefined {
   const tokens = sqlTokens(sql, dialect);
   if (!rowVerbs.has(tokens[0]?.key)) return undefined;
-  const end = tokens.findIndex(({ key }) => key === ';');
-  const first = end === -1 ? tokens : tokens.slice(0, end);
-  const { reads, writes } = accessOf(dialect, first.map(({ text }) => text).join(' '));
+  const first = sql.slice(0, tokens.find(({ key }) => key === ';')?.start);
+  const { reads, writes } = accessOf(dialect, first);
   if (writes.length > 0 && tokens[0]!.key !== 'SELECT') return 'write';
   const locks = / (FOR|IN) (NO )?(KEY )?(UPDATE|SHARE)\b/.test(wordsOf(sql, dialect)[0]!);
   return locks && reads.length > 0 ? 'lock' : undefined;

@@ -55,9 +55,13 @@ export const definitionsWith = (
         redact: file.redact,
       };
 
+const reservedFamilies = Object.values<Nemesis>(nemeses)
+  .filter(({ isOnlyByName }) => !isOnlyByName)
+  .map(({ family }) => family);
+
 const customNemesesIn = (file: LoadedConfig): Readonly<Record<string, Nemesis>> =>
   Object.fromEntries(
-    Object.values(nemesesIn(file, [...Object.keys(nemeses), 'none', 'all'])).map((defined) => [
+    Object.values(nemesesIn(file, [...reservedFamilies, 'none', 'all'])).map((defined) => [
       defined.name,
       customNemesis(defined),
     ]),
@@ -77,8 +81,9 @@ export const hasBuiltInClients = ({ system, workload }: Plan): boolean =>
 export const isMaelstromPlan = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
   system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
 
+/** Also if it has a built-in nemesis that the configuration may replace. */
 export const hasCustomNemeses = (plan: Plan): boolean =>
-  plan.nemeses.some((family) => family !== 'none' && !Object.hasOwn(nemeses, family));
+  plan.nemeses.some((family) => family !== 'none' && !reservedFamilies.includes(family));
 
 /** Whether the plan works without a configuration file. */
 export const isBuiltIn = (plan: Plan): boolean =>

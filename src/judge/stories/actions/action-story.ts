@@ -177,7 +177,8 @@ function storyOf(
     ? [...own.sentences, request, ...copied]
     : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutOthers];
   const isExplained = isRepeat || (finding.type === 'invariant-broken' && own !== undefined);
-  if (isExplained && strikeAt(own.named[0]!, strikes)?.connection) return { story, faults: [] };
+  if (isExplained && (own.named[0]!.injectedBy ?? strikeAt(own.named[0]!, strikes)?.connection))
+    return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );

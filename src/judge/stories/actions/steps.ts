@@ -75,6 +75,8 @@ export function stepsOfStatements(
     const back = { ...own, timeNs: endNs(each), from: to, to: from };
     if (isReplyLost || result === undefined)
       return [step, { ...back, kind: 'lost', text: fateOf(each, strikes) }];
+    if (each.injectedBy !== undefined)
+      return [step, { ...back, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
     const reply = each.protocol === 'http' ? result.slice(0, 3) : shortened(result, 30);
     if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < back.timeNs)
       return [step, { ...back, kind: 'reply', text: reply || 'reply' }];

@@ -4,7 +4,7 @@ import { shortened } from '../../../../core/text/visible-text.ts';
 import { overlaps, type Strike } from '../strikes.ts';
 import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
 import { leadingMisses, weightOf } from './relevance.ts';
-import { isInDoubt, type Statement, tookEffect } from './statement.ts';
+import { isTroubled, type Statement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
 import type { Traffic } from './traffic.ts';
 import { hasValue, valuesOf } from './values.ts';
@@ -58,7 +58,7 @@ export function culpritsOf(
     2 * Number(outcome === 'ok') +
     Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
   const cutOff =
-    writers.findLast(({ statements }) => statements.some(isInDoubt)) ??
+    writers.findLast(({ statements }) => statements.some(isTroubled)) ??
     writers.findLast(({ action }) => action.outcome === 'info');
   const races = all.flatMap((one, at) =>
     all.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {

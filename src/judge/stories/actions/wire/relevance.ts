@@ -1,7 +1,7 @@
 /** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
 import { foldedText } from '../../../../core/wire/folded.ts';
 import { type Miss, missesOf, overlapOf } from './conflicts.ts';
-import { isInDoubt, type Statement, tookEffect } from './statement.ts';
+import { isTroubled, type Statement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
 import { isColumn, valuesOf } from './values.ts';
 
@@ -113,7 +113,7 @@ export function rankStatements(
       raise(each, isContext ? ranks.context : ranks.folded);
       if (isNew && conflicts && own.length <= fewMax) raise(each, ranks.related);
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
-      if (isInDoubt(each)) raise(each, ranks.evidence);
+      if (isTroubled(each)) raise(each, ranks.evidence);
     }
     const writes = own.filter(
       (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),

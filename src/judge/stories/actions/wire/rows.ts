@@ -51,13 +51,15 @@ export function statementRows(
   holder: string,
   wanted: readonly string[],
 ): InterleavingRow[] {
-  const { from, to, arrivedNs, heldNs, waitedFor, isGuess } = statement;
+  const { from, to, arrivedNs, heldNs, waitedFor, isGuess, injectedBy, replacedStatus } = statement;
   const lengthMax = position.relevance > ranks.context ? textLengthMax : foldedLengthMax;
   const text = shortened(foldedText(statement), textLengthMax);
   const [place, ...callers] = framesOf(statement);
   const parameters = statement.parameters.map((value, i) => `$${i + 1} = ${value}`).join(', ');
   const notes = [
     heldNs && `held back for ${durationText(heldNs)} by dsp`,
+    injectedBy && `injected by dsp's ${injectedBy}`,
+    replacedStatus && `${to} had responded ${replacedStatus}`,
     waitedFor && `waits for ${holder} (connection ${waitedFor.connection})`,
   ];
   const first = {

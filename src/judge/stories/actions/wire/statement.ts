@@ -36,14 +36,25 @@ export const brief = ({ protocol, text }: Exchange): string =>
   protocol === undefined ? text : briefOf(protocol, text);
 
 /** A write that may have changed something, and was not rolled back. */
-export const tookEffect = ({ access, isError, result = '', transaction }: Statement): boolean =>
+export const tookEffect = ({
+  access,
+  isError,
+  replacedStatus,
+  result = '',
+  transaction,
+}: Statement): boolean =>
   access.kind === 'write' &&
-  !isError &&
-  !/^((INSERT|UPDATE|DELETE) 0|0 rows|nil)$/.test(result) &&
-  transaction.at(-1)!.access.kind !== 'rollback' &&
-  !transaction.at(-1)!.isError;
+  (replacedStatus !== undefined ||
+    (!isError &&
+      !/^((INSERT|UPDATE|DELETE) 0|0 rows|nil)$/.test(result) &&
+      transaction.at(-1)!.access.kind !== 'rollback' &&
+      !transaction.at(-1)!.isError));
+
+/** Its sender had to deal with a fault. */
+export const isTroubled = (statement: Statement): boolean =>
+  isInDoubt(statement) || statement.injectedBy !== undefined;
 
 /** Its sender cannot know whether it took effect. */
-export const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
+const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
   ['write', 'commit', 'other'].includes(access.kind) &&
   (isReplyLost === true || result === undefined || (protocol === 'http' && result.startsWith('5')));

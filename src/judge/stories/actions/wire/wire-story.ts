@@ -6,7 +6,7 @@ import { nsPerMs } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
 import { isOn, overlaps, type Strike } from '../strikes.ts';
 import type { Miss } from './conflicts.ts';
-import { brief, endNs, isInDoubt, sentNs, type Statement, tookEffect } from './statement.ts';
+import { brief, endNs, isTroubled, sentNs, type Statement, tookEffect } from './statement.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface WireStory {
@@ -45,12 +45,15 @@ export function doubtStory(
   statements: readonly Statement[],
   strikes: readonly Strike[],
 ): WireStory | undefined {
+  // An injected error without an effect says less than a doubt, but more than the client's 500.
   const weight = (each: Statement): number =>
+    -16 * Number(each.injectedBy !== undefined && each.replacedStatus === undefined) -
+    32 * Number(each.from === clientsHost && statements.some(({ injectedBy }) => injectedBy)) +
     8 * Number(each.transaction.at(-1) === each) +
     4 * Number(repetitionOf(each, statements) !== undefined) +
     2 * Number(each.access.kind === 'commit') +
     Number(each.from !== clientsHost);
-  const [lost] = statements.filter(isInDoubt).toSorted((a, b) => weight(b) - weight(a));
+  const [lost] = statements.filter(isTroubled).toSorted((a, b) => weight(b) - weight(a));
   if (lost === undefined) return undefined;
   const sender = lost.from === clientsHost ? 'The client' : lost.from;
   const whose = lost.isGuess ? ', probably for this action' : '';
@@ -98,7 +101,13 @@ function repetitionOf(first: Statement, all: readonly Statement[]): Statement | 
 
 /** `the reply was lost (lost-reply api-1 → db)`. */
 export function fateOf(statement: Statement, strikes: readonly Strike[]): string {
-  const { to, result, isReplyLost } = statement;
+  const { from, to, result, isReplyLost, injectedBy, replacedStatus } = statement;
+  if (injectedBy !== undefined && !isReplyLost) {
+    const error = result?.split(/:? /, 1)[0];
+    const injected = error === undefined ? 'reset the connection' : `injected the error ${error}`;
+    const what = replacedStatus ? `replaced its ${replacedStatus} with a ${error}` : injected;
+    return `dsp ${what} (${injectedBy} ${from} → ${to})`;
+  }
   const strike = strikeAt(statement, strikes);
   const during = strike?.connection === undefined ? 'during ' : '';
   const lost = during === '' ? 'the reply was lost' : 'never got the reply';
