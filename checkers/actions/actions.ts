@@ -14,6 +14,8 @@ import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
 import { type Part, resultOf } from './parts.ts';
 import { serverErrors } from './server-errors.ts';
+import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
+import { present } from '../../src/core/data/present.ts';
 
 export function actionsFrom(options: GivenOptions): NamedChecker {
   const { checksNothing = false } = readOptions('actions', options, { checksNothing: yesOrNo });
@@ -87,6 +89,7 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const failures = actionMarks(marks, 'assertion-failed');
   const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
+  const spans = stepSpans(marks);
   const places = new Set<string>();
   return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
     const where = origin === undefined ? '' : ` (${origin})`;
@@ -99,6 +102,7 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
       title: action,
       kind: 'safety',
       summary,
+      ...present({ step: spanAt(spans, index)?.id }),
       entries: [byId.get(id)?.index ?? index],
       details: { action, id, message },
     };

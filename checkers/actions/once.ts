@@ -6,11 +6,20 @@ import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
-import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
+import {
+  describeVerdict,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
 import { shownList } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareEffects, type Effects } from './effects.ts';
 import { type Part, resultOf } from './parts.ts';
+import { spanAt, type StepSpan, stepSpans } from '../../src/core/history/sweep-spans.ts';
+import { present } from '../../src/core/data/present.ts';
+import { fields } from '../../src/core/data/fields.ts';
 
 export const once: NamedChecker = {
   name: 'once',
@@ -18,15 +27,64 @@ export const once: NamedChecker = {
   spec: { checker: 'once' },
   check({ history }) {
     const operations = actionsIn(eachEntry(history));
-    const parts = actionMarks(marksIn(history), 'once').map((mark) => judge(mark, operations));
+    const marks = marksIn(history);
+    const [results, spans] = [actionMarks(marks, 'once'), stepSpans(marks)];
+    const parts =
+      spans.length === 0
+        ? results.map((mark) => judge(mark, operations))
+        : judgeSteps(results, operations, spans);
     const nothing = { verdict: unknown('vacuous'), summary: 'once has returned no result' };
     return resultOf('once', parts.length > 0 ? parts : [nothing]);
   },
 };
 
+/** A sweep has a result after each step, which covers all actions until then. */
+function judgeSteps(
+  results: readonly (Partial<ActionMarks['once']> & { readonly index: number })[],
+  operations: readonly PerformedAction[],
+  spans: readonly StepSpan[],
+): Part[] {
+  const reported = new Set<string>();
+  const keyOf = ({ type, entries }: Finding): string => `${type} ${entries[0]}`;
+  return results.flatMap((mark) => {
+    const before = operations.filter(({ index }) => index < mark.index);
+    const part = judge(mark, before, (found) =>
+      inSteps(
+        found.filter((each) => !reported.has(keyOf(each))),
+        mark.index,
+        spans,
+      ),
+    );
+    for (const each of part.findings ?? []) reported.add(keyOf(each));
+    const isLast = mark === results.findLast(({ action }) => action === mark.action);
+    return isLast || !/^valid|vacuous/.test(describeVerdict(part.verdict)) ? [part] : [];
+  });
+}
+
+/**
+ * A violation belongs to the step after which it showed, as when a kill loses older writes. But if
+ * only actions of earlier faults were repeated, those faults caused a late retry.
+ */
+function inSteps(
+  found: readonly Finding[],
+  markIndex: number,
+  spans: readonly StepSpan[],
+): Finding[] {
+  const current = spanAt(spans, markIndex);
+  const originOf = ({ entries }: Finding) => spanAt(spans.slice(1), entries[0]!);
+  const own = found.filter((each) => originOf(each) === current);
+  const withStep = (each: Finding): Finding => {
+    const isLate = own.length === 0 && each.type !== 'acknowledged-but-lost';
+    const step = ((isLate ? originOf(each) : undefined) ?? current)?.id;
+    return { ...each, ...present({ step }), details: { ...fields(each.details), markIndex } };
+  };
+  return [...new Set([...own, ...found])].map(withStep);
+}
+
 function judge(
   { action = '', ids, unfinished, node, coversReadBacks, awaitsUndo }: Partial<ActionMarks['once']>,
   operations: readonly PerformedAction[],
+  select = (found: Finding[]): Finding[] => found,
 ): Part {
   if (!Array.isArray(ids))
     return { verdict: unknown('torn'), summary: `the result of once.${action} is damaged` };
@@ -40,7 +98,7 @@ function judge(
     };
   const pending =
     unfinished === undefined ? {} : { missing: [], ...(awaitsUndo && { refused: [] }) };
-  const findings = violationsIn({ ...effects, ...pending }).map((each) =>
+  const findings = select(violationsIn({ ...effects, ...pending })).map((each) =>
     node === undefined
       ? each
       : Object.assign(each, { summary: `${each.summary}, as read at ${node}` }),
@@ -50,7 +108,7 @@ function judge(
     const all = findings.length > 1 ? `; ${grouped(findings.length)} violations in all` : '';
     return { verdict: invalid('safety'), summary: first.summary + all, findings };
   }
-  if (missing.length + refused.length > 0) {
+  if (unfinished !== undefined && missing.length + refused.length > 0) {
     const why =
       unfinished === 'catching-up'
         ? 'others were still arriving: raise --recovery-bound-seconds'

@@ -15,6 +15,8 @@ export interface Part {
 }
 
 const findingsMax = 20;
+/** Each step of a sweep keeps its own, or it would seem to have passed. */
+const findingsPerStepMax = 3;
 const summariesMax = 3;
 
 /** The summary is that of the parts with the worst verdict. */
@@ -25,15 +27,18 @@ export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
   // That of a violation is a headline, and the findings list the others.
   if (verdict.verdict === 'invalid') summaries.splice(1);
   const more = summaries.length - summariesMax;
+  const bySteps = Map.groupBy(
+    parts.flatMap(({ findings = [] }) => findings),
+    ({ step }) => step,
+  );
   return {
     checker,
     verdict,
     summary: [...summaries.slice(0, summariesMax), ...(more > 0 ? [`${more} more`] : [])].join(
       '; ',
     ),
-    findings: sampleFindings(
-      parts.flatMap(({ findings = [] }) => findings),
-      findingsMax,
+    findings: [...bySteps].flatMap(([step, findings]) =>
+      sampleFindings(findings, step === undefined ? findingsMax : findingsPerStepMax),
     ),
   };
 }

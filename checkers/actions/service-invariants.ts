@@ -8,6 +8,7 @@ import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
 import { type Part, resultOf } from './parts.ts';
 import { suspectsOf } from './suspects.ts';
+import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 export const serviceInvariants: NamedChecker = {
   name: 'service-invariants',
@@ -16,7 +17,14 @@ export const serviceInvariants: NamedChecker = {
   check({ history }) {
     const operations = actionsIn(eachEntry(history));
     const marks = actionMarks(marksIn(history), 'invariant');
-    const parts = marks.map((mark) => judge(mark, operations));
+    const spans = stepSpans(marksIn(history));
+    const parts = (spans.length === 0 ? marks : decisive(marks)).map((mark) => {
+      const from = spanAt(spans, mark.index)?.from ?? 0;
+      return judge(
+        mark,
+        operations.filter(({ index }) => index >= from),
+      );
+    });
     if (marks.every(({ underLoad }) => underLoad))
       parts.push({
         verdict: unknown('vacuous'),
@@ -26,10 +34,30 @@ export const serviceInvariants: NamedChecker = {
   },
 };
 
-function judge(
-  mark: Partial<ActionMarks['invariant']> & { readonly index: number },
-  operations: readonly PerformedAction[],
-): Part {
+type Result = Partial<ActionMarks['invariant']> & { readonly index: number };
+
+/**
+ * A sweep checks each invariant after every step. One that stays broken counts only in the step
+ * that broke it, and a fault may leave no chance to check it under load.
+ */
+function decisive(results: readonly Result[]): Result[] {
+  const broken = new Set<string | undefined>();
+  const failures = results.filter(({ name, failure, underLoad, unfinished }) => {
+    const isNew = failure && !broken.has(name);
+    if (failure && unfinished === undefined) broken.add(name);
+    if (!failure && !underLoad) broken.delete(name);
+    return isNew;
+  });
+  const held = Map.groupBy(
+    results.filter(({ failure }) => !failure),
+    ({ name, underLoad }) => `${underLoad} ${name}`,
+  );
+  const total = (sum: Result, { times }: Result): Result =>
+    times === undefined ? sum : { ...sum, times: times + (sum.times ?? 0) };
+  return [...failures, ...held.values().map((alike) => alike.reduce(total))];
+}
+
+function judge(mark: Result, operations: readonly PerformedAction[]): Part {
   const { name = '', failure, underLoad, times, unfinished, node, index } = mark;
   if (!failure && times === 0)
     return { verdict: unknown('vacuous'), summary: `"${name}" could not be checked under load` };

@@ -50,7 +50,10 @@ function suspectsIn(
   return race.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
 }
 
-export const mayHaveWritten = ({ outcome, requests }: PerformedAction): boolean =>
+export const mayHaveWritten = ({
+  outcome,
+  requests,
+}: Pick<PerformedAction, 'outcome' | 'requests'>): boolean =>
   outcome !== 'fail' &&
   (requests.length === 0 ||
     requests.some((line) => accessOf('http', line.replace(/^again.*?: /, '')).kind !== 'read'));

@@ -28,6 +28,7 @@ import { shortTimeoutIn } from './short-timeout.ts';
 import { stallsIn } from './stalls.ts';
 import { tooFewSuccesses } from './too-few-successes.ts';
 import { uselessSinceFaults, vacuityOf } from './vacuity.ts';
+import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 export const availability: NamedChecker = {
   name: 'availability',
@@ -38,6 +39,8 @@ export const availability: NamedChecker = {
     const marks = marksIn(history);
     const counts = countOutcomes(eachOperation(history));
     const faults = faultsInForce(marks, eachOperation(history));
+    // The check `sweep` judges the effect of each step's fault.
+    const isSweep = stepSpans(marks).length > 0;
     const recovery = recoveryOf(marks, history);
     const settlement = settlementOf(marks);
     const stalls = stallsIn(marks, history, nodes);
@@ -45,10 +48,10 @@ export const availability: NamedChecker = {
     const isWorkloadBroken = actionMarks(marks, 'workload-error').length > 0;
     const emptiness = nothingWorked
       ? `no operation ever succeeded${mostOften(counts.errors)}`
-      : (vacuityOf(counts, faults) ??
+      : (vacuityOf(counts, isSweep ? undefined : faults) ??
         tooFewSuccesses(marks, history) ??
         uselessSinceFaults(marks, history) ??
-        longOutage(marks, history) ??
+        (isSweep ? undefined : longOutage(marks, history)) ??
         (recovery.kind === 'unproven' ? recovery.summary : undefined));
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
@@ -56,7 +59,7 @@ export const availability: NamedChecker = {
       isVacuous: emptiness !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
-    const notes = [...failoverNotes(marks, nodes), ...idleNotes(faults.idle)];
+    const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
     const broken = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
     const soldOut = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
     const isSettled = settlement?.verdict.verdict === 'valid';

@@ -9,9 +9,10 @@ import type { FaultsInForce, LeaderMissed } from './faults-in-force.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
 /** Undefined if enough succeeded, and faults had an effect. */
-export function vacuityOf(counts: Counts, faults: FaultsInForce): string | undefined {
+export function vacuityOf(counts: Counts, faults: FaultsInForce | undefined): string | undefined {
   const [vain] = functionsInVain(counts);
   if (vain !== undefined) return `no ${vain.join(' or ')} succeeded`;
+  if (faults === undefined) return undefined;
   if (faults.planned === 0 && faults.nemeses.length > 0)
     return `the run ended before ${faults.nemeses.join(' or ')} planned a fault`;
   const unproven = faults.idle.filter(({ miss }) =>

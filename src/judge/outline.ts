@@ -2,7 +2,15 @@
  * What a run's verdict needs of its history besides the checks. The judge sends it to its parent,
  * which then does not have to read the history again.
  */
-import { type Entry, type EntryType, isClient, type Key } from '../core/history/entry.ts';
+import {
+  type Entry,
+  type EntryType,
+  isClient,
+  type Key,
+  phaseProcess,
+} from '../core/history/entry.ts';
+import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
+import { isAnswer, isTimeout } from '../../checkers/availability/answers.ts';
 
 export interface Outline {
   /** The entries that are not a client's. */
@@ -12,18 +20,39 @@ export interface Outline {
   /** The number of keys that clients used. */
   readonly keys: number;
   readonly lastNs: number;
+  /** For each step of a sweep. */
+  readonly steps: readonly StepCounts[];
 }
+
+/** Completed actions. A refusal is not a failure, and `writes` are those that succeeded. */
+export type StepCounts = Record<'requests' | 'failed' | 'timedOut' | 'writes', number>;
 
 export function outlineOf(entries: Iterable<Entry>): Outline {
   const clients = { invoke: 0, ok: 0, fail: 0, info: 0 };
   const marks: Entry[] = [];
   const keys = new Set<Key>();
+  const steps: StepCounts[] = [];
+  let step: StepCounts | undefined;
   let lastNs = 0;
   for (const entry of entries) {
     if (entry.key !== undefined) keys.add(entry.key);
     if (isClient(entry.process)) clients[entry.type] += 1;
     else marks.push(entry);
     lastNs = entry.timeNs;
+    if (step !== undefined && isClient(entry.process)) count(step, entry);
+    if (entry.process !== phaseProcess) continue;
+    if (entry.f === 'sweep-step')
+      steps.push((step = { requests: 0, failed: 0, timedOut: 0, writes: 0 }));
+    if (entry.f === 'sweep-step-ended') step = undefined;
   }
-  return { marks, clients, keys: keys.size, lastNs };
+  return { marks, clients, keys: keys.size, lastNs, steps };
+}
+
+function count(step: StepCounts, entry: Entry): void {
+  const { type: outcome, requests = [] } = entry;
+  if (outcome === 'invoke') return;
+  step.requests += 1;
+  if (!isAnswer(entry)) step.failed += 1;
+  if (isTimeout(entry)) step.timedOut += 1;
+  if (outcome === 'ok' && mayHaveWritten({ outcome, requests })) step.writes += 1;
 }

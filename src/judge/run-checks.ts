@@ -11,6 +11,7 @@ import { inRunTime } from './run-times.ts';
 import { withStories } from './stories/stories.ts';
 import type { StoryInput } from './stories/story-input.ts';
 import { withWireNotes } from './stories/actions/wire/notes.ts';
+import { withSteps } from './finding-steps.ts';
 
 /**
  * Calls `onResult` with each result and awaits it before the next check. Calls `onFound` with each
@@ -52,7 +53,7 @@ async function checkWithin(
     const result = await Promise.race([checked, late.promise]);
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
-    const worded = inRunTime(result, input.history.header.startedAt);
+    const worded = inRunTime(withSteps(result, input), input.history.header.startedAt);
     // A violation stands even if reading the wire log exhausts the budget.
     if (input.wire && worded.verdict.verdict === 'invalid') onFound((soFar = worded));
     return { result: withWireNotes(withStories(withCircumstances(worded, input), input), input) };

@@ -102,6 +102,7 @@ function toReportFinding(
     type: textOfLine(finding.type, 120),
     kind: finding.kind,
     ...(isWarning(finding) && { warning: true }),
+    ...(finding.step !== undefined && { step: textOfLine(finding.step, 2000) }),
     summary: textOfLine(finding.summary, 2000),
     story: sentencesOf(finding.story ?? [])
       .slice(0, sentencesMax)

@@ -23,6 +23,7 @@ import type { SpaceTimeSources } from './space-time/make-space-time.ts';
 import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
+import type { StepResult } from '../core/findings/sweep-table.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
@@ -56,6 +57,7 @@ export function makeReport(run: RunOnDisk): Report {
     recheck: textOfLine(verdict.recheck),
     shrink: shrinkOf(verdict, plan),
     counts: verdict.counts,
+    ...(verdict.sweep && { sweep: verdict.sweep.map(reportStep) }),
     range,
     phases,
     faults,
@@ -82,6 +84,13 @@ export function makeReport(run: RunOnDisk): Report {
     files: run.files,
     notices: [...run.notices, ...limitNotices(run, operations, markCount - marks.length)],
   });
+}
+
+function reportStep(step: StepResult): StepResult {
+  const strings = Object.entries(step).flatMap(([name, value]) =>
+    typeof value === 'string' ? [[name, textOfLine(value, 2000)] as const] : [],
+  );
+  return { ...step, ...Object.fromEntries(strings) };
 }
 
 const rolesOf = (plan: Plan): Report['roles'] =>

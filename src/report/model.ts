@@ -14,6 +14,7 @@ import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model
 import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
+import type { StepResult } from '../core/findings/sweep-table.ts';
 
 export interface Report {
   readonly format: 'dsp-report';
@@ -35,6 +36,7 @@ export interface Report {
   /** The command that shrinks an invalid run. */
   readonly shrink: string | undefined;
   readonly counts: RunCounts;
+  readonly sweep?: readonly StepResult[];
   /**
    * The range of the time axes: from just before the first operation or fault to the last entry.
    */
@@ -194,6 +196,8 @@ export interface ReportFinding {
   readonly type: string;
   readonly kind: 'safety' | 'liveness' | 'note';
   readonly warning?: true;
+  /** The id of its step in `sweep`. */
+  readonly step?: string;
   readonly summary: string;
   /** The sentences under the summary. */
   readonly story: readonly string[];

@@ -7,9 +7,9 @@ import { redactStored } from '../core/redaction/records.ts';
 import type { Report } from './model.ts';
 
 export function redactReport(report: Report): Report {
-  const { verdict, checks, findings, faults, marks, operations } = report;
+  const { verdict, checks, findings, faults, marks, operations, sweep } = report;
   const quoting = { verdict, checks, findings, faults, marks, texts: operations.texts };
-  const { texts, ...redacted } = redactStored(quoting);
+  const { texts, ...redacted } = redactStored({ ...quoting, ...(sweep && { sweep }) });
   const plan = report.plan.map(({ name, value }) => ({
     name,
     value: name.startsWith('options.')

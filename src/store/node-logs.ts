@@ -5,7 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeLog } from '../core/seams/checker.ts';
 import { everyLineOf } from './lines.ts';
-import { logFiles } from './log-times.ts';
+import { logFiles, timesPathOf } from './log-times.ts';
 import { runFiles } from './run-folder.ts';
 import { stampedLog } from './stamped-log.ts';
 
@@ -38,5 +38,16 @@ export function readNodeLogs(folder: string): NodeLog[] {
       lines: { [Symbol.iterator]: () => everyLineOf(path, lineLengthMax) },
       until: (timeNs) =>
         stampedLog(path, lastLinesMax)(timeNs).filter((line) => line.timeNs <= timeNs),
+      timeOf: (line) => timeOfLine(path, line),
     }));
+}
+
+function timeOfLine(path: string, line: number): number | undefined {
+  if (!(line >= 1) || !existsSync(timesPathOf(path))) return undefined;
+  const offset = Iterator.from(everyLineOf(path, lineLengthMax))
+    .take(line - 1)
+    .reduce((bytes, text) => bytes + Buffer.byteLength(text) + 1, 0);
+  return Iterator.from(everyLineOf(timesPathOf(path), lineLengthMax))
+    .map((stamp) => stamp.split(' ').map(Number))
+    .find(([, bytes = 0]) => bytes > offset)?.[0];
 }

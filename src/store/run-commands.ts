@@ -1,6 +1,7 @@
 /** The commands in a run's verdict. */
 import { isPlainCommand, quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from './verdict-file.ts';
+import type { StepResult } from '../core/findings/sweep-table.ts';
 
 /** The command that repeats a run which flags cannot express. */
 export const replayFolderCommand = (folder: string): string => `npx dsp replay ${quoted(folder)}`;
@@ -20,5 +21,18 @@ export function withPlainCommands(verdict: VerdictFile, folder: string): Verdict
     ...verdict,
     replay: isReplay ? replay : replayFolderCommand(folder),
     recheck: isRecheck ? recheck : recheckCommand(folder),
+    ...withStepCommands(verdict),
   };
+}
+
+/** The steps of a sweep, with only those commands that are plain calls of dsp. */
+export function withStepCommands(
+  { sweep }: Pick<VerdictFile, 'sweep'>,
+  areAllowed = true,
+): Pick<VerdictFile, 'sweep'> {
+  const checked = ({ replay = '', ...step }: StepResult): StepResult =>
+    areAllowed && replay.startsWith('npx dsp test ') && isPlainCommand(replay)
+      ? { ...step, replay }
+      : step;
+  return sweep === undefined ? {} : { sweep: sweep.map(checked) };
 }

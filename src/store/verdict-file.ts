@@ -4,6 +4,7 @@
  */
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
+import type { StepResult } from '../core/findings/sweep-table.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -33,6 +34,8 @@ export interface VerdictFile {
   /** The findings of all checks, the most severe first. */
   readonly findings: readonly Finding[];
   readonly counts: RunCounts;
+  /** The steps of `--nemesis sweep`, in their order; absent for other runs. */
+  readonly sweep?: readonly StepResult[];
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */
   readonly goals?: readonly Goal[];
   /** The start of each phase, in true time from the origin. */

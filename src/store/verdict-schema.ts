@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { currentFindingName } from '../core/findings/finding-names.ts';
 import { amount, count, flag, object, oneOf, text, texts } from './read-json.ts';
 import type { VerdictFile } from './verdict-file.ts';
+import { stepOutcomes } from '../core/findings/sweep-table.ts';
 
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
 export const findingName = text.transform(currentFindingName);
@@ -48,6 +49,7 @@ const finding = object({
   kind: oneOf('safety', 'liveness', 'note'),
   warning: z.literal(true, 'true').exactOptional(),
   summary: text,
+  step: text.exactOptional(),
   story: texts.exactOptional(),
   clues: z.array(clue, 'a list of clues').exactOptional(),
   sequence: z.array(step, 'a list of steps').exactOptional(),
@@ -85,6 +87,18 @@ const check = object({
   judged: count.exactOptional(),
   isolation: object({ anomalyTypes: texts, not: texts, alsoNot: texts }).exactOptional(),
   figures: figures.exactOptional(),
+});
+
+const sweepStep = object({
+  id: text,
+  fault: text,
+  target: text,
+  outcome: oneOf(...stepOutcomes),
+  why: text.exactOptional(),
+  requests: count.exactOptional(),
+  failed: count.exactOptional(),
+  recoverySeconds: z.number('a number').exactOptional(),
+  replay: text.exactOptional(),
 });
 
 export const assertionFields = {
@@ -128,6 +142,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   checks: z.array(check, 'a list of checks'),
   findings,
   counts: countsSchema,
+  sweep: z.array(sweepStep, 'a list of steps').exactOptional(),
   goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),
   versions: object({ dsp: text, node: text, toxiproxy: text }),

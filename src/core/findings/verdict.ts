@@ -96,6 +96,8 @@ export interface Finding {
    * separate kind, because programs take every kind but `note` for a violation.
    */
   readonly warning?: true;
+  /** In a sweep, the id of the step in which it happened. */
+  readonly step?: string;
   /** One sentence that can be understood without the data. */
   readonly summary: string;
   /**

@@ -36,6 +36,8 @@ export interface NodeLog {
   readonly until?: (
     timeNs: number,
   ) => readonly { readonly timeNs: number; readonly text: string }[];
+  /** The true time of a line, counted from 1; undefined without a stamp. */
+  readonly timeOf?: (line: number) => number | undefined;
 }
 
 /** A checker that a user may have written. */

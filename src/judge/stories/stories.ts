@@ -13,6 +13,7 @@ import { lastLines } from './last-lines.ts';
 import { whoAnswered } from './leadership.ts';
 import { occurrenceOf } from './occurrence.ts';
 import type { StoryInput } from './story-input.ts';
+import { inStep } from '../finding-steps.ts';
 
 const storiesMax = 20;
 /** Reading the traces of a longer history could exhaust the budget of a finished check. */
@@ -41,7 +42,11 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
       ...(finding.story ?? []),
       ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
       ...withInjected(
-        faultStory({ ...occurrence, nodes: [...occurrence.nodes, ...named] }, faults, input),
+        faultStory(
+          { ...occurrence, nodes: [...occurrence.nodes, ...named] },
+          inStep(faults, finding, input),
+          input,
+        ),
         occurrence,
         input.injected,
       ),

@@ -13,6 +13,7 @@ import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import { sweepMarkdown } from './sweep-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
@@ -27,6 +28,7 @@ export function summaryMarkdown({ folder, plan, verdict }: JudgedRun): string {
     ...explanationOf(verdict).flatMap(linesOf).map(line),
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...findings(verdict),
+    ...sweepMarkdown(verdict.sweep ?? []),
     markdownTable(
       ['run', ''],
       [

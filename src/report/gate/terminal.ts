@@ -22,6 +22,8 @@ import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
+import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
+import { sweepLines } from './sweep-lines.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -53,6 +55,7 @@ export function closingText(
     return [
       ...opening,
       ...noteLines(verdict, paint),
+      ...notTriedLines(verdict, paint, columns),
       ...fieldLines(more, paint),
       `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
     ];
@@ -64,9 +67,27 @@ export function closingText(
     ...opening,
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint),
     `  ${paint('dim', totalsOf(verdict))}`,
-    ...fieldLines({ ...first, ...more, repeat: verdict.replay, report }, paint),
+    ...fieldLines(
+      { ...first, ...more, ...stepField(verdict), repeat: verdict.replay, report },
+      paint,
+    ),
   ];
 }
+
+function stepField({ verdict, sweep, findings, replay }: VerdictFile): Fields {
+  const command = verdict === 'invalid' ? stepCommand(sweep, findings[0]) : undefined;
+  return command === undefined || command === replay ? {} : { 'this step': command };
+}
+
+const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>
+  notTriedOf(sweep).flatMap((step) =>
+    wrapAtWords(field('not tried', notTriedText(step), plain), columns).concat(
+      commandLines(step.replay, paint),
+    ),
+  );
+
+const commandLines = (command: string | undefined, paint: Paint): string[] =>
+  command === undefined ? [] : [`    ${paint('dim', command)}`];
 
 const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
   type === 'broken-requests' || type === 'message-figures';
@@ -98,6 +119,7 @@ function openingLines(
     ...failureLines(verdict, paint),
     ...sentences.flatMap(linesOf).flatMap(indented),
     ...interleavingLines(verdict, columns),
+    ...sweepLines(verdict.sweep ?? [], paint, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [
           field(
@@ -112,12 +134,16 @@ function openingLines(
   ];
 }
 
-function warningLines({ findings }: VerdictFile, paint: Paint, columns: number): string[] {
-  const all = sampleFindings(findings.filter(isWarning), 0).map(({ summary }) => summary);
-  const more = all.length > notesMax ? [`and ${all.length - notesMax} more in the report`] : [];
-  return [...all.slice(0, notesMax), ...more].flatMap((text) => {
-    const [first = '', ...rest] = wrapAtWords(field('warning', text, plain), columns);
-    return [first.replace('warning', paint('yellow', 'warning'))].concat(rest);
+function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: number): string[] {
+  const all = sampleFindings(findings.filter(isWarning), 0);
+  const more =
+    all.length > notesMax ? [{ summary: `and ${all.length - notesMax} more in the report` }] : [];
+  return [...all.slice(0, notesMax), ...more].flatMap((each: Pick<Finding, 'summary' | 'step'>) => {
+    const [first = '', ...rest] = wrapAtWords(field('warning', each.summary, plain), columns);
+    return [first.replace('warning', paint('yellow', 'warning'))].concat(
+      rest,
+      commandLines(stepCommand(sweep, each), paint),
+    );
   });
 }
 
@@ -159,6 +185,8 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
   return [
     ...openingLines(run, paint, columns, explanationOf(verdict)),
     ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint) : []),
+    ...notTriedLines(verdict, paint, columns),
+    ...fieldLines(stepField(verdict), paint),
     field('seed', verdict.seed, paint),
     field('repeat', verdict.replay, paint),
     field('re-check', verdict.recheck, paint),

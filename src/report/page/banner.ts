@@ -7,11 +7,13 @@ import { unreadNotes } from '../../core/findings/unread-notes.ts';
 import type { Report } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
-import { copyButton } from './copy.ts';
+import { command } from './copy.ts';
 import { el } from './dom.ts';
 import { count, duration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
+import { stepCommand } from '../../core/findings/sweep-table.ts';
+import { sweepTable } from './sweep.ts';
 
 export function banner(context: Context): HTMLElement {
   const { report } = context;
@@ -41,12 +43,14 @@ export function banner(context: Context): HTMLElement {
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
     ...(leading === undefined ? [] : story(context, leading, asides(context, leading))),
     ...warnings(report),
+    sweepTable(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',
       { class: 'commands' },
-      report.replay === undefined ? undefined : command('Repeat', report.replay),
-      report.shrink === undefined ? undefined : command('Shrink', report.shrink),
+      command('This step', stepCommand(report.sweep, leading)),
+      command('Repeat', report.replay),
+      command('Shrink', report.shrink),
       command('Re-check', report.recheck),
     ),
   );
@@ -66,17 +70,6 @@ const warnings = ({ findings }: Report): HTMLElement[] =>
         `: ${finding.summary}`,
       ),
     );
-
-function command(label: string, text: string): HTMLElement {
-  const code = el('code', { tabindex: 0 }, text);
-  return el(
-    'div',
-    { class: 'command' },
-    el('span', { class: 'label' }, label),
-    code,
-    ...copyButton(`Copy the command: ${label}`, text, code),
-  );
-}
 
 function failedChecks({ checks }: Report): HTMLElement | undefined {
   const failed = checks.filter(({ verdict }) => verdict === 'invalid').length;

@@ -17,3 +17,15 @@ export function copyButton(label: string, text: string, shown: HTMLElement): HTM
   const click = () => void copy();
   return [el('button', { type: 'button', 'aria-label': label, click }, 'Copy'), status];
 }
+
+export function command(label: string, text: string | undefined): HTMLElement | undefined {
+  if (text === undefined) return undefined;
+  const code = el('code', { tabindex: 0 }, text);
+  return el(
+    'div',
+    { class: 'command' },
+    el('span', { class: 'label' }, label),
+    code,
+    ...copyButton(`Copy the command: ${label}`, text, code),
+  );
+}

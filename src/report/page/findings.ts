@@ -14,6 +14,8 @@ import { periodsFigure } from './periods.ts';
 import { spaceTimeFigure } from './space-time/figure.ts';
 import { leadingFinding, logLines, story } from './story.ts';
 import { transactionsFigure } from './transactions/figure.ts';
+import { stepCommand } from '../../core/findings/sweep-table.ts';
+import { command } from './copy.ts';
 
 export function findings(context: Context): HTMLElement {
   const { report, store } = context;
@@ -68,6 +70,7 @@ function findingButton(context: Context, finding: ReportFinding, i: number): HTM
 
 const evidenceOf = (context: Context, finding: ReportFinding): (HTMLElement | undefined)[] => [
   ...(finding === leadingFinding(context.report) ? [] : story(context, finding)),
+  command('This step', stepCommand(context.report.sweep, finding)),
   drawingOf(context, finding),
   drawsAll(finding) ? undefined : operationList(context, finding),
   logLines(finding),

@@ -36,7 +36,7 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
   const first = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
   if (frame !== undefined)
     banner
-      .querySelector(`:scope > :is(${first}, .interleaving, .sequence, .particulars)`)
+      .querySelector(`:scope > :is(${first}, .interleaving, .sequence, .sweep, .particulars)`)
       ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }

@@ -30,6 +30,17 @@ export function replayCommand(settings: Settings): string {
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
 }
 
+/** Runs the system and workload of a sweep with the faults that `flags` select. */
+export function otherFaultCommand(settings: Settings, flags: string): string {
+  const words = replayCommand(settings).match(/--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/g) ?? [];
+  const kept = words.filter((flag) =>
+    /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/.test(
+      flag,
+    ),
+  );
+  return ['npx dsp test', ...kept, flags].join(' ');
+}
+
 /** The settings that the planted bugs would override unless a flag sets them. */
 function changedByBugs({
   bugs,

@@ -21,7 +21,7 @@ export function decidingChecks(
   return isWorkloadJudged ? checks.filter(({ notApplicable }) => notApplicable !== true) : checks;
 }
 
-const bookkeepingCheckers = ['completeness', 'stats', 'unhandled-errors'];
+const bookkeepingCheckers = ['completeness', 'stats', 'sweep', 'unhandled-errors'];
 
 /**
  * A schedule may have been reduced on purpose, so a load that would be too small for a run drawn

@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
+import { sweepName } from '../../core/model/sweep.ts';
 
 export interface Judged {
   readonly plan: Pick<Plan, 'nemeses'>;
@@ -43,8 +44,10 @@ const reasonsMax = 2;
 /** The quoted line tells these failures apart, so only the terminal and the page move it down. */
 const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
 
-function describeCoverage({ plan, findings, counts, keys }: Judged): string {
+function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): string {
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
+  const sweep = deciding.find(({ checker }) => checker === sweepName);
+  if (sweep !== undefined) return `${sweep.summary}; ${succeeded}`;
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),

@@ -13,7 +13,7 @@ import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
-import { recheckCommand, replayFolderCommand } from '../../store/run-commands.ts';
+import { recheckCommand, replayFolderCommand, withStepCommands } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
 import { canRepeatByFlags } from '../plan/replay.ts';
 import { verdictFrom } from './verdict-from.ts';
@@ -52,9 +52,11 @@ export async function judgeRun(
   const checkSeconds = (performance.now() - started) / 1000;
   const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
   const hasFlags = canRepeatByFlags(plan) && secretOptionWarnings(plan.options).length === 0;
+  const redacted = mayHaveSecrets(plan) ? redactStored(verdict) : verdict;
   return {
-    ...(mayHaveSecrets(plan) ? redactStored(verdict) : verdict),
+    ...redacted,
     ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
+    ...withStepCommands(redacted, hasFlags),
     recheck: recheckCommand(folder),
   };
 }

@@ -62,7 +62,14 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
   'not-converged': ['final-reads', 'done'],
 };
 
-const withSpans = new Set(['stall', 'slow-response', 'too-many-failures', 'first-reads-differ']);
+const withSpans = new Set([
+  'stall',
+  'slow-response',
+  'too-many-failures',
+  'first-reads-differ',
+  'pool-shrunk',
+  'consumer-stopped',
+]);
 
 /** Undefined for a violation that does not depend on time. */
 function spanOf({ type, details }: Finding, marks: readonly Entry[]): Span | undefined {

@@ -30,6 +30,7 @@ import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
+import { leftoversCheck, withSweep } from './sweep-check.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -50,12 +51,14 @@ export function verdictFrom(
   const late = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const waits = marks.filter(({ f }) => f === clientsWaited);
-  const onThisHost = withOverload(withInsideStory(results).map(withShortLines), phases, late);
-  const checks = withCompleteness(
+  const all = [...withInsideStory(results).map(withShortLines), ...leftoversCheck(marks)];
+  const onThisHost = withOverload(all, phases, late);
+  const judged = withCompleteness(
     [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
     phases,
     error,
   );
+  const { checks, sweep } = withSweep(plan, outline, judged);
   const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
   const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
@@ -73,6 +76,7 @@ export function verdictFrom(
     checks,
     findings,
     counts,
+    ...(sweep && { sweep }),
     ...(Array.isArray(goals) && goals.length > 0 && { goals }),
     phases: phases.map(({ f, timeNs }) => ({ name: f, startNs: timeNs })),
     versions: versionsOf(phases),

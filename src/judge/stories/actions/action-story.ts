@@ -38,6 +38,7 @@ import {
   strikeAt,
   type WireStory,
 } from './wire/wire-story.ts';
+import { inStep, stepOf } from '../../finding-steps.ts';
 
 interface Run {
   readonly input: StoryInput;
@@ -69,7 +70,8 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
     const kind = `${given.type} ${given.title}`;
     if (!firsts.has(kind)) firsts.set(kind, given.summary);
     const isFirst = firsts.get(kind) === given.summary;
-    const scene = { ...run, finding, actions, traffic, strikes: strikes.get(traffic)!, isFirst };
+    const own = inStep(strikes.get(traffic)!, finding, input);
+    const scene = { ...run, finding, actions, traffic, strikes: own, isFirst };
     return tell(scene, culprits);
   };
 }
@@ -88,13 +90,12 @@ function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Cul
   if (wire === undefined || performed.length === 0) return undefined;
   const subjects = subjectsOf(finding, history);
   const markIndex = Number(fields(finding.details)['markIndex']);
+  const range = { from: stepOf(finding, input)?.from ?? 0, to: markIndex };
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
   const strikes = strikesIn(input);
   const found: Culprits[] = [];
   for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
-    found.push(
-      ...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), markIndex, strikes)),
-    );
+    found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), range, strikes)));
   // The culprit may have come after the end of the log, so only a race counts then.
   return found
     .filter(({ hasRaced }) => hasRaced || wire.fullAtNs === undefined)
@@ -133,7 +134,7 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
   const { story, faults } = storyOf(scene, own, race, culprits ? othersSentence(culprits) : '');
   const doubt =
-    race.length > 0 || culprits?.isOnlyWriter
+    race.length > 0 || culprits?.isOnlyWriter || finding.step !== undefined
       ? undefined
       : unknownOutcomesSentence(finding, actions, performed, input.history);
   const steps = actions.flatMap((action) => {
@@ -189,7 +190,9 @@ function storyOf(
   const relevant = strikes.filter(
     (strike) => drawn.has(strike) || !senders.has(strike.connection?.from ?? ''),
   );
-  const isCompared = isFirst && !other && (!own || isRepeat) && copied.length === 0;
+  // A step of a sweep has only one kind of fault.
+  const isCompared =
+    isFirst && finding.step === undefined && !other && (!own || isRepeat) && copied.length === 0;
   const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??

@@ -171,7 +171,7 @@ function failedIdsOf(
     const leading = mark?.failure?.rows?.map(([first]) => first) ?? [];
     return leading.includes(id) ? leading : [];
   }
-  const ids = actionMarks(marks, 'once').find((mark) => mark.action === invoke.f)?.ids ?? [];
+  const ids = actionMarks(marks, 'once').findLast((mark) => mark.action === invoke.f)?.ids ?? [];
   const { repeated, missing, refused } = compareEffects(invoke.f, ids, operations);
   const failed = {
     'took-effect-twice': repeated,

@@ -32,14 +32,16 @@ interface Writer {
 /** Comparing all pairs on a hot row would take quadratic time. */
 const [writersMax, partnersMax] = [300, 8];
 
-/** Among the actions that began before the history's entry `beforeIndex`. */
+type IndexRange = Readonly<Record<'from' | 'to', number>>;
+
+/** Among the actions that began in this range of the history. */
 export function culpritsOf(
   subject: Subject,
   traffic: Traffic,
-  beforeIndex: number,
+  range: IndexRange,
   strikes: readonly Strike[],
 ): Culprits[] {
-  const all = writersOf(subject, traffic, beforeIndex);
+  const all = writersOf(subject, traffic, range);
   const writers = all.filter(({ isClose }) => isClose);
   if (writers.length === 0) return [];
   const culprits = (some: readonly Writer[], bonus: number, hasRaced = false): Culprits => {
@@ -108,7 +110,7 @@ export function othersSentence({ others, score, hasRaced }: Culprits): string {
   return `Meanwhile ${first.action} ${first.id}${more} wrote the same data.`;
 }
 
-function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Writer[] {
+function writersOf(subject: Subject, traffic: Traffic, { from, to }: IndexRange): Writer[] {
   // The query may read a view, which no write names.
   const hasTables = traffic.all.some((each) => tookEffect(each) && isOnTables(each, subject));
   const writers = [...traffic.actions.values()].flatMap((action) => {
@@ -117,7 +119,7 @@ function writersOf(subject: Subject, traffic: Traffic, beforeIndex: number): Wri
       hasTables ? isOnTables(each, subject) : each.protocol !== undefined,
     );
     const writes = related.filter(tookEffect);
-    if (writes.length === 0 || action.index > beforeIndex) return [];
+    if (writes.length === 0 || action.index < from || action.index > to) return [];
     // A row may be found by its name, and then updated by its primary key.
     const lookups = related.filter((each) => writes.some((write) => overlapOf(each, write) === 2));
     const match = Math.max(matchOf(writes, subject), matchOf(lookups, subject) / 2);

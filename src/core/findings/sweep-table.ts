@@ -1,0 +1,78 @@
+/** The results of a sweep's steps, and the wording that all outputs share. */
+import type { SweepStep } from '../model/sweep.ts';
+import { grouped } from '../text/numbers.ts';
+
+export const stepOutcomes = [
+  'passed',
+  'violation',
+  'warning',
+  'hit-nothing',
+  'undecided',
+  'cut-off',
+  'not-run',
+  'not-tried',
+] as const;
+
+/** One cell of a sweep's table. */
+export interface StepResult extends SweepStep {
+  readonly outcome: (typeof stepOutcomes)[number];
+  /** Why it hit nothing, is undecided or was not tried. */
+  readonly why?: string;
+  /** Its completed actions, and those that got an error other than a refusal, or no response. */
+  readonly requests?: number;
+  readonly failed?: number;
+  /** From healing until every action worked at every instance. */
+  readonly recoverySeconds?: number;
+  /** The command that runs only this step. */
+  readonly replay?: string;
+}
+
+export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
+
+export const outcomeText = ({ outcome }: StepResult): string => outcome.replace('-', ' ');
+
+/** Only these outcomes are shown with figures. */
+export const stepSigns: Partial<Record<StepResult['outcome'], string>> = {
+  passed: '✓',
+  violation: '✗',
+  warning: '!',
+};
+
+/** `12 of 340 failed, 0.4 s` */
+export function figuresText(step: StepResult): string {
+  const { requests = 0, failed = 0, recoverySeconds } = step;
+  const recovery =
+    recoverySeconds === undefined || isCalm(step) ? '' : `, ${recoverySeconds.toFixed(1)} s`;
+  return `${grouped(failed)} of ${grouped(requests)} failed${recovery}`;
+}
+
+export interface StepGrid {
+  readonly faults: readonly string[];
+  readonly rows: readonly { target: string; cells: readonly (StepResult | undefined)[] }[];
+}
+
+/** One grid for roles and one for links, which have different faults. */
+export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
+  const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
+  return Array.from(Map.groupBy(planned, ({ target }) => target.includes('→')).values(), (some) => {
+    const faults = [...new Set(some.map(({ fault }) => fault))];
+    const targets = Map.groupBy(some, ({ target }) => target);
+    const rows = Array.from(targets, ([target, own]) => ({
+      target,
+      cells: faults.map((fault) => own.find((step) => step.fault === fault)),
+    }));
+    return { faults, rows };
+  });
+}
+
+export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
+  steps.filter(({ outcome }) => outcome === 'not-tried');
+
+export const notTriedText = ({ fault, target, why }: StepResult): string =>
+  `${fault}${target === '' ? '' : ` (${target})`}: ${why}`;
+
+/** The command that repeats the step of a finding. */
+export const stepCommand = (
+  steps: readonly StepResult[] | undefined,
+  finding: { readonly step?: string | undefined } | undefined,
+): string | undefined => steps?.find(({ id }) => id === finding?.step)?.replay;

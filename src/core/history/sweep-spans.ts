@@ -1,0 +1,54 @@
+/** The part of a history that belongs to each step of a sweep. */
+import { fields } from '../data/fields.ts';
+import type { SweepMarks, SweepStep } from '../model/sweep.ts';
+import { type Entry, phaseProcess } from './entry.ts';
+
+export interface StepSpan extends SweepStep {
+  /** Indexes of the history; `to` is exclusive. */
+  readonly from: number;
+  readonly to: number;
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** Those of phases and nemeses. */
+  readonly marks: readonly Entry[];
+  readonly ended: Partial<SweepMarks['sweep-step-ended']> | undefined;
+}
+
+/** Empty unless the run is a sweep. The calm step is the first. */
+export function stepSpans(marks: readonly Entry[]): StepSpan[] {
+  const starts = marks.filter(isMark('sweep-step'));
+  return starts.map(({ index: from, timeNs: fromNs, value }, at) => {
+    const next = starts[at + 1];
+    const own = marks.filter(({ index }) => index >= from && index < (next?.index ?? Infinity));
+    const [ended] = sweepMarks(own, 'sweep-step-ended');
+    // What shows only after the last of several steps has passed may be the work of any of them.
+    const isClosed = at > 1 && ended?.isInspected === true && ended.recoverySeconds !== undefined;
+    const end = next ?? (isClosed ? own.find(isMark('heal')) : undefined);
+    const [to, toNs] = [end?.index ?? Infinity, end?.timeNs ?? Infinity];
+    return Object.assign(stepIn(value), { from, to, fromNs, toNs, marks: own, ended });
+  });
+}
+
+export const spanAt = (spans: readonly StepSpan[], index: number): StepSpan | undefined =>
+  spans.find(({ from, to }) => from <= index && index < to);
+
+/** A damaged history may have any value in a mark, so fields may be missing. */
+export const sweepMarks = <Name extends keyof SweepMarks>(
+  marks: readonly Entry[],
+  name: Name,
+): (Partial<SweepMarks[Name]> & Pick<Entry, 'index' | 'timeNs'>)[] =>
+  marks
+    .filter(isMark(name))
+    .map(({ index, timeNs, value }) =>
+      Object.assign({}, value as Partial<SweepMarks[Name]>, { index, timeNs }),
+    );
+
+export function stepIn(value: unknown): SweepStep {
+  const { id, fault, target } = fields(value);
+  return { id: String(id), fault: String(fault), target: String(target) };
+}
+
+const isMark =
+  (name: string) =>
+  ({ process, f }: Entry): boolean =>
+    process === phaseProcess && f === name;

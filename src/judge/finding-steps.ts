@@ -1,0 +1,37 @@
+/** Assigns each finding of a sweep to the step that has its evidence, unless its checker has. */
+import { fields } from '../core/data/fields.ts';
+import type { CheckResult, Finding } from '../core/findings/verdict.ts';
+import { marksIn } from '../core/history/entry-columns.ts';
+import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
+import type { CheckInput } from '../core/seams/checker.ts';
+
+export function withSteps(result: CheckResult, { history, logs }: CheckInput): CheckResult {
+  const spans = result.findings.length === 0 ? [] : stepSpans(marksIn(history));
+  if (spans.length === 0) return result;
+  const spanOf = ({ entries, details }: Finding): StepSpan | undefined => {
+    const { markIndex = entries[0], node, file, line, toNs } = fields(details);
+    if (typeof markIndex === 'number') return spanAt(spans, markIndex);
+    const log = logs?.().find((each) => each.node === node && each.file === file);
+    const loggedNs = log?.timeOf?.(Number(line));
+    const atNs = loggedNs === undefined ? Number(toNs) : loggedNs - history.header.originNs;
+    return spans.find((span) => span.fromNs <= atNs && atNs < span.toNs);
+  };
+  const withStep = (finding: Finding): Finding => {
+    const step = finding.step ?? spanOf(finding)?.id;
+    return step === undefined ? finding : { ...finding, step };
+  };
+  return { ...result, findings: result.findings.map(withStep) };
+}
+
+export const stepOf = ({ step }: Finding, { history }: CheckInput): StepSpan | undefined =>
+  step === undefined ? undefined : stepSpans(marksIn(history)).find(({ id }) => id === step);
+
+/** The faults that began in the finding's step; all of them if it has none. */
+export function inStep<Fault extends { readonly fromNs: number }>(
+  faults: readonly Fault[],
+  finding: Finding,
+  input: CheckInput,
+): readonly Fault[] {
+  const span = stepOf(finding, input);
+  return span ? faults.filter(({ fromNs }) => span.fromNs <= fromNs && fromNs < span.toNs) : faults;
+}

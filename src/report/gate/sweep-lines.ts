@@ -1,0 +1,103 @@
+/** The table of a sweep, for terminals and for Markdown. */
+import {
+  figuresText,
+  gridsOf,
+  isCalm,
+  notTriedOf,
+  notTriedText,
+  outcomeText,
+  type StepGrid,
+  type StepResult,
+  stepSigns,
+} from '../../core/findings/sweep-table.ts';
+import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import { cutToWidth, widthOf } from './wrap.ts';
+
+type Paint = (style: 'dim' | 'green' | 'red' | 'yellow', text: string) => string;
+
+const colours = { passed: 'green', violation: 'red', 'not-run': 'dim' } as const;
+const colourOf = ({ outcome }: StepResult) =>
+  outcome in colours ? colours[outcome as keyof typeof colours] : 'yellow';
+
+/** Rows in which nothing ran are only counted. */
+export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: number): string[] {
+  const calm = steps.find(isCalm);
+  if (calm === undefined) return [];
+  const width = Number.isFinite(columns) ? columns : 80;
+  const labelWidth = Math.min(
+    width >> 1,
+    Math.max(8, ...steps.map(({ target }) => widthOf(target))),
+  );
+  const row = (label: string, cells: readonly string[]): string =>
+    `  ${padded(cutToWidth(label, labelWidth), labelWidth)}   ${cells.join('')}`.trimEnd();
+  const cellWidth =
+    2 + Math.max(...steps.flatMap((step) => [step.fault, cellText(step)]).map(widthOf));
+  const cell = (text: string, colour: Parameters<Paint>[0]): string =>
+    padded(text, cellWidth).replace(text, () => paint(colour, text));
+  const perLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
+  const gridLines = ({ faults, rows }: StepGrid, from = 0): string[] => {
+    if (from >= faults.length) return [];
+    const head = faults.slice(from, from + perLine).map((fault) => cell(fault, 'dim'));
+    const body = rows.flatMap(({ target, cells }) => {
+      const shown = cells.slice(from, from + perLine);
+      const texts = shown.map((step) =>
+        step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
+      );
+      return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, texts) : [];
+    });
+    const rest = gridLines({ faults, rows }, from + perLine);
+    return body.length === 0 ? rest : [row('', head), ...body, ...rest];
+  };
+  const grids = gridsOf(steps).flatMap((grid) => gridLines(grid));
+  const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
+  const notes = [
+    grids.length > 0 &&
+      '✓ passed  ✗ violation  ! warning; then failed requests / seconds to recover',
+    notRun > 0 &&
+      `${notRun} not run; --option sweep.keep-going=true continues if the service recovers`,
+  ];
+  return [
+    '',
+    row('no fault', [paint(colourOf(calm), longText(calm))]),
+    ...grids,
+    ...notes.filter((note) => note !== false).map((note) => `  ${paint('dim', note)}`),
+    '',
+  ];
+}
+
+const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));
+
+/** `✓ 12 / 0.4` */
+function cellText(step: StepResult): string {
+  const sign = stepSigns[step.outcome];
+  if (sign === undefined) return outcomeText(step);
+  return `${sign} ${step.failed} / ${step.recoverySeconds?.toFixed(1) ?? '–'}`;
+}
+
+function longText(step: StepResult): string {
+  const sign = stepSigns[step.outcome];
+  return sign ? `${sign} ${outcomeText(step)}, ${figuresText(step)}` : outcomeText(step);
+}
+
+/** Paragraphs; none for other runs. */
+export function sweepMarkdown(steps: readonly StepResult[]): string[] {
+  const calm = steps.find(isCalm);
+  if (calm === undefined) return [];
+  const withCommand = (text: string, { replay }: StepResult): string[] =>
+    replay === undefined ? [markdownText(text)] : [markdownText(text), codeBlock(replay, 'sh')];
+  return [
+    `Without a fault: ${longText(calm)}. Each step has its failed requests and the time to recover.`,
+    ...gridsOf(steps).map(({ faults, rows }) =>
+      markdownTable(
+        ['', ...faults.map(markdownText)],
+        rows.map(({ target, cells }) =>
+          [target].concat(cells.map((step) => (step ? longText(step) : ''))),
+        ),
+      ),
+    ),
+    ...steps
+      .filter(({ outcome }) => /^(violation|warning|hit-nothing)$/.test(outcome))
+      .flatMap((step) => withCommand(`Step ${step.id} (${outcomeText(step)})`, step)),
+    ...notTriedOf(steps).flatMap((step) => withCommand(`Not tried: ${notTriedText(step)}`, step)),
+  ];
+}

@@ -1,0 +1,75 @@
+/** The table of a sweep: dependency × fault. Selecting a step shows its findings and command. */
+import {
+  figuresText,
+  gridsOf,
+  isCalm,
+  notTriedOf,
+  notTriedText,
+  outcomeText,
+  type StepGrid,
+  type StepResult,
+  stepSigns,
+} from '../../core/findings/sweep-table.ts';
+import type { Report } from '../model.ts';
+import { command } from './copy.ts';
+import { type Child, el, fill } from './dom.ts';
+import './styles/sweep.css';
+
+export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | undefined {
+  if (steps === undefined) return undefined;
+  const detail = el('div', { class: 'step-detail', 'aria-live': 'polite' });
+  const select = (step: StepResult): void => {
+    const at = findings.findIndex(
+      (each) => each.step === step.id && (each.kind !== 'note' || each.warning),
+    );
+    fill(
+      detail,
+      at < 0
+        ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
+        : el('a', { href: `#finding-${at + 1}` }, findings[at]!.summary),
+      command('This step', step.replay),
+    );
+  };
+  const cell = (step: StepResult): HTMLElement =>
+    el(
+      'button',
+      { type: 'button', class: `step-${step.outcome}`, title: step.id, click: () => select(step) },
+      el('b', {}, `${stepSigns[step.outcome] ?? ''} ${outcomeText(step)}`),
+      step.requests === undefined ? undefined : el('span', { class: 'hint' }, figuresText(step)),
+    );
+  const calm = { faults: ['no fault'], rows: [{ target: 'calm', cells: steps.filter(isCalm) }] };
+  return el(
+    'section',
+    { class: 'sweep', 'aria-label': 'The steps of the sweep' },
+    el(
+      'div',
+      { class: 'step-grid' },
+      el('table', {}, ...[calm, ...gridsOf(steps)].map((grid) => bodyOf(grid, cell))),
+    ),
+    el(
+      'p',
+      { class: 'hint' },
+      'Each step has its failed requests and the time to recover. Select one for its command.',
+    ),
+    detail,
+    ...notTriedOf(steps).flatMap((step) => [
+      el('p', {}, el('b', {}, 'Not tried: '), notTriedText(step)),
+      command('Try it', step.replay),
+    ]),
+  );
+}
+
+const bodyOf = ({ faults, rows }: StepGrid, cell: (step: StepResult) => Child): HTMLElement =>
+  el(
+    'tbody',
+    {},
+    el('tr', {}, el('td'), ...faults.map((fault) => el('th', { scope: 'col' }, fault))),
+    ...rows.map(({ target, cells }) =>
+      el(
+        'tr',
+        {},
+        el('th', { scope: 'row' }, target),
+        ...cells.map((step) => el('td', {}, step && cell(step))),
+      ),
+    ),
+  );

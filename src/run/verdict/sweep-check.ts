@@ -1,0 +1,131 @@
+/**
+ * sweep: every step ran, hit something and left nothing behind. It is not a checker of the
+ * registry, because a step's outcome depends on the findings of all the others.
+ */
+import { counted, shownList } from '../../../checkers/claims/shown.ts';
+import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
+import { unfinishedNote } from '../../core/findings/unfinished-check.ts';
+import {
+  type CheckResult,
+  combine,
+  type Finding,
+  invalid,
+  unknown,
+  type UnknownReason,
+  valid,
+} from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-spans.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { sweepName } from '../../core/model/sweep.ts';
+import type { Outline } from '../../judge/outline.ts';
+import { alreadyBroken, stepResults } from './sweep-steps.ts';
+
+/** The first half of the check, which overload and interruption may weaken; none for other runs. */
+export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
+  const spans = stepSpans(marks);
+  if (spans.length === 0) return [];
+  const findings = spans.flatMap(leftoversOf);
+  const certain = findings.find(({ kind }) => kind !== 'note');
+  const verdict = certain ? invalid('liveness') : valid;
+  return [{ checker: sweepName, verdict, summary: certain?.summary ?? '', findings }];
+}
+
+const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
+  sweepMarks(marks, 'sweep-leftover').map(({ type, from, to, summary, isCertain, ...mark }) => ({
+    type: String(type),
+    title: `${from} to ${to}`,
+    kind: isCertain === true ? 'liveness' : 'note',
+    ...(isCertain !== true && { warning: true }),
+    summary: String(summary),
+    step: id,
+    entries: [mark.index],
+    details: { fromNs, toNs: mark.timeNs },
+  }));
+
+/** Completes the check, and names the step in the summary of every violation and warning. */
+export function withSweep(
+  plan: Plan,
+  outline: Outline,
+  checks: readonly CheckResult[],
+): { checks: readonly CheckResult[]; sweep?: readonly StepResult[] } {
+  if (outline.steps.length === 0) return { checks };
+  const findings = checks.flatMap((check) => check.findings);
+  const sweep = stepResults(plan, outline, findings);
+  const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
+  const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
+  const complete = (check: CheckResult): CheckResult =>
+    check.checker === sweepName ? withCoverage(check, steps, isPlanned) : check;
+  return { checks: checks.map(withStepNames).map(complete), sweep };
+}
+
+function withStepNames(check: CheckResult): CheckResult {
+  const named = (finding: Finding, text: string): string => {
+    const { step, kind, warning, story = [] } = finding;
+    if (step === undefined || (kind === 'note' && !warning)) return text;
+    // The simulator resets connections even without a nemesis.
+    const needsNoFault = isCalm({ id: step }) && !/simulator (had )?reset/.test(story.join(' '));
+    return `${needsNoFault ? 'without any fault' : `in step ${step}`}, ${text.replace(/^without any fault, /, '')}`;
+  };
+  const rename = (finding: Finding) => ({ ...finding, summary: named(finding, finding.summary) });
+  const first = check.findings.find(({ kind }) => kind !== 'note');
+  const summary = first ? named(first, check.summary) : check.summary;
+  return { ...check, summary, findings: check.findings.map(rename) };
+}
+
+function withCoverage(
+  check: CheckResult,
+  steps: readonly StepResult[],
+  isPlanned: boolean,
+): CheckResult {
+  const gap = gapIn(steps, isPlanned);
+  const misses = steps.filter(({ outcome }) => outcome === 'hit-nothing').map(missWarning);
+  const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
+  return {
+    ...check,
+    verdict: combine([check.verdict, gap ? unknown(gap[0]) : valid]),
+    summary: check.summary || (gap?.[1] ?? tallyOf(steps)),
+    findings: [...check.findings, ...misses, ...unfinished],
+  };
+}
+
+/** Why the sweep cannot pass, even if its violations are excused. */
+function gapIn(
+  steps: readonly StepResult[],
+  isPlanned: boolean,
+): [UnknownReason, string] | undefined {
+  const all = (outcome: StepResult['outcome']) => steps.filter((step) => step.outcome === outcome);
+  const share = ({ length }: readonly StepResult[]) =>
+    `${length} of ${counted(steps.length, 'step')}`;
+  const [cut, notRun, missed] = [all('cut-off'), all('not-run'), all('hit-nothing')];
+  const open = all('undecided').find(({ why }) => why !== alreadyBroken);
+  if (open) return ['undecided', `after step ${open.id}, ${open.why}`];
+  if (cut.length > 0)
+    return [
+      'undecided',
+      `the sweep was cut off at step ${cut[0]!.id}: raise or remove --time-limit`,
+    ];
+  if (notRun.length > 0) return ['undecided', `${share(notRun)} did not run`];
+  if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
+  if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
+  return ['vacuous', `no fault hit anything: ${shownList(missed.map(({ id }) => id))}`];
+}
+
+/** `12 of 14 steps passed, 1 had a warning, 1 hit nothing` */
+function tallyOf(steps: readonly StepResult[]): string {
+  const { passed = [], ...others } = Object.groupBy(steps, outcomeText);
+  const rest = Object.entries(others).map(
+    ([text, some = []]) => `${some.length} ${text.replace(/^(warning|violation)$/, 'had a $1')}`,
+  );
+  return [`${passed.length} of ${counted(steps.length, 'step')} passed`, ...rest].join(', ');
+}
+
+const missWarning = ({ id, why }: StepResult): Finding => ({
+  type: 'hit-nothing',
+  title: id,
+  kind: 'note',
+  warning: true,
+  summary: `step ${id} hit nothing: ${why}`,
+  step: id,
+  entries: [],
+});

@@ -1,0 +1,84 @@
+/** The outcome of each step of a sweep, from the marks and the findings of all checks. */
+import { fields } from '../../core/data/fields.ts';
+import { present } from '../../core/data/present.ts';
+import { faultTimeline } from '../../core/faults/timeline.ts';
+import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
+import { type Finding, isWarning } from '../../core/findings/verdict.ts';
+import { stepIn, type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-spans.ts';
+import { actionMarks } from '../../core/model/action-marks.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Outline, StepCounts } from '../../judge/outline.ts';
+import { otherFaultCommand, replayCommand } from '../plan/replay.ts';
+
+type Outcome = Pick<StepResult, 'outcome' | 'why'>;
+
+export const alreadyBroken = 'an earlier step had already broken an invariant';
+
+export function stepResults(
+  plan: Plan,
+  { marks, steps: counts }: Outline,
+  findings: readonly Finding[],
+): StepResult[] {
+  const ran = stepSpans(marks).map((span, at): StepResult => {
+    const { requests, failed } = counts[at]!;
+    const own = findings.filter(({ step }) => step === span.id);
+    const outcome: Outcome = own.some(({ kind }) => kind !== 'note')
+      ? { outcome: 'violation' }
+      : (doubtAbout(span, own) ??
+        missOf(span, counts[at]!, counts[0]!) ?? {
+          outcome: own.some(isWarning) ? 'warning' : 'passed',
+        });
+    const seconds = span.ended?.recoverySeconds;
+    const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
+    return Object.assign(stepIn(span), outcome, { requests, failed }, recovery);
+  });
+  const [planned] = sweepMarks(marks, 'sweep-planned');
+  const hasStopped = findings.some(({ kind }) => kind !== 'note') || ran.at(-1)?.why !== undefined;
+  const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
+  const skipped = [planned?.steps ?? []]
+    .flat()
+    .map((step) => Object.assign(stepIn(step), { outcome }))
+    .filter(({ id }) => !ran.some((step) => step.id === id));
+  const withCommand = (step: StepResult): StepResult => ({
+    ...step,
+    replay: replayCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
+  });
+  const notTried = [planned?.notTried ?? []].flat().map((step) => notTriedResult(plan, step));
+  return [...ran.concat(skipped).map(withCommand), ...notTried];
+}
+
+function doubtAbout({ ended, marks }: StepSpan, findings: readonly Finding[]): Outcome | undefined {
+  if (ended === undefined) return { outcome: 'cut-off' };
+  const has = (...types: string[]) =>
+    findings.some((finding) => types.includes(finding.type) && !isWarning(finding));
+  const invariants = actionMarks(marks, 'invariant');
+  const results = [...invariants, ...actionMarks(marks, 'once')];
+  const doubts = [
+    ended.recoverySeconds === undefined && !has('sold-out') && 'recovery was not confirmed',
+    ended.isInspected !== true && 'once or an invariant gave no result',
+    has('pool-shrunk', 'consumer-stopped', 'idle-in-transaction', 'stall', 'unexpected-exit') &&
+      'the run was interrupted or the host overloaded',
+    invariants.some(({ failure, unfinished }) => failure && !unfinished) && alreadyBroken,
+    results.some(({ unfinished }) => unfinished) && 'effects were still pending',
+  ];
+  const why = doubts.find((doubt) => doubt !== false);
+  return why === undefined ? undefined : { outcome: 'undecided', why };
+}
+
+function missOf(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
+  if (isCalm(span)) return undefined;
+  const outcome = 'hit-nothing';
+  if (counts.writes === 0 && calm.writes > 0)
+    return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
+  const faults = faultTimeline(span.marks);
+  if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
+    return undefined;
+  const last = faults.at(-1);
+  return { outcome, why: last?.miss?.why ?? last?.evidence.why ?? 'no fault was confirmed' };
+}
+
+function notTriedResult(plan: Plan, step: unknown): StepResult {
+  const { why, flags } = fields(step);
+  const result = { ...stepIn(step), outcome: 'not-tried', why: String(why) } as const;
+  return typeof flags === 'string' ? { ...result, replay: otherFaultCommand(plan, flags) } : result;
+}
