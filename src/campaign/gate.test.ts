@@ -9,7 +9,7 @@ import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { invalidRun } from '../../test/support/judged-run.ts';
 import { gatedRun } from '../cli/gated-run.ts';
 import { defaultBudget } from '../core/seams/checker.ts';
-import { type CheckResult, invalid } from '../core/findings/verdict.ts';
+import { type CheckResult, invalid, unknown } from '../core/findings/verdict.ts';
 import { junitXml } from '../report/gate/junit.ts';
 import { failedCheck, outOfBudget } from '../judge/run-checks.ts';
 import { failsAs, failureOf } from './shrink/same-failure.ts';
@@ -74,6 +74,17 @@ function gateOf(policy: Policy, run: VerdictFile) {
 
 const exit = 'invalid unexpected-exits unexpected-exit';
 const log = 'invalid log-patterns log-pattern';
+
+test('a known violation does not excuse the steps that a sweep left out', () => {
+  const policy = knowing('invalid availability not-recovered', 'unknown sweep undecided');
+  const stopped = { checker: 'sweep', verdict: unknown('undecided'), summary: '', findings: [] };
+  expect(gateOf(policy, runOf(notRecovered)).passed).toBe(true);
+  expect(gateOf(policy, runOf(notRecovered, stopped))).toMatchObject({
+    passed: false,
+    failing: [],
+    stoppedEarly: true,
+  });
+});
 
 describe('a known crash', () => {
   const known = `${exit} exit code 1: RangeError: no entry _`;

@@ -2,7 +2,7 @@
 import type { Assertion } from '../core/model/assertions.ts';
 import { type FailureKind, isError } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
-import { kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
+import { hasUnfinishedSteps, kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 import type { KnownLine } from './known-file.ts';
 import { fails, linesFor, type Policy } from './policy.ts';
 
@@ -17,6 +17,8 @@ export interface Gate {
   readonly gone: readonly string[];
   /** Lines that excused a failure without being its fingerprint; absent if there are none. */
   readonly inexact?: readonly string[];
+  /** A sweep stopped at a violation, so its other steps are untested. */
+  readonly stoppedEarly?: true;
 }
 
 export interface OpenGate {
@@ -38,8 +40,12 @@ export function openGate(policy: Policy): OpenGate {
     if (lines.some(({ readings }) => readings.includes(kind.fingerprint))) return;
     for (const line of lines) inexact.add(line);
   };
+  let stoppedEarly = false;
   return {
-    add: (run) => kindsOfRun(run).forEach(judge),
+    add(run) {
+      kindsOfRun(run).forEach(judge);
+      stoppedEarly ||= hasUnfinishedSteps(run);
+    },
     result(groups, isComplete, unmet = []) {
       const unreached = [...new Set(unmet.map(goalFingerprint))]
         .map((fingerprint) => ({ fingerprint, summary: '' }))
@@ -47,7 +53,8 @@ export function openGate(policy: Policy): OpenGate {
       unreached.forEach(judge);
       const seen = [...groups, ...unreached].map(({ fingerprint }) => fingerprint);
       return {
-        passed: isComplete && failing.size === 0,
+        passed: isComplete && !stoppedEarly && failing.size === 0,
+        ...(stoppedEarly && { stoppedEarly }),
         failing: seen.filter((each) => failing.has(each)),
         known: seen.filter((each) => !unlisted.has(each)),
         allowed: seen.filter((each) => unlisted.has(each) && !failing.has(each)),
@@ -68,7 +75,10 @@ const textOf = ({ fingerprint, readings }: KnownLine): string =>
 export function gateLines(gate: Gate): string[] {
   const part = (title: string, all: readonly string[] = []): string[] =>
     all.length === 0 ? [] : [`  ${title}:`, ...all.map((each) => `    ${each}`)];
-  const why = gate.failing.length === 0 ? ': not all runs finished' : '';
+  const unfinished = gate.stoppedEarly
+    ? ': not all steps of the sweep ran; use --option sweep.keep-going=true or sweep.only'
+    : ': not all runs finished';
+  const why = gate.failing.length === 0 ? unfinished : '';
   return [
     gate.passed ? 'gate passed' : `gate failed${why}`,
     ...part(

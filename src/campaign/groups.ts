@@ -31,8 +31,18 @@ export const kindsOfRun = (run: GroupedRun): readonly FailureKind[] => [
 
 function failuresOf(run: GroupedRun): readonly FailureKind[] {
   if (run.verdict === 'valid') return [];
-  return run.failureKinds?.length ? run.failureKinds.map(titled) : [kindFromWords(run)];
+  const kinds = run.failureKinds?.filter((kind) => !isSweepStop(kind, run)) ?? [];
+  return kinds.length > 0 ? kinds.map(titled) : [kindFromWords(run)];
 }
+
+/** A sweep that stopped at a violation. That is no second failure, but no gate may pass it. */
+export const isSweepStop = (
+  { fingerprint }: FailureKind,
+  { verdict }: Pick<Row, 'verdict'>,
+): boolean => verdict === 'invalid' && fingerprint === 'unknown sweep undecided';
+
+export const hasUnfinishedSteps = (run: GroupedRun): boolean =>
+  run.failureKinds?.some((kind) => isSweepStop(kind, run)) === true;
 
 export function openGroups(): Groups {
   const groups = new Map<string, FailureGroup>();

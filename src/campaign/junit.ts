@@ -6,7 +6,7 @@ import { verdictWords } from '../report/gate/judged-run.ts';
 import { caseOfWarning } from '../report/gate/junit.ts';
 import { suitesXml, type Case, type Suite } from '../report/gate/junit-xml.ts';
 import { verdictIn } from './fingerprint.ts';
-import { groupLine, kindsOfRun, type FailureGroup } from './groups.ts';
+import { groupLine, hasUnfinishedSteps, kindsOfRun, type FailureGroup } from './groups.ts';
 import type { Gate } from './gate.ts';
 import type { CampaignSummary, CellSummary } from './summary.ts';
 import type { Row } from './row.ts';
@@ -78,7 +78,7 @@ function caseOf(group: FailureGroup, failures: readonly Row[], gate: Gate | unde
   const verdict = verdictIn(fingerprint);
   const typical = rows.find((row) => row.verdict === verdict);
   const failed = verdict === 'invalid' ? 'failure' : 'error';
-  const isExcused = gate?.failing.includes(fingerprint) === false;
+  const isExcused = gate?.failing.includes(fingerprint) === false && !rows.some(hasUnfinishedSteps);
   return {
     name: isExcused ? `excused: ${fingerprint}` : fingerprint,
     seconds: rows.reduce((sum, row) => sum + row.wallSeconds, 0),

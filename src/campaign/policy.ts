@@ -14,7 +14,7 @@ import {
   warningsOf,
   type FailureKind,
 } from './fingerprint.ts';
-import { kindsOfRun, type GroupedRun } from './groups.ts';
+import { hasUnfinishedSteps, isSweepStop, kindsOfRun, type GroupedRun } from './groups.ts';
 import { readKnownFile, type KnownLine } from './known-file.ts';
 
 export interface Policy {
@@ -58,9 +58,10 @@ export const fails = (kind: FailureKind, policy: Policy | undefined): boolean =>
 
 export const junitGate = (policy: Policy | undefined): JunitGate => ({
   isExcused: (check, run) =>
-    policy !== undefined && !kindsOfCheck(check, run).some((kind) => fails(kind, policy)),
+    policy !== undefined &&
+    !kindsOfCheck(check, run).some((kind) => isSweepStop(kind, run) || fails(kind, policy)),
   failingWarnings: (run) => warningsOf(run).filter((kind) => fails(kind, policy)),
 });
 
 export const runFails = (run: GroupedRun, policy: Policy | undefined): boolean =>
-  kindsOfRun(run).some((kind) => fails(kind, policy));
+  hasUnfinishedSteps(run) || kindsOfRun(run).some((kind) => fails(kind, policy));

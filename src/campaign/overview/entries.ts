@@ -13,6 +13,7 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict, runFiles } from '../../store/run-folder.ts';
 import type { ListedCampaign, ListedRun } from './model.ts';
+import { isSweepStop } from '../groups.ts';
 
 export type Content<T> = Omit<T, 'folder' | 'stamp' | 'started'>;
 
@@ -31,7 +32,9 @@ export function runEntry(path: string): Content<ListedRun> {
       ...planned,
       verdict: file.verdict,
       summary: shortened(file.summary, summaryLengthMax),
-      fingerprints: failureKindsOf(file).map(({ fingerprint }) => fingerprint),
+      fingerprints: failureKindsOf(file)
+        .filter((kind) => !isSweepStop(kind, file))
+        .map(({ fingerprint }) => fingerprint),
       facts: { ...planned.facts, ...file.counts, dsp: file.versions.dsp, repeat: file.replay },
     };
   } catch (thrown) {

@@ -6,6 +6,7 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 export function explanationOf({
   verdict,
   reason,
+  summary,
   findings,
   checks,
 }: VerdictFile): readonly string[] {
@@ -24,6 +25,7 @@ export function explanationOf({
     )
   )
     return ['Next: fix the assertion, and repeat the run.'];
+  if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
   return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];
 }

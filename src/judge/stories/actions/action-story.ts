@@ -133,10 +133,16 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
   const own = other === undefined ? ownStory(scene) : undefined;
   const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
   const { story, faults } = storyOf(scene, own, race, culprits ? othersSentence(culprits) : '');
+  const from = stepOf(finding, input)?.from ?? 0;
   const doubt =
-    race.length > 0 || culprits?.isOnlyWriter || finding.step !== undefined
+    race.length > 0 || culprits?.isOnlyWriter
       ? undefined
-      : unknownOutcomesSentence(finding, actions, performed, input.history);
+      : unknownOutcomesSentence(
+          finding,
+          actions,
+          performed.filter(({ index }) => index >= from),
+          input.history,
+        );
   const steps = actions.flatMap((action) => {
     const [requests, inner] = [traffic.requestsOf(action.id), traffic.statementsOf(action.id)];
     const logged = stepsOfStatements(action, [...requests, ...inner], central, scene.strikes);

@@ -1,0 +1,184 @@
+import { describe, expect, test } from 'vitest';
+import { nemesis, phase } from '../../../checkers/availability/history.fixture.ts';
+import { historyOf, type RecordedEntry } from '../../../checkers/check-history.ts';
+import { makeChecker } from '../../../checkers/registry.ts';
+import type { CheckResult } from '../../core/findings/verdict.ts';
+import { traceOf } from '../../core/model/trace.ts';
+import { defaultBudget } from '../../core/seams/checker.ts';
+import { runChecks } from '../../judge/run-checks.ts';
+import { sweepLines, sweepMarkdown } from '../../report/gate/sweep-lines.ts';
+import { plain } from '../../report/gate/terminal.ts';
+import { withStepCommands } from '../../store/run-commands.ts';
+import { verdictSchema } from '../../store/verdict-schema.ts';
+import { simPlan } from '../plan/plan.fixture.ts';
+import { verdictFrom } from './verdict-from.ts';
+
+const steps = [
+  { id: 'calm', fault: 'calm', target: '' },
+  { id: 'kill:db', fault: 'kill', target: 'db' },
+  { id: 'slow:api:db', fault: 'slow', target: 'api → db' },
+];
+const failover = {
+  id: 'failover:db',
+  fault: 'failover',
+  target: 'db',
+  why: 'most services fail it',
+  flags: '--nemesis failover',
+};
+
+const order = (id: number, error?: string): RecordedEntry[] => [
+  { process: id, type: 'invoke', f: 'order', value: id },
+  { process: id, f: 'order', value: null, type: 'ok', ...(error && { type: 'info', error }) },
+];
+
+interface Step {
+  readonly ids?: readonly number[];
+  readonly during?: readonly RecordedEntry[];
+  readonly invariant?: object;
+  readonly hit?: boolean;
+  readonly ended?: object | false;
+}
+
+/** Step n has order n, and passes unless it is changed. */
+const entriesOf = ({ ids, during = [], invariant, hit = true, ended }: Step, at: number) => [
+  ...phase('sweep-step', steps[at]),
+  ...nemesis('start', 'ok', { effect: 'pending' }),
+  ...order(at),
+  ...during,
+  ...nemesis('stop', 'ok', { effect: { hit, why: 'no traffic' } }),
+  ...phase('once', { action: 'order', ids: ids ?? [0, 1, 2].slice(0, at + 1) }),
+  ...phase('invariant', { name: 'stock', ...invariant }),
+  ...(ended === false
+    ? []
+    : phase('sweep-step-ended', { recoverySeconds: 0.5, isInspected: true, ...ended })),
+  ...(at === 0 ? phase('sweep-planned', { steps: steps.slice(1), notTried: [failover] }) : []),
+];
+
+async function judged(...ran: readonly Step[]) {
+  const history = historyOf([
+    ...phase('load'),
+    ...ran.flatMap(entriesOf),
+    ...phase('heal'),
+    ...phase('done'),
+  ]);
+  const checkers = [
+    'once',
+    'service-invariants',
+    'actions',
+    'availability',
+    'unexpected-exits',
+  ].map((checker) => makeChecker({ checker }));
+  const results: CheckResult[] = [];
+  await runChecks(
+    checkers,
+    { history, trace: traceOf([]), nodes: [] },
+    defaultBudget,
+    ({ result }) => void results.push(result),
+  );
+  return verdictSchema.parse({ ...verdictFrom(simPlan(), history, results, 0), recheck: '' });
+}
+
+const broken = { invariant: { failure: { message: 'oversold' } } };
+const leftover = (isCertain: boolean): Step => ({
+  during: phase('sweep-leftover', {
+    type: 'pool-shrunk',
+    from: 'api',
+    to: 'db',
+    summary: 'a leak',
+    isCertain,
+  }),
+});
+const error500 = [...order(9, 'HTTP 500'), ...phase('server-error', { id: 9, status: 500 })];
+
+describe('the steps of a sweep', () => {
+  test.for<[string, Step[], string]>([
+    ['later actions are not lost', [{}, {}, {}], 'valid: passed passed passed'],
+    ['a violation stops it', [{}, { ids: [0, 1, 1] }], 'invalid: passed violation not-run'],
+    [
+      'a duplicate counts once',
+      [{}, { ids: [0, 1, 1] }, { ids: [0, 1, 1, 2] }],
+      'invalid: passed violation passed',
+    ],
+    ['a loss counts once', [{}, { ids: [0] }, { ids: [0, 2] }], 'invalid: passed violation passed'],
+    [
+      'a late duplicate goes to its action',
+      [{}, {}, { ids: [0, 1, 1, 2] }],
+      'invalid: passed violation passed',
+    ],
+    ['a late loss does not', [{}, {}, { ids: [0, 2] }], 'invalid: passed passed violation'],
+    [
+      'a broken invariant hides later damage',
+      [{}, broken, broken],
+      'invalid: passed violation undecided',
+    ],
+    ['an invariant may break again', [broken, {}, broken], 'invalid: violation passed violation'],
+    [
+      'an exit has its step',
+      [{}, {}, { during: phase('node-exited', {}) }],
+      'invalid: passed passed violation',
+    ],
+    ['a certain leftover fails', [{}, leftover(true)], 'invalid: passed violation not-run'],
+    ['a likely leftover warns', [{}, leftover(false), {}], 'valid: passed warning passed'],
+    [
+      'a 500 in the calm step warns',
+      [{ during: error500 }, {}, {}],
+      'valid: warning passed passed',
+    ],
+    [
+      'a 500 during a fault does not',
+      [{}, { during: error500 }, {}],
+      'valid: passed passed passed',
+    ],
+    ['a miss is not a pass', [{}, { hit: false }, {}], 'valid: passed hit-nothing passed'],
+    [
+      'only misses prove nothing',
+      [{}, { hit: false }, { hit: false }],
+      'unknown: passed hit-nothing hit-nothing',
+    ],
+    ['time ends in a step', [{}, { ended: false }], 'unknown: passed cut-off cut-off'],
+    ['time ends between steps', [{}, {}], 'unknown: passed passed cut-off'],
+    [
+      'a step needs its inspection',
+      [{}, { ended: { isInspected: false } }, {}],
+      'unknown: passed undecided passed',
+    ],
+    [
+      'a step needs its recovery',
+      [{}, { ended: { recoverySeconds: undefined } }],
+      'unknown: passed undecided not-run',
+    ],
+  ])('%s', async ([, ran, expected]) => {
+    const { verdict, sweep } = await judged(...ran);
+    expect(`${verdict}: ${sweep!.map(({ outcome }) => outcome).join(' ')}`).toBe(
+      `${expected} not-tried`,
+    );
+  });
+
+  test('the headline names the step, which has its own command', async () => {
+    const { summary, sweep } = await judged({}, { ids: [0, 1, 1] });
+    expect(summary).toBe('in step kill:db, order 1 took effect twice');
+    expect(sweep![1]!.replay).toContain(' --option sweep.only=kill:db ');
+    expect(sweep![3]!.replay).toMatch(/^npx dsp test .*--runtime sim --nemesis failover$/);
+    expect((await judged(broken)).summary).toMatch(/^without any fault, the invariant/);
+  });
+
+  test('a stored command that is more than a call of dsp is dropped', () => {
+    const step = { ...steps[0]!, outcome: 'passed' } as const;
+    expect(withStepCommands({ sweep: [{ ...step, replay: 'npx dsp test ; true' }] })).toEqual({
+      sweep: [step],
+    });
+  });
+
+  test('the table has failed requests and recovery, and fits 80 columns', async () => {
+    const { sweep = [] } = await judged({}, { during: error500 }, {});
+    const wide = Array.from({ length: 9 }, (_, at) => ({
+      ...sweep[2]!,
+      fault: `fault-${at}`,
+      target: `${'a'.repeat(70)} → db`,
+    }));
+    const lines = sweepLines([...sweep, ...wide], plain, 80);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    expect(lines.join('\n')).toMatch(/db +✓ 1 \/ 0\.5.*fault-8/s);
+    expect(sweepMarkdown(sweep).join('\n')).toContain('| db | ✓ passed, 1 of 2 failed, 0.5 s |');
+  });
+});
