@@ -187,8 +187,8 @@ export class RelayedConnection {
       }
       next(() => {
         if (chunk !== undefined && !this.#tap.deliver(chunk, chunk.holdMs)) return;
-        write(chunk?.edited ?? bytes);
-        if (chunk?.response) to.emit('data', chunk.response);
+        if (chunk?.edited?.length !== 0) write(chunk?.edited ?? bytes);
+        if (chunk?.response) to.end().emit('data', chunk.response);
       });
     };
     return { next, pass };

@@ -48,7 +48,7 @@ export interface Chunk {
   readonly brief: (() => string) | undefined;
   /** What the receiver gets in its place. */
   readonly edited?: Uint8Array | undefined;
-  /** An injected error that does not come from the receiver. */
+  /** An injected error that does not come from the receiver. The connection closes after it. */
   readonly response?: Uint8Array | undefined;
   readonly resets?: boolean;
 }
@@ -175,7 +175,9 @@ export class Tap {
 
   #edited(data: Uint8Array, isClient: boolean): Uint8Array | undefined {
     const { requests, replies, isActive } = this.#injector;
-    const holdFrom = isActive ? this.#reader?.holdFrom(isClient) : undefined;
+    // Kafka can begin like PostgreSQL, and would wait forever for the rest of a message.
+    const mayHold = isActive && (this.protocol !== 'postgresql' || this.session !== undefined);
+    const holdFrom = mayHold ? this.#reader?.holdFrom(isClient) : undefined;
     const bytes = (isClient ? requests : replies).pass(data, holdFrom);
     return bytes === data ? undefined : bytes;
   }

@@ -96,7 +96,8 @@ export class SimulatedConnection {
     part.sender?.wasRead(removedBytes);
     if (chunk?.response)
       this.#acceptor!.send({ kind: 'bytes', bytes: chunk.response, isLast: false } as StreamPart);
-    return bytes.length > 0 || part.isLast ? { ...part, bytes } : undefined;
+    const isLast = part.isLast || chunk?.response !== undefined;
+    return bytes.length > 0 || isLast ? { ...part, bytes, isLast } : undefined;
   }
 
   /** Handles the arrival of the dial at its host. Without a listener the connection is refused. */
