@@ -27,8 +27,9 @@ export const failover: Nemesis = {
       (links) => cluster.links.errors!.demote(links),
       'no connection to PostgreSQL, MySQL or Redis that was open at its start sent a write',
     ),
-  heal: async ({ links }) => ({
-    outcome: 'installed',
-    evidence: { errors: await links.errors!.injectedErrors(family) },
-  }),
+  async heal({ links }) {
+    const errors = await links.errors!.injectedErrors(family);
+    const kept = await links.errors!.keptConnection();
+    return { outcome: 'installed', evidence: { errors, ...(kept && { kept }) } };
+  },
 };

@@ -20,6 +20,7 @@ import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './cou
 import { failoverNotes } from './failover.ts';
 import { faultsInForce, type FaultsInForce } from './faults-in-force.ts';
 import { idleNotes } from './idle-nemeses.ts';
+import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';
 import { longOutage } from './long-outage.ts';
 import { recoveryOf } from './recovery.ts';
@@ -44,6 +45,7 @@ export const availability: NamedChecker = {
     const recovery = recoveryOf(marks, history);
     const settlement = settlementOf(marks);
     const stalls = stallsIn(marks, history, nodes);
+    const kept = keptConnection(marks, history);
     const nothingWorked = counts.all.ok === 0;
     const isWorkloadBroken = actionMarks(marks, 'workload-error').length > 0;
     const emptiness = nothingWorked
@@ -55,7 +57,7 @@ export const availability: NamedChecker = {
         (recovery.kind === 'unproven' ? recovery.summary : undefined));
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
-      ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls }),
+      ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, kept }),
       isVacuous: emptiness !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });

@@ -13,6 +13,7 @@ import type { Stalls } from './stalls.ts';
 export interface LivenessEvidence {
   readonly recovery?: Recovery;
   readonly stalls?: Stalls | undefined;
+  readonly kept?: Finding | undefined;
   /** Too little succeeded, which a short timeout may explain too. */
   readonly isVacuous: boolean;
   /** Reads the history once more, so it is called only if something went wrong. */
@@ -25,7 +26,18 @@ export interface Liveness {
   readonly findings: readonly Finding[];
 }
 
-export function livenessOf({
+export function livenessOf({ kept, ...evidence }: LivenessEvidence): Liveness {
+  const others = ofRecoveryAndStalls(evidence);
+  if (kept === undefined) return others;
+  if (kept.kind === 'note') return { ...others, findings: [...others.findings, kept] };
+  return {
+    verdict: invalid('liveness'),
+    problems: [kept.summary, ...others.problems],
+    findings: [kept, ...others.findings],
+  };
+}
+
+function ofRecoveryAndStalls({
   recovery,
   stalls,
   isVacuous,

@@ -32,8 +32,9 @@ describe.runIf(hasDatabases())('injected errors', () => {
   });
 
   test('failover finds a pool that keeps its connections', async () => {
-    const { all } = await run(`${simulated} --nemesis failover --option bug=kept-connection`);
-    expect(all).toMatch(/^invalid \(availability\)/m);
+    const flags = '--option bug=kept-connection --recovery-bound-seconds 2 --time-limit 6';
+    const { all } = await run(`${simulated} --nemesis failover ${flags}`);
+    expect(all).toMatch(/^invalid \(liveness\): api kept a read-only connection to db/m);
   });
 
   async function expectValid(flags: string): Promise<void> {

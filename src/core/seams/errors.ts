@@ -15,11 +15,19 @@ export interface ErrorFault {
   readonly moments?: readonly (typeof errorMoments)[number][];
 }
 
+export interface KeptConnection extends Link {
+  /** From its first refused write to its last. */
+  readonly seconds: number;
+  readonly refusals: number;
+}
+
 export interface Errors {
   /** Replaces the active fault. No links end it. */
   failRequests(links: readonly Link[], fault: ErrorFault): Promise<void>;
   /** The connections that are open on these links refuse writes for as long as they last. */
   demote(links: readonly Link[]): Promise<void>;
+  /** The read-only connection that has been written to for the longest time in the run. */
+  keptConnection(): Promise<KeptConnection | undefined>;
   /** Counts by error, such as `40P01` or `500 after`, since the family's last fault began. */
   injectedErrors(family: ErrorFamily): Promise<Readonly<Record<string, number>>>;
 }

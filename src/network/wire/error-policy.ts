@@ -6,7 +6,9 @@ import {
   errorMoments,
   type Errors,
   errorStatuses,
+  type KeptConnection,
 } from '../../core/seams/errors.ts';
+import { nsPerSecond } from '../../core/time.ts';
 import type { ErrorCode } from './error-messages.ts';
 import type { ErrorDecision, OpenExchange, Policy } from './policy.ts';
 import { asksForRole, readOnlyErrorOf } from './possible-errors.ts';
@@ -23,6 +25,7 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   /** By link, the number of the last connection to the old primary. */
   const demoted = new Map<string, number>();
   const counts: Record<ErrorFamily, Record<string, number>> = { 'error-reply': {}, failover: {} };
+  const refusals = new Refusals();
   const isDemoted = (link: Link, connection: number): boolean =>
     demoted.size > 0 && connection <= (demoted.get(linkName(link)) ?? -1);
   const isFailing = (link: Link): boolean => failing.size > 0 && failing.has(linkName(link));
@@ -44,6 +47,7 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
     if (protocol !== 'http' && isDemoted(link, connection)) {
       // The real server would claim to be the primary. A failover may also break a connection.
       const code = readOnlyErrorOf(request) ?? (asksForRole(request) ? 'reset' : undefined);
+      if (code) refusals.add(link, request);
       return code && decide('failover', code);
     }
     const fraction = isFailing(link) ? world.fraction(link) / fault.share : 1;
@@ -66,7 +70,20 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
         for (const link of links) demoted.set(linkName(link), world.lastConnection());
         counts.failover = {};
       },
+      keptConnection: async () => refusals.longest,
       injectedErrors: async (family) => ({ ...counts[family] }),
     },
   };
+}
+
+class Refusals {
+  longest: KeptConnection | undefined;
+  readonly #byConnection = new Map<number, { readonly firstNs: number; count: number }>();
+
+  add({ from, to }: Link, { exchange: { connection, arrivedNs } }: OpenExchange): void {
+    const own = this.#byConnection.get(connection) ?? { firstNs: arrivedNs, count: 0 };
+    this.#byConnection.set(connection, own);
+    const [seconds, refusals] = [(arrivedNs - own.firstNs) / nsPerSecond, ++own.count];
+    if (seconds > (this.longest?.seconds ?? 0)) this.longest = { from, to, seconds, refusals };
+  }
 }

@@ -1,0 +1,46 @@
+/**
+ * Finds a connection that stayed in use after `failover` had made it read-only. Recovery can miss
+ * it: if the pool has also opened a new one, every client succeeds after a few attempts.
+ */
+import { fields } from '../../src/core/data/fields.ts';
+import { evidenceOf } from '../../src/core/faults/evidence.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
+import {
+  type Entry,
+  isClient,
+  nemesisProcess,
+  phaseProcess,
+} from '../../src/core/history/entry.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { nsPerSecond } from '../../src/core/time.ts';
+import { isAnswer } from './answers.ts';
+import { numberIn } from './marks.ts';
+
+/** The writes of a pipeline are refused together, before their sender can react. */
+const secondsMin = 2;
+/** A pool may drop a connection only after a few errors. */
+const refusalsMin = 10;
+
+/** A violation if it outlasted the recovery bound and clients still failed, or else a warning. */
+export function keptConnection(
+  marks: readonly Entry[],
+  history: HistoryEntries,
+): Finding | undefined {
+  const own = marks.filter(({ process }) => process === nemesisProcess('failover'));
+  const stop = own.findLast(({ f, type }) => f === 'stop' && type === 'ok');
+  const { from, to, seconds, refusals } = fields(evidenceOf(stop?.value)['kept']);
+  if (typeof seconds !== 'number' || seconds < secondsMin) return undefined;
+  const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
+  const bound = (recover && numberIn(recover, 'boundSeconds')) ?? Infinity;
+  const { index, timeNs } = own[0]!;
+  const failure = eachEntry(history, index, stop!.index)
+    .filter((each) => isClient(each.process) && each.timeNs > timeNs + bound * nsPerSecond)
+    .find((each) => each.type !== 'invoke' && !isAnswer(each));
+  const title = 'a connection stayed in use after a failover had made it read-only';
+  const summary = `${String(from)} kept a read-only connection to ${String(to)} for ${Math.round(seconds)} s after a failover, and ${grouped(Number(refusals))} writes failed on it`;
+  const finding = { type: 'kept-connection', summary, details: { from, to, seconds, refusals } };
+  return seconds > bound && Number(refusals) >= refusalsMin && failure !== undefined
+    ? { ...finding, kind: 'liveness', entries: [failure.index] }
+    : { ...finding, kind: 'note', warning: true, title, entries: [stop!.index] };
+}
