@@ -19,7 +19,7 @@ const ofNodes = nodeFaultNemesis({
   kinds: {
     options: {
       [option]:
-        'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (for ever) [reset]',
+        'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (even then) [reset]',
     },
     choose(options) {
       const [connections, ...others] =

@@ -14,10 +14,13 @@ export const isClaim = ({ protocol, text }: Request): boolean =>
 export const isEmptyResult = (result: string): boolean =>
   /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
 
+/** The name of a queue is kept, because the workers of several queues may share one statement. */
+const sqlValues = /(\b(?:name|queue\w*)["`]? ?= ?'[^'\d]*')|'[^']*'|\d+/gi;
+
 /** The request without its values. */
 export function shapeOf({ protocol, text }: Request): string {
   if (protocol === 'postgresql' || protocol === 'mysql')
-    return splitTags(text)[1].replaceAll(/'[^']*'|\d+/g, '?');
+    return splitTags(text)[1].replaceAll(sqlValues, '$1?');
   const { reads, writes } = accessOf(protocol, text);
   return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0]}`.replaceAll(/\d+/g, '?');
 }

@@ -17,8 +17,9 @@ import {
 /** `key` is the same at all instances of a role, and `id` is not. */
 type Seen = Consumer & { readonly link: LinkView; readonly key: string; readonly id: string };
 
-/** The last requests of a worker that has just run out of work lie closer than `spanMsMin`. */
-const [calmMs, calmMsMax, spanMsMin] = [1200, 5000, 500];
+const [calmMs, calmMsMax, intervalMsMax] = [1200, 8000, 3000];
+/** The last requests of a worker that has just run out of work lie closer than this. */
+const spanMsMin = 500;
 
 export async function watchConsumers(context: WatchContext): Promise<() => Promise<Leftover[]>> {
   const expected = Map.groupBy(await calmConsumers(context), ({ key }) => key);
@@ -28,7 +29,10 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
     const countOf = (usual: Seen): number => {
       // A restarted instance may choose a new name for its channel or queue.
       const isRenamed = (each: Seen): boolean =>
-        !calmKeys.has(each.key) && each.kind === usual.kind && each.link.route === usual.link.route;
+        (each.isListening || (each.link.protocol === 'redis' && each.emptyReplies > 0)) &&
+        !calmKeys.has(each.key) &&
+        each.kind === usual.kind &&
+        each.link.route === usual.link.route;
       const same = active.values().filter((each) => each.key === usual.key || isRenamed(each));
       return new Set(same.map(({ link }) => link.from)).size;
     };
@@ -75,14 +79,19 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
 async function calmConsumers(context: WatchContext): Promise<Seen[]> {
   const [firstMs, found] = [new Map<string, number>(), new Map<string, Seen>()];
   const activeIn = activeSinceLastCall('emptyReplies');
+  const [lastMs, askingIn] = [new Map<string, number>(), activeSinceLastCall('replies')];
   let current: Seen[] = [];
   await watchUntil(context, calmMsMax, (links, elapsedMs) => {
     for (const each of activeIn(links))
       if (!firstMs.has(each.id)) firstMs.set(each.id, elapsedMs);
       else if (elapsedMs - firstMs.get(each.id)! >= spanMsMin) found.set(each.id, each);
     current = consumersOf(links);
-    const likely = current.filter(({ id, kind }) => kind === 'claim' || firstMs.has(id));
-    return elapsedMs >= calmMs && likely.every(({ id }) => found.has(id));
+    for (const { id } of askingIn(links)) lastMs.set(id, elapsedMs);
+    const isUndecided = ({ id, kind }: Seen): boolean =>
+      (kind === 'claim' || firstMs.has(id)) &&
+      !found.has(id) &&
+      elapsedMs - (lastMs.get(id) ?? 0) < intervalMsMax;
+    return elapsedMs >= calmMs && !current.some(isUndecided);
   });
   return current.filter(({ id }) => found.has(id));
 }

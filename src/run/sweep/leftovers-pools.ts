@@ -44,10 +44,12 @@ export async function watchPools(context: WatchContext): Promise<() => Promise<L
   for (const links of Map.groupBy(serving, ({ route }) => route).values()) {
     const first = await measure(context, links, steadyMs);
     if (first.every(({ slots }) => slots < 2)) continue;
-    const second = await measure(context, links, steadyMs);
-    const rounds = [first, second];
-    if (total(first) !== total(second)) rounds.push(await measure(context, links, steadyMs));
-    pools.push({ links, usual: rounds.toSorted((a, b) => total(a) - total(b))[1]! });
+    // The first burst fills a lazy pool. In the others, a timer may add a connection of its own.
+    const rounds: Use[][] = [];
+    while (rounds.length < 3) rounds.push(await measure(context, links, steadyMs));
+    const least = (i: number): Use =>
+      rounds.map((uses) => uses[i]!).toSorted((a, b) => a.slots - b.slots)[0]!;
+    pools.push({ links, usual: first.map((_, i) => least(i)) });
   }
   return async () => {
     const found: Leftover[] = [];
@@ -106,8 +108,14 @@ async function measure(
       else if (slots === use.slots) use.demand = Math.max(use.demand, demand);
     }
     return isOver || total(uses) >= enough || elapsedMs - grewMs >= patienceMs;
-  }).finally(() => Promise.all(replies.map((pair) => context.cluster.links.heal(pair, ['delay']))));
-  await Promise.all([counting, context.burst().finally(() => (isOver = true))]);
+  });
+  const heal = () =>
+    Promise.all(replies.map((pair) => context.cluster.links.heal(pair, ['delay'])));
+  await Promise.all([
+    counting,
+    counting.then(heal, heal),
+    context.burst().finally(() => (isOver = true)),
+  ]);
   const after = await viewLinks(context);
   // Requests that a cache has served did not wait for the pool.
   for (const use of uses)

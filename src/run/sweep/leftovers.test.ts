@@ -40,8 +40,8 @@ test('lists the used links by role, including one that only has a subscription',
   scene.handle = (node) => scene.connect(node, 'db', read, write);
   expect(await (await scene.calm()).usedLinks()).toEqual([
     { from: 'api', to: 'redis', protocol: 'redis', requests: 0, writes: 0 },
-    { from: 'clients', to: 'api', protocol: 'http', requests: 48, writes: 48 },
-    { from: 'api', to: 'db', protocol: 'postgresql', requests: 96, writes: 48 },
+    { from: 'clients', to: 'api', protocol: 'http', requests: 80, writes: 80 },
+    { from: 'api', to: 'db', protocol: 'postgresql', requests: 160, writes: 80 },
   ]);
 });
 
@@ -121,6 +121,13 @@ describe('a pool', () => {
     expect(await watcher.check()).toEqual([]);
   });
 
+  test.each([230, 370, 610, 1490])('passes beside a heartbeat every %i ms', async (everyMs) => {
+    usePools();
+    repeat(await scene.connect('api-1', 'db'), () => write, everyMs);
+    const watcher = await scene.calm();
+    for (let step = 0; step < 5; step++) expect(await watcher.check()).toEqual([]);
+  });
+
   test('passes if slow requests no longer need it', async () => {
     usePools();
     const watcher = await scene.calm();
@@ -133,6 +140,7 @@ describe.each([
   ['db', 'SELECT * FROM outbox WHERE due < TIME', 200],
   ['db', 'SELECT * FROM jobs FOR UPDATE SKIP LOCKED', 200],
   ['redis', 'RPOP jobs', 1000],
+  ['db', 'SELECT * FROM jobs LIMIT 1 FOR UPDATE SKIP LOCKED', 2800],
   ['redis', 'BRPOP jobs 0', 0],
   ['redis', 'SUBSCRIBE jobs', 0],
   ['db', 'LISTEN jobs', 0],
@@ -140,9 +148,8 @@ describe.each([
   async function consume(node: string): Promise<() => void> {
     const client = await scene.connect(node, to);
     const text = () => request.replace('TIME', String(1.7e12 + scene.time.nowMs));
-    if (everyMs > 0) return repeat(client, text, everyMs);
-    void client.ask(request);
-    return client.close;
+    void client.ask(text());
+    return everyMs > 0 ? repeat(client, text, everyMs) : client.close;
   }
 
   test('is reported once if it has stopped', async () => {
@@ -183,6 +190,20 @@ test('the look-ups of a worker with a backlog are no polls', async () => {
   stop();
   await scene.wait(10);
   expect(await watcher.check()).toEqual([]);
+});
+
+test('the worker of another queue does not hide one that has stopped', async () => {
+  const work = async (queue: string) =>
+    repeat(
+      await scene.connect('api-1', 'db'),
+      () => `SELECT * FROM jobs WHERE name = '${queue}' FOR UPDATE SKIP LOCKED`,
+    );
+  const stop = await work('mail');
+  const watcher = await scene.calm();
+  stop();
+  await work('cron');
+  await scene.wait(10);
+  expect(await watcher.check()).toMatchObject([{ type: 'consumer-stopped' }]);
 });
 
 test('a subscriber may come back with a new name for its channel', async () => {
