@@ -58,6 +58,8 @@ const [briefRequestsMax, briefCharsMax] = [20, 80];
 export class Tap {
   /** Whether a reply was lost. */
   isBroken = false;
+  /** Whether it has refused a write after a failover. */
+  isReadOnly = false;
   /** The server's number for this connection. */
   session: number | undefined;
   /** The delivered requests that have no result yet, the oldest first. */
@@ -235,6 +237,7 @@ export class Tap {
     return (read) => {
       const injected = exchange.injectedBy && exchange.result;
       const result = injected ? { ...read, text: injected, isError: true } : read;
+      this.isReadOnly ||= exchange.injectedBy === 'failover';
       exchange.endedNs = this.#nowNs;
       exchange.result = result.text;
       if (result.isError === true) exchange.isError = true;

@@ -49,7 +49,7 @@ export class ConnectionLosses {
   }
 
   readonly #break = (connection: SimulatedConnection): void => {
-    if (!this.isActive) {
+    if (!this.isActive || connection.isUseless) {
       this.release(connection);
       return this.schedule(connection);
     }

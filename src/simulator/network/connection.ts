@@ -71,6 +71,11 @@ export class SimulatedConnection {
     return isOpen && this.isTraffic && this.#tap instanceof Tap ? this.#tap : undefined;
   }
 
+  /** Whether its owner must replace it. A random reset would do that, and hide the bug. */
+  get isUseless(): boolean {
+    return this.#halfOpen?.mode === 'silent' || this.liveTap?.isReadOnly === true;
+  }
+
   /** Whether the frame, or the close, is a lost reply or follows one. */
   losesAsReply(sender: Endpoint, frame: Frame | undefined): boolean {
     const tap = this.#tap;
