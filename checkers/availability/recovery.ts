@@ -18,17 +18,38 @@ import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberIn, wholeNumberIn } from './marks.ts';
 import { recoveryByKind } from './recovery-by-kind.ts';
 import { draining, type RecoveryPhase, type Recovery } from './recovery-phase.ts';
+import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
+/** A sweep has the same trials after each step, and is judged by the first that failed. */
 export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
-  const begin = marks.find(isPhase('recover'));
-  const end = marks.find(isPhase('settle')) ?? marks.find(isPhase('final-reads'));
+  const spans = stepSpans(marks);
+  const ofSteps = spans
+    .filter(({ ended }) => ended !== undefined && ended.recoverySeconds === undefined)
+    .map(({ marks: own }) => own.slice(own.findLastIndex(isPhase('sweep-recover'))))
+    .map((own) => recoveryIn(own, history, 'sweep-recover', 'sweep-recovered', 'sweep-step-ended'));
+  const last = recoveryIn(marks, history, 'recover', 'settle', 'final-reads');
+  const first = (kind: Recovery['kind']) => [...ofSteps, last].find((each) => each.kind === kind);
+  const judged = first('not-recovered') ?? first('unproven') ?? first('recovered');
+  if (judged !== undefined || spans.length === 0 || ofSteps.length > 0) return judged ?? last;
+  return { kind: 'recovered', summary: 'clients worked again after each completed step' };
+}
+
+function recoveryIn(
+  marks: readonly Entry[],
+  history: HistoryEntries,
+  ...names: [begin: string, end: string, otherEnd: string]
+): Recovery {
+  const [begin, usualEnd, otherEnd] = names.map((name) => marks.find(isPhase(name)));
+  const end = usualEnd ?? otherEnd;
   if (begin === undefined || end === undefined || end.index < begin.index)
     return { kind: 'not-judged', summary: 'the run ended before clients could recover' };
   const triedBetween = (from: Entry, to: Entry): Entry[] =>
     eachEntry(history, from.index + 1, to.index)
       .filter(({ process }) => isClient(process))
       .toArray();
-  const drainMark = marks.find(isPhase(draining));
+  const drainMark = marks
+    .filter(isPhase(draining))
+    .find(({ index }) => index > begin.index && index < end.index);
   const drain = drainMark && {
     threads: [fieldOf(drainMark, 'threads')].flat().filter((each) => typeof each === 'number'),
     tried: triedBetween(drainMark, end),

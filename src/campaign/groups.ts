@@ -35,7 +35,7 @@ function failuresOf(run: GroupedRun): readonly FailureKind[] {
   return kinds.length > 0 ? kinds.map(titled) : [kindFromWords(run)];
 }
 
-/** A sweep that stopped at a violation. That is no second failure, but no gate may pass it. */
+/** A sweep that stopped at a violation. It is not a second failure, but fails any gate. */
 export const isSweepStop = (
   { fingerprint }: FailureKind,
   { verdict }: Pick<Row, 'verdict'>,

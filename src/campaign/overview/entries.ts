@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readCampaign } from '../campaign-folder.ts';
 import { failureKindsOf } from '../fingerprint.ts';
-import { groupLine } from '../groups.ts';
+import { groupLine, isSweepStop } from '../groups.ts';
 import { readRows } from '../row-file.ts';
 import { openTally } from '../summary.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
@@ -13,7 +13,6 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict, runFiles } from '../../store/run-folder.ts';
 import type { ListedCampaign, ListedRun } from './model.ts';
-import { isSweepStop } from '../groups.ts';
 
 export type Content<T> = Omit<T, 'folder' | 'stamp' | 'started'>;
 

@@ -51,10 +51,11 @@ export interface StepGrid {
   readonly rows: readonly { target: string; cells: readonly (StepResult | undefined)[] }[];
 }
 
-/** One grid for roles and one for links, which have different faults. */
+/** One grid each for roles, their links and the clients' links, which have different faults. */
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
-  return Array.from(Map.groupBy(planned, ({ target }) => target.includes('→')).values(), (some) => {
+  const kindOf = ({ target }: StepResult) => /^clients →|→/.exec(target)?.[0];
+  return Array.from(Map.groupBy(planned, kindOf).values(), (some) => {
     const faults = [...new Set(some.map(({ fault }) => fault))];
     const targets = Map.groupBy(some, ({ target }) => target);
     const rows = Array.from(targets, ([target, own]) => ({

@@ -46,7 +46,7 @@ export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: 
       return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, texts) : [];
     });
     const rest = gridLines({ faults, rows }, from + perLine);
-    return body.length === 0 ? rest : [row('', head), ...body, ...rest];
+    return body.length === 0 ? rest : ['', row('', head), ...body, ...rest];
   };
   const grids = gridsOf(steps).flatMap((grid) => gridLines(grid));
   const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
@@ -60,6 +60,7 @@ export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: 
     '',
     row('no fault', [paint(colourOf(calm), longText(calm))]),
     ...grids,
+    ...(grids.length > 0 ? [''] : []),
     ...notes.filter((note) => note !== false).map((note) => `  ${paint('dim', note)}`),
     '',
   ];

@@ -7,6 +7,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import { type CheckResult, type Finding, unknown } from '../../core/findings/verdict.ts';
 import type { Lateness } from '../phases/host-lateness.ts';
+import { stepSpans } from '../../core/history/sweep-spans.ts';
 
 interface Span {
   readonly fromNs: number;
@@ -72,10 +73,12 @@ const withSpans = new Set([
 ]);
 
 /** Undefined for a violation that does not depend on time. */
-function spanOf({ type, details }: Finding, marks: readonly Entry[]): Span | undefined {
+function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span | undefined {
   if (withSpans.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;
+  const inStep = stepSpans(marks).find(({ id }) => id === step);
+  if (inStep !== undefined) return inStep;
   const timeOf = (name: string) => marks.find(({ f }) => f === name)?.timeNs;
   return { fromNs: timeOf(phases[0]) ?? 0, toNs: timeOf(phases[1]) ?? Number.POSITIVE_INFINITY };
 }

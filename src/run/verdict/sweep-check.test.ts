@@ -162,6 +162,15 @@ describe('the steps of a sweep', () => {
     expect((await judged(broken)).summary).toMatch(/^without any fault, the invariant/);
   });
 
+  test('a service that does not recover violates liveness in that step', async () => {
+    const during = [
+      ...phase('sweep-recover', { threads: 1, trials: true }),
+      ...order(9, 'timeout'),
+    ];
+    const { summary } = await judged({}, { during, ended: { recoverySeconds: undefined } });
+    expect(summary).toMatch(/^in step kill:db, 1 of 1 clients could not work again/);
+  });
+
   test('a stored command that is more than a call of dsp is dropped', () => {
     const step = { ...steps[0]!, outcome: 'passed' } as const;
     expect(withStepCommands({ sweep: [{ ...step, replay: 'npx dsp test ; true' }] })).toEqual({

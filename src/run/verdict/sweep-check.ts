@@ -32,16 +32,21 @@ export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
 }
 
 const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
-  sweepMarks(marks, 'sweep-leftover').map(({ type, from, to, summary, isCertain, ...mark }) => ({
-    type: String(type),
-    title: `${from} to ${to}`,
-    kind: isCertain === true ? 'liveness' : 'note',
-    ...(isCertain !== true && { warning: true }),
-    summary: String(summary),
-    step: id,
-    entries: [mark.index],
-    details: { fromNs, toNs: mark.timeNs },
-  }));
+  sweepMarks(marks, 'sweep-leftover').map(({ type, from, to, summary, isCertain, ...mark }) =>
+    Object.assign(
+      {
+        type: String(type),
+        title: `${from} to ${to}`,
+        summary: String(summary),
+        step: id,
+        entries: [mark.index],
+        details: { fromNs, toNs: mark.timeNs },
+      },
+      isCertain === true
+        ? ({ kind: 'liveness' } as const)
+        : ({ kind: 'note', warning: true } as const),
+    ),
+  );
 
 /** Completes the check, and names the step in the summary of every violation and warning. */
 export function withSweep(

@@ -70,6 +70,8 @@ function missOf(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome |
   const outcome = 'hit-nothing';
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
+  if (span.fault === 'give-up')
+    return counts.timedOut > 0 ? undefined : { outcome, why: 'no client had to give up' };
   const faults = faultTimeline(span.marks);
   if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
     return undefined;

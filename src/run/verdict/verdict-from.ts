@@ -52,9 +52,9 @@ export function verdictFrom(
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const waits = marks.filter(({ f }) => f === clientsWaited);
   const all = [...withInsideStory(results).map(withShortLines), ...leftoversCheck(marks)];
-  const onThisHost = withOverload(all, phases, late);
+  const onThisHost = withOverload(all, marks, late);
   const judged = withCompleteness(
-    [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, phases, waits, slowClientProgram)],
+    [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, marks, waits, slowClientProgram)],
     phases,
     error,
   );
