@@ -70,7 +70,7 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
     },
     async apply({ value }, cluster) {
       const drawn = value as Fault & TargetedLinks;
-      const { target, order, role: _, fallbacks: __, ...fault } = drawn;
+      const { target, order, role: _, fallbacks: __, senders: ___, ...fault } = drawn;
       const { links, evidence } = await resolveLinks(drawn, cluster, kind);
       if (links.length === 0)
         return {

@@ -51,7 +51,10 @@ export type LinkTargetName = keyof typeof linkTargets;
 export const linkTargetNames = Object.keys(linkTargets) as LinkTargetName[];
 
 /** The part of a `start` that describes the targeted links, as far as the seed determines them. */
-export type TargetedLinks = Ranked<Aim<LinkTargetName>>;
+export type TargetedLinks = Ranked<Aim<LinkTargetName>> & {
+  /** Selects only the links from these hosts to the nodes of `order`. */
+  readonly senders?: readonly string[];
+};
 
 /** The option `FAMILY.target` and its description. */
 export const linkTargetOption = (family: string): Readonly<Record<string, string>> => ({
@@ -99,7 +102,11 @@ export async function resolveLinks(
   findsLeader: 'always' | 'if targeted' = 'always',
 ): Promise<{ readonly links: readonly Link[]; readonly evidence: FaultEvidence }> {
   const linksOf = ({ target, order }: Aim<LinkTargetName>, leader?: NodeId) =>
-    strikableLinks(cluster).filter((link) => linkTargets[target].hits(link, { order, leader }));
+    strikableLinks(cluster).filter((link) =>
+      drawn.senders
+        ? drawn.senders.includes(link.from) && order.includes(link.to)
+        : linkTargets[target].hits(link, { order, leader }),
+    );
   const aim = await firstThatHits<Aim<LinkTargetName>>(
     drawn,
     async (each) => (await linksInUse(cluster, linksOf(each), kind)).length > 0,

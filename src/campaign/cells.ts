@@ -9,6 +9,7 @@ import type { System } from '../core/seams/system.ts';
 import { calmBoundsOf } from '../run/phases/calm-cluster.ts';
 import { builtIn, type Definitions } from '../run/plan/definitions.ts';
 import { familiesOf } from '../run/plan/families.ts';
+import { sweepName } from '../core/model/sweep.ts';
 import { makePlan, nemesisOf, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { runName } from '../report/gate/judged-run.ts';
@@ -78,7 +79,8 @@ export function cellsOf(
   const given = new Set(entries.nemeses.map((mix) => mix.join()));
   const cells = made.map(({ plan, families }, place): Cell => {
     const name = runName(plan);
-    if (isFree === undefined) return { name, plan };
+    // A sweep chooses its own load and faults.
+    if (isFree === undefined || plan.sweep) return { name, plan };
     const base = variationOf(plan, isFree, definitions);
     const pairs = given.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
     const mayBeBrief = isFree('timeLimit') && base.stability !== undefined;
@@ -124,7 +126,8 @@ function mixesOf(
 ): readonly (readonly string[])[] {
   if (!mix.includes(allNemeses)) {
     const families = mix.filter((family) => family !== 'none');
-    for (const family of families) nemesisOf(family, ['none', allNemeses], definitions);
+    for (const family of families)
+      if (family !== sweepName) nemesisOf(family, ['none', allNemeses, sweepName], definitions);
     return [families];
   }
   if (mix.length > 1)

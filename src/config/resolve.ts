@@ -5,6 +5,7 @@
  */
 import { usageError } from '../core/errors.ts';
 import { defaultReadyTimeoutMs, type Given } from '../core/model/plan.ts';
+import { derivedSettings, sweepName } from '../core/model/sweep.ts';
 import { explain } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
 import { loadConfig, type LoadedConfig } from './load.ts';
@@ -19,6 +20,8 @@ export interface ConfigSources {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Settings that are already parsed and override all others. */
   readonly overrides?: readonly Layer[];
+  /** The values of a campaign's `--nemesis`, which are not among `flags`. */
+  readonly nemeses?: readonly string[] | undefined;
   /** The value of `--config`. */
   readonly path: string | undefined;
   readonly folder: string;
@@ -60,11 +63,16 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
   // A timeout that was set is a hard limit, even if it equals the default.
   if (layers.some(({ values }) => values['readyTimeoutMs'] === defaultReadyTimeoutMs))
     keys.add('readyTimeoutMs');
+  const merged = layers.map(({ values }) => values).reduce(overrule, {});
+  const config = configSchema.parse(merged);
+  // So is each setting that a sweep would otherwise derive.
+  if ((sources.nemeses ?? config.nemesis).includes(sweepName))
+    for (const key of Object.keys(derivedSettings)) if (merged[key] !== undefined) keys.add(key);
   // A run's plan is the same whether or not it is shrunk afterwards.
   const settings = [...keys].filter((key) => key !== 'shrink');
   const options = standing.flatMap(({ values }) => Object.keys(values['option'] ?? {}));
   return {
-    config: configSchema.parse(layers.map(({ values }) => values).reduce(overrule, {})),
+    config,
     file,
     given: {
       ...(sources.path === undefined ? {} : { config: sources.path }),

@@ -1,6 +1,7 @@
 /** The schema of `plan.json`. */
 import { z } from 'zod';
 import { networkChoices, type Plan } from '../core/model/plan.ts';
+import { derivedSettings } from '../core/model/sweep.ts';
 import { roleNameForm } from '../core/model/topology.ts';
 import { amount, count, flag, object, text, texts, textsByName } from './read-json.ts';
 
@@ -53,6 +54,7 @@ const plan = object({
   system: text,
   workload: text,
   nemeses: texts,
+  sweep: object({ fixed: z.array(z.enum(derivedSettings), 'a list of settings') }).exactOptional(),
   runtime: text,
   nodes: z.int('a whole number from 1 to 100').min(1, 'at least 1').max(100, 'at most 100'),
   firstNode: z.literal(0, '0').exactOptional(),

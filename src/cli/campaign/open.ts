@@ -55,7 +55,7 @@ export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
 }
 
 async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
-  const resolved = await resolveWithFile(sourcesOf(flags));
+  const resolved = await resolveWithFile({ ...sourcesOf(flags), nemeses: texts(flags, 'nemesis') });
   const definitions = definitionsWith(resolved.file);
   const config = withSelection(resolved, flags, definitions);
   // A workload from a flag, a setting, a pattern or a bug applies to all systems.

@@ -6,6 +6,7 @@
 import type { Schedule } from './schedule.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
 import type { Stability } from '../seams/stability.ts';
+import type { DerivedSetting } from './sweep.ts';
 import type { PlannedRole } from './topology.ts';
 
 /**
@@ -35,6 +36,8 @@ export interface Plan {
   readonly workload: string;
   /** Families, in the order given; empty for none. */
   readonly nemeses: readonly string[];
+  /** Present for the built-in sweep. `fixed`: the settings that it must not derive. */
+  readonly sweep?: { readonly fixed: readonly DerivedSetting[] };
   readonly runtime: string;
   /** The number of nodes; with `roles`, of each role that follows `--nodes`. */
   readonly nodes: number;

@@ -2,6 +2,15 @@
 
 export const sweepName = 'sweep';
 
+/** What a sweep derives unless the user sets it: the plan's fields, by configuration key. */
+export const derivedSettings = {
+  concurrency: 'concurrency',
+  rate: 'rateOpsPerSec',
+  operationTimeoutMs: 'operationTimeoutMs',
+  timeLimit: 'timeLimitSeconds',
+} as const;
+export type DerivedSetting = (typeof derivedSettings)[keyof typeof derivedSettings];
+
 export interface SweepStep {
   /** The same in every run, for `--option sweep.only=ID`: `calm`, `kill:db`, `slow:api:db`. */
   readonly id: string;

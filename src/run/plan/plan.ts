@@ -5,6 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../../checkers/registry.ts';
+import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
 import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Settings } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
@@ -23,25 +24,36 @@ import { needsConfig } from '../../config/definitions/own-check.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
-import { withinReach } from '../external/reach.ts';
+import { unreachable, withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
+import { sweepName } from '../../core/model/sweep.ts';
+import { validateSteps } from '../sweep/steps.ts';
+import { sweepFamilies } from '../sweep/steps-faults.ts';
+import {
+  fixedSettings,
+  isSweep,
+  sweepEntry,
+  sweepSettingsOf,
+  validateSweep,
+} from './sweep-settings.ts';
 import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const definition = resolvePlan(settings, definitions).system;
+  const { system: definition, sweep } = resolvePlan(settings, definitions);
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
     ...settings,
     ...present({ roles: definition.plannedRoles }),
     ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
+    ...(sweep && { sweep: { fixed: fixedSettings(settings) } }),
     rules: currentRules,
   };
   const { system, workload } = checkPlan(plan, definitions);
@@ -66,6 +78,10 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   validateImages(plan, definitions);
   validateBugs(plan, resolved.system, definitions);
   validateCalls(resolved, definitions);
+  if (resolved.sweep) {
+    validateSweep(plan, resolved.workload);
+    validateSteps(plan, resolved);
+  }
   validateExternal(plan, resolved);
   validateNemeses(resolved);
   validateCapabilities(plan, resolved);
@@ -80,13 +96,23 @@ type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'rol
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
+  const workload = lookUp('--workload', plan.workload, definitions.workloads);
+  const runtime = lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes);
+  if (isSweep(plan.nemeses, definitions)) {
+    const nemeses = sweepFamilies
+      .map((family): Nemesis => builtInNemeses[family])
+      .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
+      .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
+      .map((nemesis) => withinReach(nemesis, system));
+    return { system, workload, nemeses, runtime, sweep: sweepSettingsOf(plan) };
+  }
   return {
     system,
-    workload: lookUp('--workload', plan.workload, definitions.workloads),
+    workload,
     nemeses: [...new Set(plan.nemeses)]
       .filter((family) => family !== 'none')
-      .map((family) => withinReach(nemesisOf(family, ['none'], definitions), system)),
-    runtime: lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes),
+      .map((family) => withinReach(nemesisOf(family, ['none', sweepName], definitions), system)),
+    runtime,
   };
 }
 
@@ -101,8 +127,14 @@ export function withDefaultOptions(
   return { ...Object.fromEntries(read), ...plan.options };
 }
 
-const optionNames = ({ system, workload, nemeses, runtime }: ResolvedPlan): readonly string[] =>
-  [system, workload, ...nemeses, runtime]
+const optionNames = ({
+  system,
+  workload,
+  nemeses,
+  runtime,
+  sweep,
+}: ResolvedPlan): readonly string[] =>
+  [system, workload, ...(sweep ? [sweepEntry] : nemeses), runtime]
     .flatMap(({ options }) => Object.keys(options))
     .concat(loadOptionNames(workload, system));
 
@@ -263,7 +295,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   const otherRunOptions = [definitions.workloads, allNemesesOf(definitions)]
     .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
     .flatMap(({ options }) => Object.keys(options))
-    .concat(Object.keys(wireOptions))
+    .concat(Object.keys(wireOptions), Object.keys(sweepEntry.options))
     .filter((name) => settings.includes('option') && configured.includes(name));
   const known = [...new Set([...optionNames(resolved), ...otherRunOptions])];
   const unknownName = Object.keys(plan.options).find((name) => !known.includes(name));
@@ -279,7 +311,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   checkLoadOptions(options, system);
   checkWireOptions(options);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
-  for (const nemesis of nemeses)
+  for (const nemesis of resolved.sweep ? [] : nemeses)
     nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });
   for (const [name, [min, max]] of Object.entries(stability)) {
     if (min > max) {

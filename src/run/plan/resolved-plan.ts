@@ -3,6 +3,7 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import type { RuntimeEntry } from './runtimes.ts';
+import type { SweepSettings } from './sweep-settings.ts';
 
 /** The definitions that a plan's names refer to. */
 export interface ResolvedPlan {
@@ -10,4 +11,6 @@ export interface ResolvedPlan {
   readonly workload: Workload;
   readonly nemeses: readonly Nemesis[];
   readonly runtime: RuntimeEntry;
+  /** Present for a sweep, whose `nemeses` are those that its steps may use. */
+  readonly sweep?: SweepSettings;
 }

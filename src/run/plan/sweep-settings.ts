@@ -1,0 +1,60 @@
+/** What a plan with `--nemesis sweep` resolves to, and what it cannot be combined with. */
+import { choice } from '../../../nemeses/options.ts';
+import { configSchema } from '../../config/schema.ts';
+import { type Settings, settingsOf } from '../../config/settings.ts';
+import { usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { type DerivedSetting, derivedSettings, sweepName } from '../../core/model/sweep.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import type { Definitions } from './definitions.ts';
+
+/** Has only the numbers that the user has set. */
+export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
+  readonly only?: readonly string[] | undefined;
+  readonly keepsGoing: boolean;
+}
+
+export const [sweepOnly, sweepKeepGoing] = ['sweep.only', 'sweep.keep-going'];
+
+export const sweepEntry = {
+  description: 'tries every fault on each role and link of a service, one at a time',
+  options: {
+    [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
+    [sweepKeepGoing]: 'true: continue after a violation [false]',
+  },
+};
+
+/** A user's nemesis of that name wins. */
+export const isSweep = (nemeses: readonly string[], definitions: Definitions): boolean =>
+  nemeses.includes(sweepName) && definitions.nemeses?.[sweepName] === undefined;
+
+/** The same rule as in `replayCommand`, so that the command gives the same plan. */
+export function fixedSettings(settings: Settings): DerivedSetting[] {
+  const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
+  return Object.entries(derivedSettings)
+    .filter(
+      ([key, name]) => settings.given?.settings.includes(key) || settings[name] !== defaults[name],
+    )
+    .map(([, name]) => name);
+}
+
+export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
+  ...Object.fromEntries(plan.sweep?.fixed.map((name) => [name, plan[name]]) ?? []),
+  only: plan.options?.[sweepOnly]?.split(','),
+  keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
+});
+
+export function validateSweep({ nemeses, options }: Plan, workload: Workload): void {
+  const others = nemeses.filter((family) => family !== sweepName).join();
+  if (others !== '')
+    throw usageError(
+      `--nemesis: sweep injects one fault at a time, so it cannot be combined with ${others}`,
+      `--nemesis sweep, or --nemesis ${others}`,
+    );
+  if (workload.openRun === undefined)
+    throw usageError(
+      `--nemesis: sweep needs a workload of actions, and ${workload.name} is not one`,
+      'dsp campaign --nemesis all tries each kind of fault with any workload',
+    );
+  choice(options, sweepKeepGoing, ['true', 'false']);
+}

@@ -1,0 +1,64 @@
+/** The faults of a sweep, as `start` values of the nemeses. */
+import type { NemesisName } from '../../../nemeses/registry.ts';
+import { isReplicated } from '../../../nemeses/roles.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+
+export interface Fault {
+  readonly family: NemesisName;
+  readonly value: object;
+  /** From the completed `start` to the `stop`. */
+  readonly seconds: number;
+  /** The clients' timeout during this fault, if they are to give up early. */
+  readonly giveUpMs?: number;
+}
+
+export const sweepFamilies: readonly NemesisName[] = [
+  'restart',
+  'kill',
+  'lost-reply',
+  'flaky-link',
+  'error-reply',
+  'slow-link',
+  'pause',
+  'duplicate-request',
+];
+
+const aimAt = (role: RoleNodes, target: 'one' | 'all') => ({
+  target: isReplicated(role) ? 'leader' : target,
+  role: role.name,
+  order: role.nodes,
+});
+
+export const roleFaults = {
+  restart: ({ nodes }) => ({ family: 'restart', value: { order: nodes }, seconds: 0.2 }),
+  // Each instance is another chance to interrupt a request between two writes.
+  kill: (role) => ({ family: 'kill', value: aimAt(role, 'all'), seconds: 0.5 }),
+  // It outlasts the common timeout of 5 s, while other instances take over locks and jobs.
+  pause: (role) => ({ family: 'pause', value: aimAt(role, 'one'), seconds: 6 }),
+} satisfies Record<string, (role: RoleNodes) => Fault>;
+
+export const linkFaults = {
+  'lost-reply': { family: 'lost-reply', value: { mode: 'reset', share: 0.2 }, seconds: 3 },
+  'error-reply': { family: 'error-reply', value: { share: 0.2 }, seconds: 2 },
+  reset: { family: 'flaky-link', value: { kind: 'break', afterBytes: 1000 }, seconds: 1.5 },
+  // Round trips take about a second, and the jitter reorders those of different connections.
+  slow: {
+    family: 'slow-link',
+    value: { kind: 'delay', latencyMs: 500, jitterMs: 250 },
+    seconds: 2,
+  },
+} satisfies Record<string, Fault>;
+
+/** Clients hang up while the service awaits one of the first replies of a dependency. */
+export const giveUp: Fault = {
+  family: 'slow-link',
+  value: { kind: 'delay', latencyMs: 100, jitterMs: 80 },
+  seconds: 2,
+  giveUpMs: 200,
+};
+
+export const duplicate: Fault = {
+  family: 'duplicate-request',
+  value: { modes: ['together', 'elsewhere', 'later'] },
+  seconds: 2,
+};

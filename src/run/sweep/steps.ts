@@ -1,0 +1,192 @@
+/**
+ * Lists the steps of a sweep. Those that restart the service come first, because a restart would
+ * cure the damage of earlier steps. The rest are ordered by bugs found per second.
+ */
+import { nemeses } from '../../../nemeses/registry.ts';
+import { usageError } from '../../core/errors.ts';
+import { clientsHost } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { isDatabase } from '../../core/model/roles.ts';
+import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
+import { reachOf } from '../external/reach.ts';
+import { suitsWorkload } from '../plan/families.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import type { UsedLink } from './leftovers.ts';
+import { duplicate, type Fault, giveUp, linkFaults, roleFaults } from './steps-faults.ts';
+
+export interface PlannedStep extends Fault {
+  readonly step: SweepStep;
+}
+
+type NotTried = SweepMarks['sweep-planned']['notTried'];
+/** `why` is the reason not to try it. */
+type Candidate = PlannedStep & { readonly why: string | undefined };
+
+export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
+
+/** The steps after the calm one. One that `sweep.only` names runs even if its link was idle. */
+export function stepsOf(
+  plan: Plan,
+  resolved: ResolvedPlan,
+  topology: Topology,
+  used: readonly UsedLink[],
+): { readonly steps: readonly PlannedStep[]; readonly notTried: NotTried } {
+  const only = resolved.sweep?.only;
+  const possible = possibleLinks(topology);
+  const links = possible.flatMap(({ from, to }) =>
+    used.filter((link) => link.from === from && link.to === to),
+  );
+  const all = candidates(plan, resolved, topology, links);
+  const chosen = only
+    ? candidates(plan, resolved, topology, possible)
+        .filter(({ step }) => only.includes(step.id))
+        .map((each) => all.find(({ step, why }) => step.id === each.step.id && !why) ?? each)
+    : all;
+  return {
+    steps: chosen.filter(({ why }) => why === undefined),
+    notTried: [
+      ...chosen.flatMap(({ step, why }) => (why === undefined ? [] : [{ ...step, why }])),
+      ...(only ? [] : [...idleRoles(topology, links), ...onlyByName(topology, links)]),
+    ],
+  };
+}
+
+/** Rejects a sweep without steps, and ids that no traffic would make valid. */
+export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
+  const topology = topologyOf(plan);
+  const all = candidates(plan, resolved, topology, possibleLinks(topology));
+  const valid = all.filter(({ why }) => why === undefined).map(({ step }) => step.id);
+  if (valid.length === 0)
+    throw usageError(`--nemesis: sweep has no fault to try: ${all[0]!.why}`, '--nemesis none');
+  const wrong = resolved.sweep?.only?.find((id) => id !== calmStep.id && !valid.includes(id));
+  if (wrong === undefined) return;
+  const why = all.find(({ step }) => step.id === wrong)?.why;
+  throw usageError(
+    `option sweep.only: "${wrong}" ${why ? `cannot run: ${why}` : 'is not a step'}`,
+    `valid: ${[calmStep.id, ...valid].join(', ')}`,
+  );
+}
+
+/** Ports may be detected only when the run starts, so every role counts as a receiver. */
+function possibleLinks({ roles }: Topology): UsedLink[] {
+  const services = roles.filter(({ job }) => !job);
+  const inner = services.flatMap((from) =>
+    services
+      .filter((to) => !from.external && (to !== from || (to.hasPeers && to.nodes.length > 1)))
+      .map((to) => [from.name, to.name] as const),
+  );
+  const outer = services
+    .filter(({ servesClients }) => servesClients)
+    .map(({ name }) => [clientsHost, name] as const);
+  const traffic = { protocol: 'http', requests: 1, writes: 1 } as const;
+  return [...inner, ...outer].map(([from, to]) => ({ from, to, ...traffic }));
+}
+
+function candidates(
+  plan: Plan,
+  resolved: ResolvedPlan,
+  topology: Topology,
+  links: readonly UsedLink[],
+): Candidate[] {
+  const roles = topology.roles.filter(({ job }) => !job);
+  const stores = roles.filter(({ name }) => isDatabase(resolved.system.roles[name]!));
+  const services = roles.filter((role) => !stores.includes(role));
+  const inner = links.filter(({ from }) => from !== clientsHost);
+  const outer = links.filter(({ from }) => from === clientsHost);
+  const whyNot = obstacles(plan, resolved, topology);
+  const hostsOf = (name: string): readonly string[] =>
+    roles.find((role) => role.name === name)?.nodes ?? [name];
+  const aimed = (fault: Fault, some: readonly UsedLink[]): Fault => {
+    const hosts = (end: 'from' | 'to') => [...new Set(some.flatMap((link) => hostsOf(link[end])))];
+    const aim = { target: 'all', order: hosts('to'), senders: hosts('from') };
+    return { ...fault, value: { ...fault.value, ...aim } };
+  };
+  const onRoles = (name: keyof typeof roleFaults, some: readonly RoleNodes[]) =>
+    some.map((role) => {
+      const fault = roleFaults[name](role);
+      return { ...fault, step: stepAt(name, role.name), why: whyNot(fault, role.name) };
+    });
+  const onLinks = (name: keyof typeof linkFaults, some: readonly UsedLink[]) =>
+    some.map((link) => ({
+      ...aimed(linkFaults[name], [link]),
+      step: stepAt(name, link.from, link.to),
+      why:
+        whyNot(linkFaults[name], link.from, link.to) ??
+        (name === 'error-reply' ? whyNoErrors(link) : undefined),
+    }));
+  const onClients = (name: string, fault: Fault, why = whyNot(fault)) => ({
+    ...fault,
+    step: { id: name, fault: name, target: clientsHost },
+    why,
+  });
+  const slowed = [inner, outer]
+    .map((some) => some.filter(({ from, to }) => !whyNot(giveUp, from, to)))
+    .find((some) => some.length > 0);
+  return [
+    ...onRoles('restart', services),
+    ...onRoles('kill', services),
+    ...onLinks('lost-reply', inner),
+    onClients('duplicate', duplicate),
+    ...onLinks('error-reply', inner),
+    onClients('give-up', aimed(giveUp, slowed ?? []), slowed ? undefined : 'no link allows faults'),
+    ...onLinks('slow', inner),
+    ...onLinks('reset', inner),
+    ...onLinks('lost-reply', outer),
+    ...onRoles('kill', stores),
+    ...onRoles('pause', [...services, ...stores]),
+    ...onRoles('restart', stores),
+  ];
+}
+
+const stepAt = (fault: string, ...roles: readonly string[]): SweepStep => ({
+  id: [fault, ...roles].join(':'),
+  fault,
+  target: roles.join(' → '),
+});
+
+/** Why a fault cannot be injected into a role, or into its link to `receiver`. */
+const obstacles =
+  ({ runtime }: Plan, resolved: ResolvedPlan, topology: Topology) =>
+  ({ family }: Fault, role?: string, receiver?: string): string | undefined => {
+    const spared = reachOf(nemeses[family], resolved.system, topology).roles.find(
+      (each) =>
+        !each.faults && (each.name === role || (each.name === receiver && !each.linkFaults)),
+    );
+    if (spared)
+      return spared.why ?? `${spared.name} has faults: ${spared.linkFaults ? "'links'" : false}`;
+    if (!suitsWorkload(nemeses[family], resolved.workload))
+      return 'the workload declares no action idempotent';
+    return resolved.nemeses.some((each) => each.family === family)
+      ? undefined
+      : `the runtime ${runtime} cannot inject it into this system`;
+  };
+
+function whyNoErrors({ protocol, writes }: UsedLink): string | undefined {
+  if (protocol === undefined) return 'dsp cannot read this link';
+  if (protocol === 'http') return undefined;
+  if (protocol !== 'postgresql' && protocol !== 'mysql') return 'only HTTP and SQL get errors';
+  return writes > 0 ? undefined : 'the link carried no write';
+}
+
+const idleRoles = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
+  roles
+    .filter(({ job, listens }) => listens && !job)
+    .filter(({ name }) => links.every(({ from, to }) => from !== name && to !== name))
+    .map(({ name }) => ({ ...stepAt('lost-reply', name), why: 'its links carried no traffic' }));
+
+const onlyByName = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
+  roles.flatMap(({ name, faults, external }) => {
+    const incoming = links.filter(({ from, to }) => to === name && from !== clientsHost);
+    if (!faults || incoming.length === 0) return [];
+    const entry = (fault: string, family: string, more = '') => ({
+      ...stepAt(fault, name),
+      why: 'most services fail it',
+      flags: `--nemesis ${family}${more} --option ${family}.target=${name}`,
+    });
+    const isStore = incoming.some(({ protocol }) => protocol && protocol !== 'http');
+    return [
+      ...(isStore ? [entry('failover', 'failover')] : []),
+      ...(external ? [] : [entry('silent', 'vanish', ' --option vanish.connections=silent')]),
+    ];
+  });
