@@ -9,7 +9,6 @@ import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 import { disturbancesIn } from '../availability/disturbances.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 interface Period {
   readonly fromNs: number;
@@ -101,11 +100,8 @@ function faultsOnPath(
   const resets = (injected?.resets ?? [])
     .filter(({ from }) => from !== clientsHost && !isSibling(from))
     .map(({ atNs }) => ({ fromNs: atNs, toNs: atNs }));
-  // The calm step of a sweep only holds statements, as a busy database does.
-  const calmUntil = stepSpans(marks)[0]?.to ?? 0;
   const others = disturbancesIn(marks, nodes).filter(
-    ({ source, index }) =>
-      !rolls.has(source?.start.completion?.index) && !(source && index < calmUntil),
+    ({ source }) => !rolls.has(source?.start.completion?.index),
   );
   const upgrades = new Set<Period>(
     others.filter(

@@ -1,11 +1,7 @@
 /** Response times and failures of the load up to its first fault, or all of it without any. */
 import type { CalmLoad } from '../../src/core/model/calm.ts';
 import { fields } from '../../src/core/data/fields.ts';
-import {
-  eachEntry,
-  entryCount,
-  type HistoryEntries,
-} from '../../src/core/history/entry-columns.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
@@ -13,7 +9,6 @@ import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAnswer } from '../availability/answers.ts';
 import { mostOften } from '../availability/counts.ts';
-import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 /** For each stated bound, a sentence if it was kept, or else a finding. */
 export function beforeFaults(
@@ -31,18 +26,9 @@ export function beforeFaults(
   if (end === undefined) return [];
   const seen = tally(eachEntry(history, load.index + 1, end.index), end.timeNs);
   const span = { fromNs: load.timeNs, toNs: end.timeNs };
-  // Held statements in the calm step of a sweep excuse slow responses, but no failures.
-  const calmTo = stepSpans(marks)[0]?.to;
-  const all =
-    calmTo === undefined
-      ? seen
-      : tally(
-          eachEntry(history, load.index + 1, Math.min(calmTo, entryCount(history))),
-          end.timeNs,
-        );
   return [
     ...(typeof responseMsMax === 'number' ? [responses(seen, responseMsMax)] : []),
-    ...(typeof failureShareMax === 'number' ? [failures(all, failureShareMax, span)] : []),
+    ...(typeof failureShareMax === 'number' ? [failures(seen, failureShareMax, span)] : []),
   ];
 }
 

@@ -54,7 +54,7 @@ export interface StepGrid {
 /** One grid each for roles, their links and the clients' links, which have different faults. */
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
-  const kindOf = ({ target }: StepResult) => /^clients →|→/.exec(target)?.[0];
+  const kindOf = ({ target }: StepResult) => /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (some) => {
     const faults = [...new Set(some.map(({ fault }) => fault))];
     const targets = Map.groupBy(some, ({ target }) => target);

@@ -42,10 +42,10 @@ interface Step {
 /** Step n has order n, and passes unless it is changed. */
 const entriesOf = ({ ids, during = [], invariant, hit = true, ended }: Step, at: number) => [
   ...phase('sweep-step', steps[at]),
-  ...nemesis('start', 'ok', { effect: 'pending' }),
+  ...(at === 0 ? [] : nemesis('start', 'ok', { effect: 'pending' })),
   ...order(at),
   ...during,
-  ...nemesis('stop', 'ok', { effect: { hit, why: 'no traffic' } }),
+  ...(at === 0 ? [] : nemesis('stop', 'ok', { effect: { hit, why: 'no traffic' } })),
   ...phase('once', { action: 'order', ids: ids ?? [0, 1, 2].slice(0, at + 1) }),
   ...phase('invariant', { name: 'stock', ...invariant }),
   ...(ended === false

@@ -66,11 +66,9 @@ export function withSweep(
 
 function withStepNames(check: CheckResult): CheckResult {
   const named = (finding: Finding, text: string): string => {
-    const { step, kind, warning, story = [] } = finding;
+    const { step, kind, warning } = finding;
     if (step === undefined || (kind === 'note' && !warning)) return text;
-    // The simulator resets connections even without a nemesis.
-    const needsNoFault = isCalm({ id: step }) && !/simulator (had )?reset/.test(story.join(' '));
-    return `${needsNoFault ? 'without any fault' : `in step ${step}`}, ${text.replace(/^without any fault, /, '')}`;
+    return `${isCalm({ id: step }) ? 'without any fault' : `in step ${step}`}, ${text.replace(/^without any fault, /, '')}`;
   };
   const rename = (finding: Finding) => ({ ...finding, summary: named(finding, finding.summary) });
   const first = check.findings.find(({ kind }) => kind !== 'note');

@@ -54,7 +54,7 @@ function doubtAbout({ ended, marks }: StepSpan, findings: readonly Finding[]): O
   const invariants = actionMarks(marks, 'invariant');
   const results = [...invariants, ...actionMarks(marks, 'once')];
   const doubts = [
-    ended.recoverySeconds === undefined && !has('sold-out') && 'recovery was not confirmed',
+    ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
     has('pool-shrunk', 'consumer-stopped', 'idle-in-transaction', 'stall', 'unexpected-exit') &&
       'the run was interrupted or the host overloaded',
