@@ -24,9 +24,9 @@ import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
   const spans = stepSpans(marks);
   const ofSteps = spans
-    .filter(({ ended }) => ended !== undefined && ended.recoverySeconds === undefined)
+    .filter(({ ended }) => ended?.recoverySeconds === undefined)
     .map(({ marks: own }) => own.slice(own.findLastIndex(isPhase('sweep-recover'))))
-    .map((own) => recoveryIn(own, history, 'sweep-recover', 'sweep-recovered', 'sweep-step-ended'));
+    .map((own) => recoveryIn(own, history, 'sweep-recover', 'sweep-recovered'));
   const last = recoveryIn(marks, history, 'recover', 'settle', 'final-reads');
   const first = (kind: Recovery['kind']) => [...ofSteps, last].find((each) => each.kind === kind);
   const judged = first('not-recovered') ?? first('unproven') ?? first('recovered');
@@ -37,7 +37,7 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
 function recoveryIn(
   marks: readonly Entry[],
   history: HistoryEntries,
-  ...names: [begin: string, end: string, otherEnd: string]
+  ...names: [begin: string, ...ends: string[]]
 ): Recovery {
   const [begin, usualEnd, otherEnd] = names.map((name) => marks.find(isPhase(name)));
   const end = usualEnd ?? otherEnd;

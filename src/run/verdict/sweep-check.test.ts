@@ -111,6 +111,11 @@ describe('the steps of a sweep', () => {
       [{}, broken, broken],
       'invalid: passed violation undecided',
     ],
+    [
+      'so does one that broke under load',
+      [{}, { invariant: { ...broken.invariant, underLoad: true } }, {}],
+      'invalid: passed violation undecided',
+    ],
     ['an invariant may break again', [broken, {}, broken], 'invalid: violation passed violation'],
     [
       'an exit has its step',
@@ -166,6 +171,7 @@ describe('the steps of a sweep', () => {
     const during = [
       ...phase('sweep-recover', { threads: 1, trials: true }),
       ...order(9, 'timeout'),
+      ...phase('sweep-recovered'),
     ];
     const { summary } = await judged({}, { during, ended: { recoverySeconds: undefined } });
     expect(summary).toMatch(/^in step kill:db, 1 of 1 clients could not work again/);

@@ -19,12 +19,14 @@ export function stepResults(
   { marks, steps: counts }: Outline,
   findings: readonly Finding[],
 ): StepResult[] {
+  // An invariant that breaks under load is not checked again.
+  const dropped = actionMarks(marks, 'invariant').find((each) => each.failure && each.underLoad);
   const ran = stepSpans(marks).map((span, at): StepResult => {
     const { requests, failed } = counts[at]!;
     const own = findings.filter(({ step }) => step === span.id);
     const outcome: Outcome = own.some(({ kind }) => kind !== 'note')
       ? { outcome: 'violation' }
-      : (doubtAbout(span, own) ??
+      : (doubtAbout(span, own, span.from > (dropped?.index ?? Infinity)) ??
         missOf(span, counts[at]!, counts[0]!) ?? {
           outcome: own.some(isWarning) ? 'warning' : 'passed',
         });
@@ -33,7 +35,10 @@ export function stepResults(
     return Object.assign(stepIn(span), outcome, { requests, failed }, recovery);
   });
   const [planned] = sweepMarks(marks, 'sweep-planned');
-  const hasStopped = findings.some(({ kind }) => kind !== 'note') || ran.at(-1)?.why !== undefined;
+  const hasStopped =
+    findings.some(({ kind }) => kind !== 'note') ||
+    ran.at(-1)?.outcome === 'undecided' ||
+    actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
   const skipped = [planned?.steps ?? []]
     .flat()
@@ -47,7 +52,11 @@ export function stepResults(
   return [...ran.concat(skipped).map(withCommand), ...notTried];
 }
 
-function doubtAbout({ ended, marks }: StepSpan, findings: readonly Finding[]): Outcome | undefined {
+function doubtAbout(
+  { ended, marks }: StepSpan,
+  findings: readonly Finding[],
+  lacksInvariant: boolean,
+): Outcome | undefined {
   if (ended === undefined) return { outcome: 'cut-off' };
   const has = (...types: string[]) =>
     findings.some((finding) => types.includes(finding.type) && !isWarning(finding));
@@ -58,7 +67,8 @@ function doubtAbout({ ended, marks }: StepSpan, findings: readonly Finding[]): O
     ended.isInspected !== true && 'once or an invariant gave no result',
     has('pool-shrunk', 'consumer-stopped', 'idle-in-transaction', 'stall', 'unexpected-exit') &&
       'the run was interrupted or the host overloaded',
-    invariants.some(({ failure, unfinished }) => failure && !unfinished) && alreadyBroken,
+    (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
+      alreadyBroken,
     results.some(({ unfinished }) => unfinished) && 'effects were still pending',
   ];
   const why = doubts.find((doubt) => doubt !== false);
