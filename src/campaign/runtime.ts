@@ -1,6 +1,11 @@
 /** Limits of a campaign that depend on its runtime. */
 import { availableParallelism } from 'node:os';
-import { drainSecondsMax, type Plan, slowStartSecondsOf } from '../core/model/plan.ts';
+import {
+  drainSecondsMax,
+  loadSecondsMaxOf,
+  type Plan,
+  slowStartSecondsOf,
+} from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 
 /**
@@ -17,7 +22,7 @@ export const workersFor = (plan: Pick<Plan, 'runtime'>): number =>
 export const runSecondsMaxOf = (plan: Plan): number =>
   Math.ceil(
     2 *
-      (plan.timeLimitSeconds +
+      (loadSecondsMaxOf(plan) +
         plan.recoveryBoundSeconds +
         plan.quietSeconds +
         plan.readyTimeoutMs / 1000) +

@@ -5,6 +5,7 @@ import type { Pattern } from '../core/seams/pattern.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { allNemesesOf, type Definitions } from '../run/plan/definitions.ts';
 import { loadOptionsOf } from '../run/plan/load-options.ts';
+import { sweepEntry } from '../run/plan/sweep-settings.ts';
 import type { Section } from './sections.ts';
 
 export interface Listed {
@@ -38,7 +39,10 @@ export const catalogue = (defined: Definitions): Readonly<Record<Section, readon
     invariants: pattern.invariants.map((invariant) => invariant.name),
   })),
   workloads: named(withLoadOptions(defined.workloads)),
-  nemeses: [{ name: 'none', description: 'no faults' }, ...named(allNemesesOf(defined))],
+  nemeses: [
+    { name: 'none', description: 'no faults' },
+    ...named({ sweep: sweepEntry, ...allNemesesOf(defined) }),
+  ],
   checkers: named(checkers),
   bugs: Object.values(defined.systems).flatMap((system) =>
     system.bugs.map(({ id, mistake, shows }) => ({

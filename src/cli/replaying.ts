@@ -1,7 +1,8 @@
 /**
  * Repeats a recorded run. Under the simulator the result must be identical; if not, the code has
  * changed, and the first different line is reported. In other runtimes the recorded schedule of
- * operations and faults is replayed, and whether the run fails again depends on the machine.
+ * operations and faults is replayed, and whether the run fails again depends on the machine. A
+ * sweep runs its steps again, because a schedule lacks the checks between them.
  */
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -31,7 +32,7 @@ export async function replay(
   const history = readHistory(folder);
   const exact = traitsOf(plan.runtime).isVirtual;
   const again: Plan =
-    exact || plan.schedule !== undefined
+    exact || plan.sweep || plan.schedule !== undefined
       ? plan
       : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
   const tell = options.json ? say : print;

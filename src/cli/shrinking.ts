@@ -47,14 +47,14 @@ export async function shrinkRecorded(
   const shrunk = await search(recorded, failed, options, interruption);
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))
     return interruption.status!;
-  if (shrunk === undefined)
+  if (shrunk === undefined && failed.narrowed === undefined)
     throw usageError(
       `there is nothing to shrink: ${recorded.folder} does not fail any more`,
       traitsOf(recorded.plan.runtime).isVirtual
         ? 'the code has changed since; dsp replay says from where on it differs'
         : 'it fails now and then only; more --trials find it more often',
     );
-  if (!shrunk.isSmaller) {
+  if (shrunk?.isSmaller === false) {
     say(`nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`);
     return interruption.status ?? exitStatus.invalid;
   }
@@ -104,11 +104,11 @@ async function search(
 async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
-  shrunk: Shrunk,
+  shrunk: Shrunk | undefined,
   { out, trials, json }: ShrinkingOptions,
   interruption: Interruption,
 ): Promise<number> {
-  const { candidates, isSmallest, smallest } = shrunk;
+  const smallest = shrunk?.smallest ?? failed.narrowed!;
   const { folder, verdict, fails, test } = await writeShrunk(smallest, failed.failure, {
     definitions,
     outFolder: out,
@@ -120,16 +120,18 @@ async function write(
   if (json) printJson(verdict);
   else {
     const run = readJudgedRun(folder);
-    const how = isSmallest ? 'nothing smaller fails' : 'the search was ended';
+    const how = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
     const more = {
       before: sizeText(sizeOf(failed.start)),
-      after: `${sizeText(sizeOf(smallest))} (${candidates} candidates, ${how})`,
+      after: shrunk
+        ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${how})`
+        : 'the failed step of the sweep, since its operations alone do not show the failure',
       test,
     };
     print(closingText(run, paint, more, terminalColumns()));
     const { header, entries } = readHistory(folder);
     const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);
-    print(['', ...storyOf([...entries], originUs)]);
+    if (shrunk) print(['', ...storyOf([...entries], originUs)]);
   }
   if (!fails)
     say(`${from} failed when it was made this small, but not when that was run once more`);

@@ -4,6 +4,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasSteppedRoles } from '../../core/model/roles.ts';
 import { isFault, scheduleOf } from '../../core/model/schedule.ts';
+import { leftoverTypes } from '../../core/model/sweep.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
@@ -18,6 +19,7 @@ import { renumbered } from './renumber.ts';
 import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
+import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
 import { howOften, tryCandidate, type Trials } from './trials.ts';
 
 export interface FailedRun {
@@ -25,6 +27,8 @@ export interface FailedRun {
   /** The plan with the recorded load as its schedule. */
   readonly start: ScheduledPlan;
   readonly evidence: Evidence;
+  /** For a sweep: one of only the failed step, since no schedule checks for leftovers. */
+  readonly narrowed?: Plan;
 }
 
 export interface ShrinkRunOptions {
@@ -52,8 +56,19 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
       'dsp test --until-fail repeats the test until a run fails',
     );
-  const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
   const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
+  if (plan.sweep) {
+    const step = (chosen ?? findings[0])?.step;
+    const { plan: ordinary, entries } = asOrdinaryRun(plan, history.entries, step);
+    const own = findings.filter((finding) => finding.step === step);
+    return {
+      failure,
+      start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
+      evidence: evidenceOf(own, { header: history.header, entries }),
+      narrowed: withOnlyStep(plan, step),
+    };
+  }
+  const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
   return { failure, start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
 }
 
@@ -75,6 +90,7 @@ export async function shrinkWith(
   { definitions, trials, budgetMs, signal: ended, onProgress }: Omit<ShrinkRunOptions, 'stopNow'>,
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
+  if (leftoverTypes.some((type) => type === failure.finding)) return undefined;
   const { system, workload } = checkPlan(start, definitions);
   const trial = { worker, failure, trials, signal: ended };
   const { isVirtual } = traitsOf(start.runtime);
@@ -101,7 +117,11 @@ export async function shrinkWith(
   const options = { nodesMin: system.nodesMin, isCut: part !== undefined, stillFails, onProgress };
   const shrunk = await shrink(part ?? start, { ...options, signal });
   const isSmaller = shrunk.smallest !== start;
-  return { ...shrunk, smallest: isSmaller ? asRun(shrunk.smallest) : start, isSmaller };
+  return {
+    ...shrunk,
+    smallest: isSmaller ? asRun(shrunk.smallest) : start,
+    isSmaller: isSmaller || failed.narrowed !== undefined,
+  };
 }
 
 async function failingPart(

@@ -6,7 +6,7 @@
  */
 import type { Entry } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import type { Plan } from '../../core/model/plan.ts';
+import { loadSecondsMaxOf, type Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import { storyOf } from '../../report/gate/story.ts';
@@ -35,13 +35,7 @@ export function testFile(found: ShrunkFailure): string {
  *
  *     ${comment(summary)}
  *
- * What happened when it was found:
- *
-${storyOf(found.entries)
-  .map((line) => ` *     ${comment(line)}\n`)
-  .join('')} *
- * If this run no longer fails, variations of it are searched for the same finding. The test passes
- * only if they recreate its faults or its race many times without harm.
+${plan.sweep ? ' * It repeats the step of the sweep that failed.' : storyLines(found.entries)}
  *
 ${chance} * The same with a report: ${comment(replay)} --search
  */
@@ -56,6 +50,14 @@ test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)}${repea
 });
 `;
 }
+
+const storyLines = (entries: readonly Entry[]): string => ` * What happened when it was found:
+ *
+${storyOf(entries)
+  .map((line) => ` *     ${comment(line)}\n`)
+  .join('')} *
+ * If this run no longer fails, variations of it are searched for the same finding. The test passes
+ * only if they recreate its faults or its race many times without harm.`;
 
 const chanceLines = (runtime: string): string =>
   ` * Under --runtime ${runtime} processes interleave as they will, so it is run several times, and may miss the bug all the same.
@@ -74,4 +76,4 @@ const timeoutMs = (plan: Plan): number =>
   budgetSeconds * 1000 +
   (traitsOf(plan.runtime).isVirtual
     ? 60_000
-    : (120 + plan.timeLimitSeconds + plan.recoveryBoundSeconds + plan.quietSeconds) * 1000);
+    : (120 + loadSecondsMaxOf(plan) + plan.recoveryBoundSeconds + plan.quietSeconds) * 1000);

@@ -1,13 +1,13 @@
 /** Repeats the smallest run in a folder of its own, and writes the test that replays it. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { failsAs, type Failure } from './same-failure.ts';
-import type { ScheduledPlan } from './scheduled-plan.ts';
 import { testFile } from './test-file.ts';
 
 export interface WriteOptions {
@@ -30,7 +30,7 @@ export interface WrittenRun extends RunResult {
  * folder is kept.
  */
 export async function writeShrunk(
-  plan: ScheduledPlan,
+  plan: Plan,
   failure: Failure,
   options: WriteOptions,
 ): Promise<WrittenRun> {
@@ -53,7 +53,7 @@ export async function writeShrunk(
 const attemptsPerTrial = 3;
 
 const runOnce = (
-  plan: ScheduledPlan,
+  plan: Plan,
   { definitions, outFolder, stopNow }: WriteOptions,
 ): Promise<RunResult> =>
   runPlan(plan, {

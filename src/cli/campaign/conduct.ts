@@ -2,6 +2,7 @@
  * Runs a campaign for the command line: shows its progress, handles signals, and prints the
  * summary.
  */
+import { hasTimeLimit } from '../../core/model/plan.ts';
 import { basename, dirname, resolve } from 'node:path';
 import { runsPlanned, type Campaign } from '../../campaign/campaign.ts';
 import { campaignAnnotations } from '../../campaign/annotations.ts';
@@ -124,7 +125,7 @@ function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string
   return [
     `seed ${seeds.first}`,
     `${count(cells.length, 'cell')}, ${count(seeds.count, 'seed')}${part}: ${count(plannedOf(campaign), 'run')}`,
-    `${describeCluster(plan)}, ${plan.timeLimitSeconds} s, ${plan.runtime}, ${origin.name}`,
+    `${describeCluster(plan)}, ${hasTimeLimit(plan) ? `${plan.timeLimitSeconds} s` : 'no time limit'}, ${plan.runtime}, ${origin.name}`,
     folder,
   ].join(' · ');
 }

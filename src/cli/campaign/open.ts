@@ -18,6 +18,7 @@ import { usageError } from '../../core/errors.ts';
 import type { Given, Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { writtenGoals } from '../../runtimes/coverage/written-goals.ts';
+import { pastKnownFailures } from '../../run/plan/sweep-settings.ts';
 import { triggerSettings } from '../../run/plan/bug-settings.ts';
 import {
   type Definitions,
@@ -68,6 +69,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
         : (definitions.systems[system]?.workload ?? resolved.config.workload),
     workloadIs: isChosen ? 'chosen' : isSelected ? 'configured' : 'default',
     options: {
+      ...(flags['known'] !== undefined && pastKnownFailures),
       ...patternNamed(text(flags, 'pattern') ?? '')?.options,
       ...triggerSettings(config.bug, config.runtime)?.option,
     },

@@ -65,7 +65,10 @@ export class Test extends DspCommand {
     const { withSelection } = await import('../select-pattern.ts');
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
-    const plans = plansOf(config, definitions, resolved.given);
+    const { isSweep, pastKnownFailures } = await import('../../run/plan/sweep-settings.ts');
+    const goesOn = flags.known !== undefined && isSweep(config.nemesis, definitions);
+    const option = { ...(goesOn && pastKnownFailures), ...config.option };
+    const plans = plansOf({ ...config, option }, definitions, resolved.given);
     say(demoNote(resolved, flags));
     if (!flags.quiet) say(systemNotes([config], definitions));
     if (flags['dry-run']) {

@@ -38,8 +38,3 @@ test('a migration is a job with a database role, and left to the user without', 
   expect(text).toContain('migrate: { ...app, job: true');
   expect(text).not.toMatch(open);
 });
-
-test('an application that restarts slowly gets a longer load', () => {
-  expect(configOf({ 'pom.xml': 'spring-boot' })).toContain('timeLimit: 60');
-  expect(configOf({ 'server.js': '' })).toContain('timeLimit: 15');
-});

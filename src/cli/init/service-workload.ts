@@ -6,24 +6,19 @@ import { placeholder } from './openapi/security.ts';
 import { preparedIdBase, uuidLine } from './openapi/variables.ts';
 import { exportLines, fillIn } from './scaffold.ts';
 import { checkLines } from './service-checks.ts';
-import { serviceSettings, timeLimitFor } from './service-settings.ts';
+import { serviceSettings } from './service-settings.ts';
 import type { Survey } from './survey.ts';
 import { accessor, commentText, printed } from './typescript.ts';
 
 /** What follows the system, which is called `server`. `settings` are added to the usual ones. */
 export function serviceLines(
-  { name, api, application }: Survey,
+  { name, api }: Survey,
   settings: readonly string[],
   databases: readonly Database[] = [],
 ): string {
   const actions = api?.actions ?? [];
   const idempotent = actions.filter((each) => each.isIdempotent).map((each) => each.name);
-  const nemesis = [
-    ...serviceSettings.nemesis,
-    ...(idempotent.length > 0 ? ['duplicate-request'] : []),
-  ];
-  const timeLimit = timeLimitFor(application?.image);
-  const usual = Object.entries({ ...serviceSettings, nemesis, timeLimit }).map(
+  const usual = Object.entries(serviceSettings).map(
     ([field, value]) => `${field}: ${printed(value, '  ', 90)}`,
   );
   const lines = [

@@ -87,6 +87,8 @@ const linkerRow: Row = [
 
 /** The configuration of a service names its own nemeses, and a flag would replace them. */
 function testArguments(config: string): string {
+  // A time limit would cut off the last steps of a sweep.
+  if (/^\s*nemesis:\s*\[\s*['"]sweep['"]/m.test(config)) return 'test --out results';
   const hasOwn = /^\s*actions:/m.test(config) && /^\s*nemesis:/m.test(config);
   const nemeses = hasOwn ? '' : ' --nemesis partition,kill,pause';
   return `test${nemeses} --time-limit 60 --out results`;

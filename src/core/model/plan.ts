@@ -125,3 +125,13 @@ export const slowStartSecondsOf = (plan: Plan): number =>
 
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;
+
+/** A sweep has none unless the user has set one. */
+export const hasTimeLimit = ({ sweep }: Plan): boolean =>
+  sweep?.fixed.includes('timeLimitSeconds') ?? true;
+
+/** What a watchdog must allow for the load. A sweep has up to about ten steps for each role. */
+export const loadSecondsMaxOf = (plan: Plan): number =>
+  hasTimeLimit(plan)
+    ? plan.timeLimitSeconds
+    : 10 * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);

@@ -20,9 +20,11 @@ export interface SweepStep {
   readonly target: string;
 }
 
+export const leftoverTypes = ['idle-in-transaction', 'pool-shrunk', 'consumer-stopped'] as const;
+
 /** Damage that outlasts a fault. */
 export interface Leftover {
-  readonly type: 'idle-in-transaction' | 'pool-shrunk' | 'consumer-stopped';
+  readonly type: (typeof leftoverTypes)[number];
   readonly from: string;
   readonly to: string;
   /** One short sentence with the evidence. */

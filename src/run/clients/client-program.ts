@@ -60,7 +60,7 @@ export async function startClientProgram(
       folder: join(folder, runFiles.clients),
       nodes: topologyOf(plan).nodes,
       // A duplicate is sent on a second session.
-      sessions: concurrency * (plan.nemeses.includes('duplicate-request') ? 2 : 1),
+      sessions: concurrency * (plan.sweep || plan.nemeses.includes('duplicate-request') ? 2 : 1),
       operationTimeoutMs,
       readyTimeoutMs,
       log,

@@ -14,7 +14,11 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly keepsGoing: boolean;
 }
 
-export const [sweepOnly, sweepKeepGoing] = ['sweep.only', 'sweep.keep-going'];
+export const sweepOnly = 'sweep.only';
+const sweepKeepGoing = 'sweep.keep-going';
+
+/** Implied by `--known`: a known violation must not hide the steps after it. */
+export const pastKnownFailures = { [sweepKeepGoing]: 'true' };
 
 export const sweepEntry = {
   description: 'tries every fault on each role and link of a service, one at a time',

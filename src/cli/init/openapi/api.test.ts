@@ -125,13 +125,12 @@ test('only an operation with an idempotency key is sent twice', () => {
     { headers: { 'Idempotency-Key': '17' } },
   ]);
   expect(keyed.idempotent).toEqual(['postA']);
-  expect(keyed.nemesis).toContain('duplicate-request');
+  expect(keyed.nemesis).toEqual(['sweep']);
   expect(evaluated(described(posting(object({ idempotency_key: {} })))).idempotent).toEqual([
     'postA',
   ]);
   const plain = evaluated(described(posting(object({ requestId: {}, idempotent: {} }))));
   expect(plain.idempotent).toBeUndefined();
-  expect(plain.nemesis).not.toContain('duplicate-request');
 });
 
 test('what is left out is named with the reason, and writes come first', () => {

@@ -1,0 +1,72 @@
+/** Reduces a failed sweep to the step that failed. */
+import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { type SweepMarks, sweepName } from '../../core/model/sweep.ts';
+import { clientNodes, topologyOf } from '../../core/model/topology.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import { sweepOnly } from '../../run/plan/sweep-settings.ts';
+import { giveUp } from '../../run/sweep/steps-faults.ts';
+
+/** Lets delayed clients finish their schedule. */
+const spareSeconds = 5;
+
+export const withOnlyStep = (plan: Plan, step: string | undefined): Plan =>
+  step === undefined ? plan : { ...plan, options: { ...plan.options, [sweepOnly]: step } };
+
+/** The plan and the load of an ordinary run that consists of this step, or else of all steps. */
+export function asOrdinaryRun(
+  { sweep: _, ...plan }: Plan,
+  history: Iterable<Entry>,
+  step: string | undefined,
+): { readonly plan: Plan; readonly entries: readonly Entry[] } {
+  const own: Entry[] = [];
+  let planned: SweepMarks['sweep-planned'] | undefined;
+  let isInside = false;
+  for (const entry of history) {
+    const mark = entry.process === phaseProcess ? entry.f : undefined;
+    if (mark === 'heal') break;
+    if (mark === 'sweep-planned') planned = entry.value as SweepMarks[typeof mark];
+    if (mark === 'sweep-step')
+      isInside = step === undefined || (entry.value as SweepMarks[typeof mark]).id === step;
+    if (isInside) own.push(own.length === 0 ? { ...entry, f: 'load' } : entry);
+  }
+  const { entries, concurrency } = onFewThreads(own, clientNodes(topologyOf(plan)));
+  const families = own.flatMap(({ process }) =>
+    isNemesis(process) ? process.slice('nemesis:'.length) : [],
+  );
+  const options = Object.entries(plan.options).filter(([key]) => !key.startsWith(`${sweepName}.`));
+  const timeoutMs = step === 'give-up' ? giveUp.giveUpMs : planned?.timeoutMs;
+  const seconds = own.length === 0 ? 0 : (own.at(-1)!.timeNs - own[0]!.timeNs) / nsPerSecond;
+  return {
+    entries,
+    plan: {
+      ...plan,
+      nemeses: [...new Set(families)],
+      options: Object.fromEntries(options),
+      concurrency,
+      operationTimeoutMs: timeoutMs ?? plan.operationTimeoutMs,
+      timeLimitSeconds: Math.ceil(seconds) + spareSeconds,
+    },
+  };
+}
+
+/** A sweep varies its number of clients, so each action gets the first free thread of its node. */
+function onFewThreads(
+  recorded: readonly Entry[],
+  nodes: readonly NodeId[],
+): { readonly entries: readonly Entry[]; readonly concurrency: number } {
+  const processes: (number | undefined)[] = [undefined];
+  const entries = recorded.map((entry) => {
+    const { process, type, node } = entry;
+    if (typeof process !== 'number') return entry;
+    let thread = processes.indexOf(process);
+    if (thread < 0) {
+      thread = Math.max(0, nodes.indexOf(node!));
+      while (processes[thread] !== undefined) thread += nodes.length;
+    }
+    processes[thread] = type === 'invoke' ? process : undefined;
+    return { ...entry, process: thread };
+  });
+  return { entries, concurrency: processes.length };
+}
