@@ -41,7 +41,7 @@ async function interruptibleSearch(
   if (!quiet) say(`searching for ${finding} · at most ${budgetSeconds} s`);
   try {
     const stops = { signal: interruption.graceful, stopNow: interruption.now };
-    return await retest(start, { finding, budgetSeconds }, stops);
+    return await retest(plan.sweep ? plan : start, { finding, budgetSeconds }, stops);
   } catch (thrown) {
     if (interruption.status === undefined) throw thrown;
     return interruption.status;

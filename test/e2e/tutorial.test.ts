@@ -21,9 +21,6 @@ const env = {
     .join(':'),
 };
 
-/** Faults strike at random, so the page says to run again if the bug was missed. */
-const attemptsMax = 3;
-
 async function run(line: string, cwd: string): Promise<string> {
   const expected = Number(/# exit status (\d)/.exec(line)?.[1] ?? 0);
   const options = {
@@ -34,12 +31,9 @@ async function run(line: string, cwd: string): Promise<string> {
     reject: false,
     stdin: 'ignore',
   } as const;
-  for (let attempt = 1; ; attempt++) {
-    const { exitCode, all } = await execa('bash', ['-c', line], options);
-    if (expected === 1 && exitCode === 0 && attempt < attemptsMax) continue;
-    expect(exitCode, `${line}\n${all}`).toBe(expected);
-    return all;
-  }
+  const { exitCode, all } = await execa('bash', ['-c', line], options);
+  expect(exitCode, `${line}\n${all}`).toBe(expected);
+  return all;
 }
 
 function applyDiff(diff: string, path: string): void {

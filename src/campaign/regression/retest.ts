@@ -41,11 +41,20 @@ export async function retest(
 
   const { schedule, roles = [] } = plan;
   // A cluster that dsp did not start gets no faults besides those in the plan.
-  const searches = schedule !== undefined && rounds > 0 && !roles.some(({ external }) => external);
+  const mayVary = rounds > 0 && !roles.some(({ external }) => external);
+  const searches = schedule !== undefined && mayVary;
   // A fault that missed makes a run vacuous; the search can still decide.
   if (verdict.verdict === 'unknown' && !(searches && verdict.reason === 'vacuous')) {
     const message = `the plan's run could not be judged: ${verdict.summary}`;
     return { outcome: 'inconclusive', message };
+  }
+  if (plan.sweep && mayVary) {
+    const hasTime = () => performance.now() - startMs < budgetSeconds * 1000;
+    for (let round = 1; round <= rounds && hasTime(); round++) {
+      const other = { ...plan, seed: `${plan.seed}~${round}` };
+      const { verdict: found } = await play(other);
+      if (found.verdict === 'invalid') return { outcome: 'failed', plan: other, verdict: found };
+    }
   }
   if (!searches) return { outcome: 'passed', plan, verdict };
   const resolved = resolvePlan(plan, definitions);

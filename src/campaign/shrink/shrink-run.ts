@@ -64,7 +64,7 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
     return {
       failure,
       start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
-      evidence: evidenceOf(own, { header: history.header, entries }),
+      evidence: evidenceOf(own, { ...history, entries }),
       narrowed: withOnlyStep(plan, step),
     };
   }

@@ -47,11 +47,11 @@ test('an existing configuration and pipeline are kept', () => {
   });
 });
 
-test('the job of a service leaves the nemeses to its configuration', () => {
+test('the job of a service leaves nemeses and time limit to its configuration', () => {
   for (const files of [{}, { 'server.js': '' }]) {
     const { init, read } = project(files);
     init('gitlab');
-    expect(JSON.stringify(read('.gitlab-ci.yml')).includes('--nemesis')).toBe(
+    expect(/--nemesis|--time-limit/.test(JSON.stringify(read('.gitlab-ci.yml')))).toBe(
       !('server.js' in files),
     );
   }

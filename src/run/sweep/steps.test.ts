@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
+import { settingsOf } from '../../config/settings.ts';
+import { projectFolder } from '../../config/compose/folder.fixture.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import { planSchema } from '../../store/plan-schema.ts';
+import { definitionsWith } from '../plan/definitions.ts';
+import { makePlan, resolvePlan } from '../plan/plan.ts';
+import { replayCommand } from '../plan/replay.ts';
+import { stepsOf } from './steps.ts';
+
+const config = (more: string): string => `
+  const role = (client, rest) => ({ command: () => ['true'], ports: { client }, ...rest });
+  const shop = { clients: 'api', roles: {
+    api: role(3000, { count: 2 }),
+    db: role(5432),
+    mail: role(2525, { faults: 'links' }),
+    auth: role(4000, { faults: false }),
+    migrate: { command: () => ['true'], job: true },
+  } };
+  export default {
+    systems: { shop }, system: 'shop', nemesis: ['sweep'], seed: '1', ${more}
+    workloads: { buy: { system: shop, actions: { buy() {} } } }, workload: 'buy',
+  };`;
+
+const used = [
+  { from: 'clients', to: 'api', protocol: 'http', requests: 9, writes: 9 },
+  { from: 'clients', to: 'db', protocol: 'postgresql', requests: 1, writes: 0 },
+  { from: 'api', to: 'db', protocol: 'postgresql', requests: 9, writes: 9 },
+  { from: 'api', to: 'mail', requests: 9, writes: 9 },
+  { from: 'api', to: 'auth', protocol: 'http', requests: 9, writes: 0 },
+] as const;
+
+async function planned(flags: TypedFlags = {}, more = '') {
+  const folder = projectFolder({ 'dsp.config.mts': config(more) });
+  const loaded = await resolveWithFile({ flags, environment: {}, path: undefined, folder });
+  const definitions = definitionsWith(loaded.file);
+  const plan = makePlan(settingsOf(loaded.config, loaded.given), definitions);
+  const resolved = resolvePlan(planSchema.parse(plan), definitions);
+  const { steps, notTried } = stepsOf(plan, resolved, topologyOf(plan), used);
+  return { plan, sweep: resolved.sweep, steps, notTried, ids: steps.map(({ step }) => step.id) };
+}
+
+test('restarts the service first, and aims at one link at a time', async () => {
+  const { ids, steps } = await planned();
+  expect(ids.slice(0, 4).join(' ')).toBe(
+    'restart:api kill:api lost-reply:api:db lost-reply:api:mail',
+  );
+  expect(steps[2]!.value).toMatchObject({ senders: ['api-1', 'api-2'], order: ['db'] });
+  expect(ids.join()).not.toMatch(/auth|migrate|clients:db/);
+});
+
+test('gives a reason or flags for each step that it leaves out', async () => {
+  const { notTried } = await planned();
+  expect(
+    Object.fromEntries(notTried.map(({ id, why, flags }) => [id, flags ?? why])),
+  ).toMatchObject({
+    'kill:mail': "mail has faults: 'links'",
+    'slow:api:auth': 'auth has faults: false',
+    'error-reply:api:mail': 'dsp cannot read this link',
+    duplicate: 'the workload declares no action idempotent',
+    'failover:db': '--nemesis failover --option failover.target=db',
+  });
+});
+
+test('runs a named step even if its link was idle', async () => {
+  expect((await planned({ option: ['sweep.only=slow:db:api'] })).ids).toEqual(['slow:db:api']);
+});
+
+test('keeps a setting that equals its default, and derives the others', async () => {
+  const { plan, sweep } = await planned({ rate: ['100'] });
+  expect(sweep).toEqual({ rateOpsPerSec: 100, keepsGoing: false });
+  expect(replayCommand(plan)).toMatch(/sweep --rate 100 --seed 1$/);
+});
+
+test('a custom nemesis named sweep wins', async () => {
+  const { plan, sweep } = await planned(
+    {},
+    'nemeses: { sweep: { start() {}, stop() {}, verify() {} } },',
+  );
+  expect([plan.nemeses, plan.sweep, sweep]).toEqual([['sweep'], undefined, undefined]);
+});
+
+test.each([
+  [{ option: ['sweep.only=kill:bd'] }, '"kill:bd" is not a step'],
+  [{ option: ['sweep.only=kill:auth'] }, 'cannot run: auth has faults: false'],
+  [{ option: ['sweep.keep-going=yes'] }, 'yes is not known'],
+  [{ option: ['kill.target=db'] }, 'not an option of this run'],
+  [{ nemesis: ['sweep,kill'] }, 'cannot be combined with kill'],
+  [{ system: ['replicated-log'], workload: ['register'] }, 'needs a workload of actions'],
+])('rejects %j', async (flags, message) => {
+  await expect(planned(flags)).rejects.toThrow(message);
+});
