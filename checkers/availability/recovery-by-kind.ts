@@ -14,7 +14,7 @@ import { Baseline } from './baseline.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { isRead, kindOf } from './kinds.ts';
 import { lastFailures } from './last-failures.ts';
-import { fieldOf } from './marks.ts';
+import { fieldOf, wholeNumberIn } from './marks.ts';
 import type { Recovery, RecoveryPhase } from './recovery-phase.ts';
 import { RecoveryProgress } from './recovery-progress.ts';
 import { isSoldOut } from './sold-out.ts';
@@ -57,10 +57,10 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   if (refusals.length === 0)
     return {
       kind: 'recovered',
-      summary: `all ${threads} clients worked again${within} after healing`,
+      summary: `all ${clientsIn(phase)} clients worked again${within} after healing`,
     };
   const refused = failures.filter((own) => own.length > 0).length;
-  const what = `${refused} of ${threads} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
+  const what = `${refused} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
   if (refusalsMayLast && isSoldOut(refusals, history)) {
     const summary = `${what}; that began without a fault, as when stock runs out`;
     const entries = invocationsOf(refusals, tried).slice(0, entriesMax);
@@ -108,10 +108,12 @@ const nothingWorkedUnderLoad =
   "no operation succeeded under load; if the warm-up's operations block later ones, as a lock does, list others in the workload's `trial`";
 
 function notRecovered(
-  { threads, within, tried, failedAt }: RecoveryPhase,
+  phase: RecoveryPhase,
   outages: ReadonlyMap<number, Entry>,
   progress: RecoveryProgress,
 ): Finding {
+  const { within, tried, failedAt } = phase;
+  const threads = clientsIn(phase);
   const failures = [...outages.values()];
   const clients = `${outages.size} of ${threads} clients`;
   const what = outages.keys().every((thread) => progress.isAnswered(thread))
@@ -129,6 +131,10 @@ function notRecovered(
     },
   };
 }
+
+/** In a sweep, only one client for each instance tries. */
+const clientsIn = ({ begin, threads }: RecoveryPhase): number =>
+  wholeNumberIn(begin, 'clients') ?? threads;
 
 const kindsIn = (entries: readonly Entry[], conjunction: string): string =>
   [...new Set(entries.map(kindOf))].toSorted().join(` ${conjunction} `);

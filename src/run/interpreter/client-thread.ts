@@ -34,7 +34,7 @@ export interface ClientSource {
 }
 
 export class ClientThread implements Performer {
-  readonly timeoutNs: number;
+  timeoutNs: number;
   readonly #thread: number;
   readonly #source: ClientSource;
   readonly #limits: InterpreterLimits;

@@ -60,6 +60,10 @@ export interface Interpreter extends AsyncDisposable {
    * replaced: a new session does not guarantee to see what the old one has seen.
    */
   renewProcesses(): void;
+  /** Applies to the clients' operations that begin from now on. */
+  setOperationTimeout(timeoutMs: number): void;
+  /** Names the step of a sweep in the progress, until the next phase. */
+  showStep(step: string): void;
   /** Records the beginning of a phase of the run. */
   markPhase(name: string, value?: unknown): void;
   /**
@@ -148,9 +152,19 @@ class EventDrivenInterpreter implements Interpreter {
     for (const thread of this.#threads.all) this.#threads.retire(thread);
   }
 
+  setOperationTimeout(timeoutMs: number): void {
+    for (const performer of this.#performers.values())
+      if (performer instanceof ClientThread) performer.timeoutNs = timeoutMs * nsPerMs;
+  }
+
+  showStep(step: string): void {
+    this.#counter.step = step;
+  }
+
   markPhase(name: string, value: unknown = null): void {
     this.#recorder.mark(name, value);
     this.#counter.phase = name;
+    this.#counter.step = undefined;
   }
 
   note(name: string, value: unknown = null): void {

@@ -6,6 +6,8 @@ import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
 export interface Progress {
   /** The phase marked last. */
   readonly phase: string | undefined;
+  /** In a sweep: `kill:db (4/12)`. */
+  readonly step?: string;
   /** Clients' operations, by outcome; `operations` also counts the open ones. */
   readonly operations: number;
   readonly ok: number;
@@ -26,6 +28,7 @@ export interface ActiveFault {
 
 export class ProgressCounter {
   phase: string | undefined;
+  step: string | undefined;
   readonly #counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
   readonly #faults = new Map<string, ActiveFault>();
 
@@ -39,6 +42,7 @@ export class ProgressCounter {
     const { invoke, ok, fail, info } = this.#counts;
     return {
       phase: this.phase,
+      ...(this.step !== undefined && { step: this.step }),
       operations: invoke,
       ok,
       fail,

@@ -1,8 +1,10 @@
 /** Connects the interpreter to a cluster's clients and nemeses, for all phases of a run. */
 import { measured } from '../../../nemeses/measured.ts';
-import { isNemesis } from '../../core/history/entry.ts';
+import { type Entry, isNemesis } from '../../core/history/entry.ts';
 import { classify } from '../../core/model/error-registry.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
 import { type Clients, clientsOf } from '../clients/clients.ts';
 import { type Interpreter, openInterpreter } from '../interpreter/interpreter.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
@@ -18,11 +20,21 @@ export interface ActiveRun extends RunContext {
   readonly trials: Trials;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
+  /** Kept only in a sweep, whose length is bounded. */
+  readonly history: readonly Entry[];
+  /** Each receives every entry. */
+  readonly listeners: Set<(entry: Entry) => void>;
 }
 
 /** The caller disposes of the interpreter. */
 export function openRun(context: RunContext): ActiveRun {
-  const { plan, resolved, cluster, program, originNs, record } = context;
+  const { resolved, cluster, program, originNs, record } = context;
+  const { sweep } = resolved;
+  const plan = sweep
+    ? { ...context.plan, concurrency: threadCount(sweep, clientNodes(cluster.topology).length) }
+    : context.plan;
+  const history: Entry[] = [];
+  const listeners: ActiveRun['listeners'] = new Set(sweep && [(entry) => history.push(entry)]);
   const rules = rulesOf(plan);
   const observations = trackObservations(resolved.workload);
   const actions = actionsRun(context, (): Interpreter => interpreter);
@@ -41,7 +53,9 @@ export function openRun(context: RunContext): ActiveRun {
     nemeses: [...families.keys()],
     clock: cluster.clock,
     originNs,
-    operationTimeoutMs: plan.operationTimeoutMs,
+    operationTimeoutMs: sweep
+      ? (sweep.operationTimeoutMs ?? firstTimeoutMs)
+      : plan.operationTimeoutMs,
     openClient(process: number, thread: number) {
       program?.admission.claim(thread);
       return clients.open(process, thread);
@@ -59,10 +73,14 @@ export function openRun(context: RunContext): ActiveRun {
       actions?.log.note(entry);
       if (isNemesis(entry.process) && entry.type !== 'invoke') clients.faultChanged();
       record(entry);
+      for (const listener of listeners) listener(entry);
     },
   });
   return {
     ...context,
+    plan,
+    history,
+    listeners,
     rules,
     interpreter,
     clients,

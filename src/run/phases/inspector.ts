@@ -32,6 +32,9 @@ const unreadSecondsMax = 3;
 const lateQuietPeriods = 30;
 const lateSecondsMax = 60;
 
+/** Between the steps of a sweep. The whole quiet period follows the last one. */
+const stepQuietSecondsMax = 0.3;
+
 const cutShort: Ending = { unfinished: 'cut-short' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
 
@@ -41,6 +44,8 @@ export class Inspector {
   readonly #checks: readonly InspectionCalls[];
   /** They are not reported a second time after healing. */
   readonly #brokenUnderLoad = new Set<InspectionCalls>();
+  /** The checks that failed in an earlier step of a sweep, with the number of missing effects. */
+  readonly #failedBefore = new Map<InspectionCalls, number>();
 
   constructor(options: InspectorOptions) {
     this.#options = options;
@@ -98,7 +103,39 @@ export class Inspector {
       // It passed before the load, so there is a result to record even if every call failed.
       check.lastHeld?.record(note, { underLoad: true, times });
     };
-    await Promise.all(this.#checks.filter(({ inspection }) => inspection.underLoad).map(watch));
+    const intact = this.#checks.filter((check) => !this.#brokenUnderLoad.has(check));
+    await Promise.all(intact.filter(({ inspection }) => inspection.underLoad).map(watch));
+  }
+
+  /** After a step of a sweep. If it `isDecided` already, missing effects are not awaited. */
+  async afterStep(isDecided: boolean): Promise<{ isInspected: boolean; hasFailed: boolean }> {
+    const { plan, isVirtual } = this.#options;
+    const outcome = { isInspected: true, hasFailed: false };
+    const finish: Finish = (results, ending) => {
+      this.#record(results, ending);
+      outcome.isInspected = results.every((result) => 'record' in result);
+      for (const [at, result] of results.entries()) {
+        const isFinal = ending.unfinished === undefined;
+        if (result.state !== 'broken' && !(result.state === 'late' && isFinal)) continue;
+        outcome.hasFailed = true;
+        this.#failedBefore.set(this.#checks[at]!, isFinal ? backlogOf(result) : 0);
+      }
+    };
+    for (const check of this.#brokenUnderLoad) this.#failedBefore.set(check, 0);
+    const quietSeconds = Math.min(plan.quietSeconds, isVirtual ? Infinity : stepQuietSecondsMax);
+    if (isDecided) {
+      const results = await Promise.all(
+        this.#checks.map((check) => check.inspect(unreadSecondsMax)),
+      );
+      await finish(results, cutShort);
+    } else await this.#poll(false, finish, quietSeconds);
+    return outcome;
+  }
+
+  /** An earlier step's violation is recorded again, but nothing waits for it to go away. */
+  #excusing(check: InspectionCalls, result: Result): Result {
+    const isOld = backlogOf(result) <= (this.#failedBefore.get(check) ?? -1);
+    return isOld && 'record' in result ? { state: 'holds', record: result.record } : result;
   }
 
   /** Also works if the service has not recovered. */
@@ -134,7 +171,11 @@ export class Inspector {
    * between, to catch late duplicates. A backlog that keeps shrinking gets up to twice the bound.
    * It may drain even after a duplicate is found, or its actions would count as lost.
    */
-  async #poll(heldBefore: boolean, finish: Finish): Promise<void> {
+  async #poll(
+    heldBefore: boolean,
+    finish: Finish,
+    quietSeconds = this.#options.plan.quietSeconds,
+  ): Promise<void> {
     const { plan, signal } = this.#options;
     const bound = plan.recoveryBoundSeconds;
     const startSeconds = this.#seconds();
@@ -145,7 +186,8 @@ export class Inspector {
     for (let round = 1; this.#checks.length > 0; round++) {
       const waited = this.#seconds() - startSeconds;
       const results: Result[] = [];
-      for (const check of this.#checks) results.push(await check.inspect(callSeconds));
+      for (const check of this.#checks)
+        results.push(this.#excusing(check, await check.inspect(callSeconds)));
       const holds = results.every(({ state }) => state === 'holds');
       const missing = results.reduce((sum, each) => sum + backlogOf(each), 0);
       const isRead = results.every(({ state }) => state !== 'unread');
@@ -164,7 +206,7 @@ export class Inspector {
       if (isOnlyUnread && waited - readAt >= unreadSecondsMax + plan.quietSeconds && this.#isDown())
         return finish(results, {});
       hasHeld = holds;
-      await this.#pause(holds ? plan.quietSeconds : Math.min(1, round * pauseSeconds));
+      await this.#pause(holds ? quietSeconds : Math.min(1, round * pauseSeconds));
     }
   }
 

@@ -40,6 +40,7 @@ import type { RunContext } from './run-context.ts';
 import { calmAfter, slowStartEndNs, untilRestarted } from './slow-starts.ts';
 import { recoveryTrials, trialsAfterHealing } from './trials.ts';
 import { usesDatabases } from './unused-databases.ts';
+import { Sweep } from '../sweep/sweep.ts';
 import { setUpMark } from '../versions.ts';
 import { warmUp } from './warm-up.ts';
 
@@ -85,20 +86,22 @@ async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<
 
   // Runs during the load, because it takes a moment and the first fault comes later.
   const undeclaredPorts = cluster.undeclaredPorts?.();
+  const sweep = run.resolved.sweep && new Sweep(run);
   try {
-    await load(run);
+    await load(run, sweep);
     for (const port of (await undeclaredPorts) ?? []) interpreter.note(undeclaredPort, port);
   } finally {
     await heal(run);
   }
   // The recovery bound starts only after the user's commands have undone their faults.
   await cluster.ledger?.undoAll();
-  if (signal.aborted || plan.schedule?.calm === false) return;
+  if (signal.aborted || plan.schedule?.calm === false || sweep?.hasStopped === true) return;
   if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
   if (cluster.nodes.restarts) await untilRestarted(cluster.nodes, cluster.clock, signal);
 
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
-  const isResponding = await recover(run);
+  // The last step of a sweep has shown the recovery.
+  const isResponding = sweep !== undefined || (await recover(run));
   if (!signal.aborted) actions?.workload.afterRecovery();
   // Final reads of an unsettled cluster would prove nothing: its state may still change.
   // Inspections poll, and may need none of the nodes that are down.
@@ -164,14 +167,19 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
   throw (await cluster.explain?.(error)) ?? error;
 }
 
-async function load(run: ActiveRun): Promise<void> {
+async function load(run: ActiveRun, sweep: Sweep | undefined): Promise<void> {
   const { plan, rules, resolved, cluster, interpreter, loadWatch, originNs, signal } = run;
   cluster.onLoad?.(true);
-  run.wire?.onLoad(true);
+  run.wire?.onLoad(sweep === undefined);
   const ending = loadWatch?.begin(interpreter, cluster.clock, originNs);
   const until = ending === undefined ? signal : AbortSignal.any([signal, ending]);
   const warmedUp = rules.trials && { okInWarmUp: interpreter.progress().ok };
   const mark = { ...loadSettings(run), logLines: run.logLines, ...warmedUp };
+  if (sweep !== undefined) {
+    interpreter.markPhase('load', mark);
+    await sweep.run(until);
+    return loadWatch?.end();
+  }
   const plain = loadGenerator(
     plan,
     resolved,
@@ -238,9 +246,11 @@ async function settle(run: ActiveRun, deadlineNs: number, isResponding: boolean)
   interpreter.markPhase('settle', {
     boundSeconds,
     quietSeconds,
-    recoveredThreads: recovered.size,
-    threads,
-    ...(recovered.size < threads ? { failedAt } : {}),
+    ...(resolved.sweep === undefined && {
+      recoveredThreads: recovered.size,
+      threads,
+      ...(recovered.size < threads ? { failedAt } : {}),
+    }),
   });
   // A status may be lost, so it is retried once the bound is near. Earlier, a retry would only make
   // each poll wait longer for a silent node.

@@ -1,0 +1,52 @@
+/** Derives a sweep's load from the latency that a single client has measured. */
+
+export interface LoadSettings {
+  readonly clients: number;
+  /** 0 means unlimited. */
+  readonly rateOpsPerSec: number;
+  /** Without a fault. A step adds the length of its fault. */
+  readonly timeoutMs: number;
+  readonly latencyMs: number;
+}
+
+/** What the user has set. */
+export interface FixedSettings {
+  readonly concurrency?: number | undefined;
+  readonly rateOpsPerSec?: number | undefined;
+  readonly operationTimeoutMs?: number | undefined;
+}
+
+/** Applies until the latency is known. */
+export const firstTimeoutMs = 30_000;
+/** A burst must exceed the usual pool of 10 connections. */
+const threadsPerInstance = 16;
+const timeoutMsMin = 3000;
+const timeoutFactor = 10;
+/** The mean number of requests in flight. */
+const overlap = 1.5;
+/** Simulated requests cost CPU time, while simulated seconds are free. */
+const rateMax = { real: 100, virtual: 40 };
+
+export const threadCount = ({ concurrency }: FixedSettings, instances: number): number =>
+  concurrency ?? threadsPerInstance * instances;
+
+export function calibrate(
+  latenciesMs: readonly number[],
+  fixed: FixedSettings,
+  { instances, isVirtual }: { readonly instances: number; readonly isVirtual: boolean },
+): LoadSettings {
+  const totalMs = latenciesMs.reduce((sum, each) => sum + each, 0);
+  const latencyMs = Math.ceil(totalMs / latenciesMs.length) || 1;
+  const timeoutMs =
+    fixed.operationTimeoutMs ??
+    Math.ceil(Math.max(timeoutMsMin, timeoutFactor * Math.max(...latenciesMs)));
+  // Even a service that handles one request at a time then needs only half of the timeout.
+  const affordable = Math.max(2, instances, Math.floor(timeoutMs / 2 / latencyMs));
+  const rate = Math.min(rateMax[isVirtual ? 'virtual' : 'real'], (overlap * 1000) / latencyMs);
+  return {
+    clients: fixed.concurrency ?? Math.min(affordable, threadCount(fixed, instances)),
+    rateOpsPerSec: fixed.rateOpsPerSec ?? Number(rate.toPrecision(2)),
+    timeoutMs,
+    latencyMs,
+  };
+}

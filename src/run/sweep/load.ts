@@ -1,0 +1,106 @@
+/**
+ * The generators of a sweep. Unlike others they share state: all take their actions from one
+ * sequence, so that ids stay unique and keys fresh from step to step.
+ */
+import { any } from '../../core/generator/any.ts';
+import { eachThread } from '../../core/generator/each-thread.ts';
+import { limit } from '../../core/generator/limit.ts';
+import { onNemesis, onThreads } from '../../core/generator/on-threads.ts';
+import { once } from '../../core/generator/operations.ts';
+import { stagger } from '../../core/generator/pace.ts';
+import { phases } from '../../core/generator/phases.ts';
+import { sequence } from '../../core/generator/sequence.ts';
+import { done, mapNext, nothing } from '../../core/generator/step.ts';
+import { sleep, timeLimit } from '../../core/generator/time-limit.ts';
+import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
+import type { Random } from '../../core/random.ts';
+import type { Generator, Step } from '../../core/seams/generator.ts';
+import type { LoadSettings } from './calibration.ts';
+
+export interface Fault {
+  readonly family: string;
+  readonly value: unknown;
+  readonly seconds: number;
+}
+
+const leadSeconds = 0.2;
+const surgeClientsMax = 12;
+
+export const onFirstClients = (count: number, generator: Generator): Generator =>
+  onThreads((thread) => typeof thread === 'number' && thread < count, generator, 'client');
+
+export class SweepLoad {
+  readonly #random: Random;
+  readonly #maySurge: boolean;
+  #remaining: Generator;
+  /** A paced generator looks at an action before it is due, so only its invocation consumes it. */
+  #offered: Step | undefined;
+  #faultOperations = 0;
+  #spells = 0;
+  readonly #actions: Generator = {
+    step: (context) => {
+      const step = this.#remaining.step(context);
+      if (step.kind === 'operation') this.#offered = step;
+      return mapNext(step, () => this.#actions);
+    },
+    update: () => this.#actions,
+  };
+
+  constructor(actions: Generator, random: Random, maySurge: boolean) {
+    this.#remaining = actions;
+    this.#random = random;
+    this.#maySurge = maySurge;
+  }
+
+  /** Takes every entry of the history. */
+  note({ process, type, value }: Entry): void {
+    if (isNemesis(process) && type !== 'invoke') this.#faultOperations += 1;
+    if (!isClient(process) || type !== 'invoke' || this.#offered?.kind !== 'operation') return;
+    if (this.#offered.operation.value === value) this.#remaining = this.#offered.next;
+  }
+
+  /** One action on each thread, all at once. */
+  burst(threads: number): Generator {
+    return onFirstClients(threads, eachThread(limit(1, this.#actions)));
+  }
+
+  calm(settings: LoadSettings, seconds: number): Generator {
+    const surge = sequence([sleep(seconds / 2), this.#surge(settings, 4)]);
+    return timeLimit(seconds, any(this.#paced(settings), surge));
+  }
+
+  /**
+   * Load until the fault has been healed. It begins amid a surge: at the steady rate, a kill would
+   * often find no request in flight.
+   */
+  around({ family, value, seconds }: Fault, settings: LoadSettings): Generator {
+    const before = this.#faultOperations;
+    const [start, stop] = [once({ f: 'start', value }), once({ f: 'stop', value: null })];
+    const fault = any(
+      onNemesis(family, phases(start, sleep(seconds), stop)),
+      until(() => this.#faultOperations > before, this.#surge(settings, 6)),
+    );
+    return any(
+      until(() => this.#faultOperations > before + 1, this.#paced(settings)),
+      sequence([sleep(leadSeconds), this.#surge(settings, 2), fault]),
+    );
+  }
+
+  #paced({ clients, rateOpsPerSec }: LoadSettings): Generator {
+    const random = this.#random.fork(String(this.#spells++));
+    const actions = this.#actions;
+    const paced = rateOpsPerSec === 0 ? actions : stagger(random, rateOpsPerSec, actions);
+    return onFirstClients(clients, paced);
+  }
+
+  #surge({ clients }: LoadSettings, rounds: number): Generator {
+    const count = Math.min(clients, surgeClientsMax);
+    return this.#maySurge ? onFirstClients(count, limit(rounds * count, this.#actions)) : nothing;
+  }
+}
+
+export const until = (isOver: () => boolean, generator: Generator): Generator => ({
+  step: (context) =>
+    isOver() ? done : mapNext(generator.step(context), (next) => until(isOver, next)),
+  update: (context, entry) => until(isOver, generator.update(context, entry)),
+});

@@ -1,0 +1,190 @@
+/** The load phase of a sweep: the calm step, then one fault at a time. See ADR 31. */
+import { Baseline } from '../../../checkers/availability/baseline.ts';
+import { present } from '../../core/data/present.ts';
+import { faultTimeline } from '../../core/faults/timeline.ts';
+import { onThreads } from '../../core/generator/on-threads.ts';
+import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
+import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import { seededRandom } from '../../core/random.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import { nsPerMs, nsPerSecond } from '../../core/time.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { workloadContext } from '../phases/generators.ts';
+import { calibrate, type LoadSettings } from './calibration.ts';
+import { type LeftoverWatcher, watchLeftovers } from './leftovers.ts';
+import { SweepLoad } from './load.ts';
+import { awaitRecovery } from './recovery.ts';
+import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
+import { type Problem, problemIn } from './violations.ts';
+
+/** For a slow service, the load lasts until that many requests are due, up to `secondsMax`. */
+const calm = { seconds: 3, requests: 100, secondsMax: 30 };
+const faulty = { requests: 20, secondsMax: 15 };
+const measuring = { roundsMax: 5, secondsMax: 2 };
+
+export class Sweep {
+  /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
+  hasStopped = false;
+  readonly #run: ActiveRun;
+  readonly #fixed: NonNullable<ActiveRun['resolved']['sweep']>;
+  readonly #load: SweepLoad;
+  readonly #baseline = new Baseline();
+  readonly #problems = new Set<Problem | undefined>();
+  readonly #deadlineNs: number;
+  #settings!: LoadSettings;
+  #watcher!: LeftoverWatcher;
+  #healedNs: number | undefined;
+  #isCutOff = false;
+
+  constructor(run: ActiveRun) {
+    const { plan, resolved, cluster } = run;
+    this.#run = run;
+    this.#fixed = resolved.sweep!;
+    const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#fixed;
+    this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
+    const actions = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
+    const random = seededRandom(plan.seed).fork('pace');
+    this.#load = new SweepLoad(actions, random, rateOpsPerSec === undefined);
+    const observe = (entry: Entry): void => {
+      this.#load.note(entry);
+      this.#baseline.note(entry);
+      this.#problems.add(problemIn(entry));
+      if (isNemesis(entry.process)) this.#healedNs = cluster.clock.now();
+    };
+    for (const entry of run.history) observe(entry);
+    run.listeners.add(observe);
+  }
+
+  /** Once `ending` has aborted, no further step begins. */
+  async run(ending: AbortSignal): Promise<void> {
+    const { plan, resolved, cluster, signal } = this.#run;
+    // The simulator's random resets would be a second fault.
+    cluster.onLoad?.(false);
+    cluster.allowResets?.(false);
+    this.#begin(calmStep);
+    const [boundSeconds, burst] = [plan.recoveryBoundSeconds, () => this.#burst()];
+    this.#watcher = await watchLeftovers({ cluster, boundSeconds, burst, signal });
+    this.#settings = await this.#measure();
+    const { timeoutMs } = this.#settings;
+    await this.#perform(this.#load.calm(this.#settings, this.#lengthOf(calm)), timeoutMs);
+    if (signal.aborted) return;
+    await this.#finish(calmStep);
+    if (signal.aborted) return;
+    const links = await this.#watcher.usedLinks();
+    const { steps, notTried } = stepsOf(plan, resolved, cluster.topology, links);
+    const planned = { steps: steps.map(({ step }) => step), notTried };
+    this.#note('sweep-planned', { ...this.#settings, ...planned });
+    for (const [at, each] of steps.entries()) {
+      if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
+      this.#begin(each.step, ` (${at + 2}/${steps.length + 1})`);
+      const hasHit = await this.#inject(each);
+      if (!hasHit && !this.#mustStop() && this.#secondsLeft() > 0) await this.#inject(each);
+      await this.#finish(each.step);
+    }
+  }
+
+  #begin(step: SweepStep, position = ''): void {
+    this.#note('sweep-step', step);
+    this.#run.interpreter.showStep(`${step.id}${position}`);
+  }
+
+  /** One client at a time. The first round warms every instance up, and counts only if slow. */
+  async #measure(): Promise<LoadSettings> {
+    const { plan, cluster, interpreter, actions, trials, isVirtual, signal } = this.#run;
+    const instances = clientNodes(cluster.topology).length;
+    const performed = actions!.log.actions;
+    const endNs = cluster.clock.now() + measuring.secondsMax * nsPerSecond;
+    let from = performed.length;
+    for (let round = 0; round < measuring.roundsMax && cluster.clock.now() < endNs; round++) {
+      if (round === 1) from = performed.length;
+      for (let thread = 0; thread < Math.min(instances, plan.concurrency); thread++) {
+        const trial = onThreads((id) => id === thread, trials('warm-up'), 'client');
+        await interpreter.interpret(trial, signal);
+      }
+    }
+    const latenciesMs = performed
+      .slice(from)
+      .filter(({ error }) => error !== 'timeout')
+      .map(({ callNs, returnNs }) => (returnNs - callNs) / nsPerMs);
+    return calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
+  }
+
+  /** Resolves to whether the fault hit something. */
+  async #inject(planned: PlannedStep): Promise<boolean> {
+    const { history } = this.#run;
+    const from = history.length;
+    const seconds = this.#lengthOf({ ...faulty, seconds: planned.seconds });
+    const load = this.#load.around({ ...planned, seconds }, this.#settings);
+    await this.#perform(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
+    const faults = faultTimeline(history.slice(from).filter(({ process }) => !isClient(process)));
+    return faults.some(({ outcome, miss }) => outcome === 'installed' && miss === undefined);
+  }
+
+  /** Statements are held, and invariants checked, only while this load lasts. */
+  async #perform(load: Generator, timeoutMs: number): Promise<void> {
+    const { interpreter, actions, wire, signal } = this.#run;
+    interpreter.setOperationTimeout(timeoutMs);
+    wire?.onLoad(true);
+    await actions!.during(interpreter.interpret(load, signal));
+    wire?.onLoad(false);
+    interpreter.setOperationTimeout(this.#settings.timeoutMs);
+  }
+
+  async #burst(): Promise<void> {
+    const { plan, interpreter, clients, signal } = this.#run;
+    // Keep-alive pins clients to a server's worker processes, which would look like a pool's limit.
+    interpreter.renewProcesses();
+    clients.renew();
+    interpreter.setOperationTimeout(this.#timeoutPlus(plan.concurrency * this.#settings.latencyMs));
+    await interpreter.interpret(this.#load.burst(plan.concurrency), signal);
+    interpreter.setOperationTimeout(this.#settings.timeoutMs);
+  }
+
+  async #finish({ id }: SweepStep): Promise<void> {
+    const { cluster, actions, signal } = this.#run;
+    if (signal.aborted) return;
+    const healedNs = this.#healedNs ?? cluster.clock.now();
+    const hasCrashed = () => this.#problems.has('crash');
+    const recoverySeconds = await awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed);
+    if (recoverySeconds !== undefined && !this.#mustStop()) {
+      if (id === calmStep.id) await this.#watcher.baseline();
+      else for (const each of await this.#watcher.check()) this.#note('sweep-leftover', each);
+    }
+    if (signal.aborted) return;
+    const isDecided = recoverySeconds === undefined || this.#mustStop();
+    const { isInspected, hasFailed } = await actions!.inspector.afterStep(isDecided);
+    if (hasFailed) this.#problems.add('violation');
+    this.hasStopped = recoverySeconds === undefined || !isInspected || this.#mustStop();
+    if (!signal.aborted && (!this.#isCutOff || recoverySeconds === undefined))
+      this.#note('sweep-step-ended', { id, ...present({ recoverySeconds }), isInspected });
+  }
+
+  #mustStop(): boolean {
+    const has = (problem: Problem) => this.#problems.has(problem);
+    if (this.#run.signal.aborted || has('mistake') || has('crash')) return true;
+    return has('violation') && !this.#fixed.keepsGoing;
+  }
+
+  /** Also notices when the time limit shortens the step. */
+  #lengthOf({ seconds, requests, secondsMax }: typeof calm): number {
+    const { rateOpsPerSec, latencyMs } = this.#settings;
+    const needed = requests / (rateOpsPerSec || 1000 / latencyMs);
+    const wanted = Math.max(seconds, Math.min(needed, secondsMax));
+    const left = Math.max(0, this.#secondsLeft());
+    this.#isCutOff ||= left < wanted;
+    return Math.min(wanted, left);
+  }
+
+  #secondsLeft(): number {
+    return (this.#deadlineNs - this.#run.cluster.clock.now()) / nsPerSecond;
+  }
+
+  #timeoutPlus(extraMs: number): number {
+    return this.#fixed.operationTimeoutMs ?? Math.ceil(this.#settings.timeoutMs + extraMs);
+  }
+
+  #note<Name extends keyof SweepMarks>(name: Name, value: SweepMarks[Name]): void {
+    this.#run.interpreter.note(name, value);
+  }
+}
