@@ -16,10 +16,11 @@ export const withOnlyStep = (plan: Plan, step: string | undefined): Plan =>
 
 /** The plan and the load of an ordinary run that consists of this step, or else of all steps. */
 export function asOrdinaryRun(
-  { sweep: _, ...plan }: Plan,
+  recorded: Plan,
   history: Iterable<Entry>,
   step: string | undefined,
 ): { readonly plan: Plan; readonly entries: readonly Entry[] } {
+  const { sweep: _, ...plan } = recorded;
   const own: Entry[] = [];
   let planned: SweepMarks['sweep-planned'] | undefined;
   let isInside = false;

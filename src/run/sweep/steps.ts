@@ -79,8 +79,13 @@ function possibleLinks({ roles }: Topology): UsedLink[] {
   const outer = services
     .filter(({ servesClients }) => servesClients)
     .map(({ name }) => [clientsHost, name] as const);
-  const traffic = { protocol: 'http', requests: 1, writes: 1 } as const;
-  return [...inner, ...outer].map(([from, to]) => ({ from, to, ...traffic }));
+  return [...inner, ...outer].map(([from, to]) => ({
+    from,
+    to,
+    protocol: 'http',
+    requests: 1,
+    writes: 1,
+  }));
 }
 
 function candidates(
@@ -173,7 +178,7 @@ const idleRoles = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
   roles
     .filter(({ job, listens }) => listens && !job)
     .filter(({ name }) => links.every(({ from, to }) => from !== name && to !== name))
-    .map(({ name }) => ({ ...stepAt('lost-reply', name), why: 'its links carried no traffic' }));
+    .map(({ name }) => Object.assign(stepAt('lost-reply', name), { why: 'its links were idle' }));
 
 const onlyByName = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
   roles.flatMap(({ name, faults, external }) => {
