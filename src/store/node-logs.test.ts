@@ -42,3 +42,10 @@ test('of a line without end only the beginning is kept', () => {
 test('a folder without nodes has no logs', () => {
   expect(read()).toEqual([]);
 });
+
+test('a line has the time of the first stamp that covers it', () => {
+  write('n1', 'stderr.log', 'ä\n\nb\nc\n');
+  write('n1', 'stderr.times', '10 4\n20 6\n');
+  const [log] = readNodeLogs(folder);
+  expect([1, 2, 3, 4].map((line) => log!.timeOf!(line))).toEqual([10, 10, 20, undefined]);
+});

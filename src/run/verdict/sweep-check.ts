@@ -68,7 +68,8 @@ function withStepNames(check: CheckResult): CheckResult {
   const named = (finding: Finding, text: string): string => {
     const { step, kind, warning } = finding;
     if (step === undefined || (kind === 'note' && !warning)) return text;
-    return `${isCalm({ id: step }) ? 'without any fault' : `in step ${step}`}, ${text.replace(/^without any fault, /, '')}`;
+    if (!isCalm({ id: step })) return `in step ${step}, ${text}`;
+    return `without any fault, ${text.replace(/^without any fault, | with no fault on their path/, '')}`;
   };
   const rename = (finding: Finding) => ({ ...finding, summary: named(finding, finding.summary) });
   const first = check.findings.find(({ kind }) => kind !== 'note');
@@ -114,13 +115,16 @@ function gapIn(
   return ['vacuous', `no fault hit anything: ${shownList(missed.map(({ id }) => id))}`];
 }
 
-/** `12 of 14 steps passed, 1 had a warning, 1 hit nothing` */
+/** `13 of 14 steps passed (1 with a warning), 1 hit nothing` */
 function tallyOf(steps: readonly StepResult[]): string {
-  const { passed = [], ...others } = Object.groupBy(steps, outcomeText);
-  const rest = Object.entries(others).map(
-    ([text, some = []]) => `${some.length} ${text.replace(/^(warning|violation)$/, 'had a $1')}`,
-  );
-  return [`${passed.length} of ${counted(steps.length, 'step')} passed`, ...rest].join(', ');
+  const { passed = [], warning = [], ...others } = Object.groupBy(steps, outcomeText);
+  const warned = warning.length === 0 ? '' : ` (${warning.length} with a warning)`;
+  return [
+    `${passed.length + warning.length} of ${counted(steps.length, 'step')} passed${warned}`,
+    ...Object.entries(others).map(
+      ([text, some = []]) => `${some.length} ${text.replace('violation', 'failed')}`,
+    ),
+  ].join(', ');
 }
 
 const missWarning = ({ id, why }: StepResult): Finding => ({
