@@ -37,7 +37,8 @@ export function shortTimeoutIn(
   const load = phase('load');
   if (load === undefined) return undefined;
   const end = marks.find(({ process, f }) => isNemesis(process) && f === 'start') ?? phase('heal');
-  const threads = wholeNumberIn(phase('recover') ?? load, 'threads') ?? Infinity;
+  const threads =
+    wholeNumberIn(phase('recover') ?? phase('sweep-recover') ?? load, 'threads') ?? Infinity;
   const clientAndKind = (entry: Entry): string =>
     `${Number(entry.process) % threads} ${kindOf(entry)}`;
   const latencies = new Map<string, number[]>();

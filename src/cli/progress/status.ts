@@ -12,7 +12,7 @@ export function statusLine(earlier: RunSnapshot | undefined, now: RunSnapshot): 
   const { ok, fail, info, faults } = progress;
   return [
     `${Math.round(elapsedSeconds)} s`,
-    step,
+    now.progress?.step ?? step,
     `${opsPerSec(earlier, now)} ops/s`,
     `${ok} ok ${fail} fail ${info} info`,
     describeActiveFaults(faults),

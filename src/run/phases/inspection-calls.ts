@@ -43,6 +43,10 @@ export class InspectionCalls {
     this.#options = options;
   }
 
+  get sendsRequests(): boolean {
+    return this.#sendsRequests;
+  }
+
   /** Lazy, because only the first call shows whether the instance matters. */
   *instances(): Generator<NodeId> {
     yield this.nodes[0]!;

@@ -7,6 +7,7 @@ import type { Ending } from '../../core/model/action-marks.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
+import type { IsStill } from '../sweep/stillness.ts';
 import {
   backlogOf,
   type CallOptions,
@@ -34,6 +35,8 @@ const lateSecondsMax = 60;
 
 /** Between the steps of a sweep. The whole quiet period follows the last one. */
 const stepQuietSecondsMax = 0.3;
+/** The share of the recovery bound after which a failure in a still system is final. */
+const stillShare = 0.25;
 
 const cutShort: Ending = { unfinished: 'cut-short' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
@@ -46,6 +49,8 @@ export class Inspector {
   readonly #brokenUnderLoad = new Set<InspectionCalls>();
   /** The checks that failed in an earlier step of a sweep, with the number of missing effects. */
   readonly #failedBefore = new Map<InspectionCalls, number>();
+  /** Whether the effects of the warm-up arrived late, as those of a batch job do. */
+  #hasLagged = false;
 
   constructor(options: InspectorOptions) {
     this.#options = options;
@@ -67,6 +72,7 @@ export class Inspector {
       const limits = { late: plan.recoveryBoundSeconds, unread: unreadSecondsMax };
       let result = await check.inspect(callSeconds);
       while (result.state === 'late' || result.state === 'unread') {
+        this.#hasLagged = true;
         if (this.#seconds() - startSeconds >= limits[result.state] || !(await this.#pause())) break;
         result = await check.inspect(callSeconds);
       }
@@ -108,7 +114,10 @@ export class Inspector {
   }
 
   /** After a step of a sweep. If it `isDecided` already, missing effects are not awaited. */
-  async afterStep(isDecided: boolean): Promise<{ isInspected: boolean; hasFailed: boolean }> {
+  async afterStep(
+    isDecided: boolean,
+    isStill?: IsStill,
+  ): Promise<{ isInspected: boolean; hasFailed: boolean }> {
     const { plan, isVirtual } = this.#options;
     const outcome = { isInspected: true, hasFailed: false };
     const finish: Finish = (results, ending) => {
@@ -128,7 +137,7 @@ export class Inspector {
         this.#checks.map((check) => check.inspect(unreadSecondsMax)),
       );
       await finish(results, cutShort);
-    } else await this.#poll(false, finish, quietSeconds);
+    } else await this.#poll(false, finish, quietSeconds, this.#hasLagged ? undefined : isStill);
     return outcome;
   }
 
@@ -175,6 +184,7 @@ export class Inspector {
     heldBefore: boolean,
     finish: Finish,
     quietSeconds = this.#options.plan.quietSeconds,
+    isStill?: IsStill,
   ): Promise<void> {
     const { plan, signal } = this.#options;
     const bound = plan.recoveryBoundSeconds;
@@ -185,6 +195,7 @@ export class Inspector {
     let withBacklog: readonly Result[] | undefined;
     for (let round = 1; this.#checks.length > 0; round++) {
       const waited = this.#seconds() - startSeconds;
+      if (isStill) await isStill('pause');
       const results: Result[] = [];
       for (const check of this.#checks)
         results.push(this.#excusing(check, await check.inspect(callSeconds)));
@@ -201,6 +212,9 @@ export class Inspector {
       if (isBroken) withBacklog = results;
       if (holds ? hasHeld : waited >= bound && !isCatchingUp) return finish(results, {});
       if (!holds && waited >= 2 * bound) return finish(results, { unfinished: 'catching-up' });
+      const hasUsedService = this.#checks.some(({ sendsRequests }) => sendsRequests);
+      const isFinal = isStill !== undefined && (await isStill('inspection', hasUsedService));
+      if (isFinal && isRead && !holds && waited >= stillShare * bound) return finish(results, {});
       if (isRead) readAt = waited;
       const isOnlyUnread = results.every(({ state }) => /^(holds|unread)$/.test(state));
       if (isOnlyUnread && waited - readAt >= unreadSecondsMax + plan.quietSeconds && this.#isDown())

@@ -16,12 +16,7 @@ import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Generator, Step } from '../../core/seams/generator.ts';
 import type { LoadSettings } from './calibration.ts';
-
-export interface Fault {
-  readonly family: string;
-  readonly value: unknown;
-  readonly seconds: number;
-}
+import type { Fault } from './steps-faults.ts';
 
 const leadSeconds = 0.2;
 const surgeClientsMax = 12;

@@ -16,6 +16,7 @@ import { type LeftoverWatcher, watchLeftovers } from './leftovers.ts';
 import { SweepLoad } from './load.ts';
 import { awaitRecovery } from './recovery.ts';
 import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
+import { watchStillness } from './stillness.ts';
 import { type Problem, problemIn } from './violations.ts';
 
 /** For a slow service, the load lasts until that many requests are due, up to `secondsMax`. */
@@ -142,7 +143,7 @@ export class Sweep {
   }
 
   async #finish({ id }: SweepStep): Promise<void> {
-    const { cluster, actions, signal } = this.#run;
+    const { cluster, actions, isVirtual, signal } = this.#run;
     if (signal.aborted) return;
     const healedNs = this.#healedNs ?? cluster.clock.now();
     const hasCrashed = () => this.#problems.has('crash');
@@ -153,7 +154,11 @@ export class Sweep {
     }
     if (signal.aborted) return;
     const isDecided = recoverySeconds === undefined || this.#mustStop();
-    const { isInspected, hasFailed } = await actions!.inspector.afterStep(isDecided);
+    // After a fault, a silent service may still have a retry or a repair scheduled.
+    const { connections } = cluster.links;
+    const mayEndEarly = id === calmStep.id && !isVirtual && connections !== undefined;
+    const isStill = mayEndEarly ? watchStillness(() => connections.activity()) : undefined;
+    const { isInspected, hasFailed } = await actions!.inspector.afterStep(isDecided, isStill);
     if (hasFailed) this.#problems.add('violation');
     this.hasStopped = recoverySeconds === undefined || !isInspected || this.#mustStop();
     if (!signal.aborted && (!this.#isCutOff || recoverySeconds === undefined))
