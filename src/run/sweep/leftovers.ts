@@ -41,7 +41,8 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
       }));
     },
     async baseline() {
-      checks.push(...(await Promise.all([watchTransactions(context), watchConsumers(context)])));
+      // Consumers come first, so that they have reconnected when transactions are checked.
+      checks.push(...(await Promise.all([watchConsumers(context), watchTransactions(context)])));
       // Pools come last, because a burst may reuse a connection and end its transaction.
       checks.push(await watchPools(context));
     },
