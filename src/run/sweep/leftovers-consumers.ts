@@ -57,10 +57,11 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
       if (count > 0) expected.set(key, all.slice(0, count));
       const { from, to } = link.roles;
       // A role that is still busy may be working off a batch, or have fallen back to polling.
+      // Other reads do not count, since a health check may cause them.
+      const polls = ({ consumers }: LinkView): number =>
+        kind === 'claim' ? 0 : sumBy(consumers, ({ emptyReplies }) => emptyReplies);
       const work = (links: readonly LinkView[]): number =>
-        sumBy(links, (each) =>
-          each.roles.from === from ? each[kind === 'claim' ? 'writes' : 'requests'] : 0,
-        );
+        sumBy(links, (each) => (each.roles.from === from ? each.writes + polls(each) : 0));
       const who =
         count === 0
           ? from

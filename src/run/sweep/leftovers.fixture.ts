@@ -65,7 +65,7 @@ export class Scene implements Disposable {
   }
 
   /** Returns the watcher after a calm step. */
-  async calm() {
+  async calm(signal = new AbortController().signal) {
     const network = this.#network;
     const links = {
       ...simulatedLinks({ network } as Simulation, topology.links),
@@ -76,7 +76,6 @@ export class Scene implements Disposable {
     const burst = async () =>
       void (await Promise.all(Array.from({ length: 16 }, (_, i) => request(i))));
     const cluster = { clock: virtualClock(this.time), topology, links };
-    const { signal } = new AbortController();
     const watcher = await watchLeftovers({ cluster, boundSeconds: 20, burst, signal });
     await burst();
     await watcher.baseline();

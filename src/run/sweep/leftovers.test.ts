@@ -206,6 +206,15 @@ test('the worker of another queue does not hide one that has stopped', async () 
   expect(await watcher.check()).toMatchObject([{ type: 'consumer-stopped' }]);
 });
 
+test('an interrupted check reports nothing', async () => {
+  const { one } = usePools();
+  const interrupt = new AbortController();
+  const watcher = await scene.calm(interrupt.signal);
+  one.free -= 1;
+  scene.time.after(100, () => interrupt.abort());
+  expect(await watcher.check()).toEqual([]);
+});
+
 test('a subscriber may come back with a new name for its channel', async () => {
   const first = await scene.connect('api-1', 'redis', 'SUBSCRIBE inbox:kxq');
   const watcher = await scene.calm();

@@ -27,6 +27,11 @@ export interface LeftoverWatcher {
 export async function watchLeftovers(context: WatchContext): Promise<LeftoverWatcher> {
   await viewLinks(context);
   const checks: (() => Promise<Leftover[]>)[] = [];
+  // An interrupted run still heals and ends in order.
+  const unlessAborted = (error: unknown): [] => {
+    if (!context.signal.aborted) throw error;
+    return [];
+  };
   return {
     async usedLinks() {
       // A subscriber uses its link without sending anything.
@@ -41,14 +46,18 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
       }));
     },
     async baseline() {
-      // Consumers come first, so that they have reconnected when transactions are checked.
-      checks.push(...(await Promise.all([watchConsumers(context), watchTransactions(context)])));
-      // Pools come last, because a burst may reuse a connection and end its transaction.
-      checks.push(await watchPools(context));
+      try {
+        // Consumers come first, so that they have reconnected when transactions are checked.
+        checks.push(...(await Promise.all([watchConsumers(context), watchTransactions(context)])));
+        // Pools come last, because a burst may reuse a connection and end its transaction.
+        checks.push(await watchPools(context));
+      } catch (error) {
+        unlessAborted(error);
+      }
     },
     async check() {
       const found: Leftover[] = [];
-      for (const check of checks) found.push(...(await check()));
+      for (const check of checks) found.push(...(await check().catch(unlessAborted)));
       return found;
     },
   };
