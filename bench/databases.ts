@@ -87,7 +87,7 @@ async function untilFound(service: string, runtime: string) {
   const { exitCode } = await execa(process.execPath, command, options);
   const seconds = (performance.now() - beganMs) / 1000;
   const cpu =
-    runtime === 'sim' ? ` (${(childrenCpuSeconds() - before).toFixed(0)} CPU s, goal 20)` : '';
+    runtime === 'sim' ? ` (${(childrenCpuSeconds() - before).toFixed(0)} CPU s, goal 10)` : '';
   return {
     seconds,
     text: `${exitCode === 1 ? 'found in' : 'NOT FOUND in'} ${seconds.toFixed(0)} s${cpu}`,

@@ -33,7 +33,7 @@ await symlink(join(root, 'node_modules/express'), join(shop, 'node_modules/expre
 const lostReply = '--nemesis lost-reply --option sim.conditions=calm --time-limit 5';
 await dsp(`test --runtime sim ${lostReply} --seed 2 --no-shrink --quiet`, shop);
 // Needs PostgreSQL, and `npm install` in the gallery.
-const race = '--nemesis none --time-limit 0.3 --seed 1';
+const race = '--nemesis none --concurrency 20 --time-limit 0.3 --seed 1';
 await dsp(
   `test --runtime sim ${race} --no-shrink --quiet --out ${scratch}/sql`,
   join(root, 'examples/services/lost-update'),

@@ -15,6 +15,8 @@ export interface Result {
   readonly replay?: string;
 }
 
+const serviceLoad = '--concurrency 20 --fault-seconds 1-1.5 --calm-seconds 2-4 --time-limit 5';
+
 export async function campaignOn(
   root: string,
   target: Mutant['target'],
@@ -25,7 +27,7 @@ export async function campaignOn(
   const own =
     'system' in target
       ? `--system ${target.system} --run-seconds-max 20`
-      : '--option fixed=true --time-limit 5 --run-seconds-max 90';
+      : `--option fixed=true ${serviceLoad} --run-seconds-max 90`;
   const flags = `${own} --runtime sim --nemesis all --seed 1 --seeds 1000 --workers 1 --keep none --stop-at-first --fail-on invalid --quiet`;
   const dsp = execa(
     process.execPath,

@@ -1,6 +1,6 @@
 /**
  * Every Node.js service of `examples/services` with its bug and its fix, simulated under the fault
- * that exposes the bug. `npm run examples -- services` runs them as processes under all faults.
+ * that exposes the bug. `npm run examples -- services` sweeps them as processes.
  */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';

@@ -11,9 +11,9 @@ import { launcher } from './dsp.ts';
 import { installLocked } from './locked-packages.ts';
 
 export function flagsByService(isSimulated: boolean): Readonly<Record<string, string>> {
-  const race = `--nemesis none --time-limit ${isSimulated ? 1 : 3}`;
+  const race = `--nemesis none --concurrency 20 --time-limit ${isSimulated ? 1 : 3}`;
   const under = (nemesis: string, seconds = isSimulated ? 2.5 : 6, calm = 0.3): string =>
-    `--nemesis ${nemesis} --calm-seconds ${calm} --fault-seconds 1.5 --time-limit ${seconds} --rate 50`;
+    `--nemesis ${nemesis} --concurrency 20 --calm-seconds ${calm} --fault-seconds 1.5 --time-limit ${seconds} --rate 50`;
   return {
     'check-then-insert': race,
     'dropped-at-sigterm': under('restart'),
@@ -69,7 +69,7 @@ export async function expectBugAndFix(
   return bug;
 }
 
-async function verdictOf(cwd: string, flags: string): Promise<VerdictFile> {
+export async function verdictOf(cwd: string, flags: string): Promise<VerdictFile> {
   const args = [launcher, ...`test --recovery-bound-seconds 15 --quiet --json ${flags}`.split(' ')];
   const { stdout, stderr } = await execa(process.execPath, args, { cwd, reject: false });
   expect(stdout, stderr).not.toBe('');

@@ -1,13 +1,7 @@
 /** What the configurations of all services share. */
 
 /** The settings that `dsp init` writes for a service. */
-export const settings = {
-  nemesis: ['lost-reply', 'restart', 'kill', 'pause', 'partition'],
-  faultSeconds: [1, 1.5] as [number, number],
-  calmSeconds: [2, 4] as [number, number],
-  concurrency: 20,
-  timeLimit: 15,
-};
+export const settings = { nemesis: ['sweep'] };
 
 export const options = {
   fixed: {
