@@ -17,5 +17,13 @@ export const nodeCount = (plan: Sized): number => serviceNodes(topologyOf(plan))
 export const followsNodes = ({ roles }: Sized): boolean =>
   roles?.some(({ count }) => count === 'nodes') ?? true;
 
-export const describeClients = ({ concurrency }: { readonly concurrency: number }): string =>
-  `${concurrency} ${concurrency === 1 ? 'client' : 'clients'}`;
+export const describeClients = ({
+  concurrency,
+  sweep,
+}: {
+  readonly concurrency: number;
+  readonly sweep?: { readonly fixed: readonly string[] };
+}): string =>
+  sweep?.fixed.includes('concurrency') === false
+    ? 'calibrated load'
+    : `${concurrency} ${concurrency === 1 ? 'client' : 'clients'}`;
