@@ -21,7 +21,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
     below('src/config src/assert'),
     e2e(`actions* assertions compose databases gallery* lost-reply maelstrom own-database restart
       recovery role* secrets tutorial warnings web-clients lifecycle image-files database-images
-      nothing-written mail-and-ports`),
+      nothing-written mail-and-ports sweep* leftovers injected-errors`),
   ],
   cli: [
     below('src/cli test/fuzz'),
@@ -41,7 +41,7 @@ const quick = [
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
     shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
-    server-stdin wire wire-drivers statements-report simulated-wire`),
+    server-stdin wire wire-drivers statements-report simulated-wire sweep leftovers injected-errors`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',

@@ -24,6 +24,7 @@ export class Test extends DspCommand {
   static override usage = 'test [FLAGS]';
   static override examples = [
     'dsp test --nemesis partition',
+    'dsp test --nemesis sweep',
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
     'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
