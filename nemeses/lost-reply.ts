@@ -5,6 +5,7 @@
  * It cannot tell such a request from one that never arrived, so it must either give up without
  * calling it a failure, or repeat it in a way that the receiver recognises.
  */
+import { present } from '../src/core/data/present.ts';
 import { linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
@@ -62,7 +63,7 @@ export const lostReply: Nemesis = {
   },
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;
-    const { mode, share, target, order } = drawn;
+    const { mode, share, durableShare, target, order } = drawn;
     const { links, evidence } = await resolveLinks(drawn, cluster, 'reset', 'if targeted');
     if (links.length === 0)
       return {
@@ -70,7 +71,7 @@ export const lostReply: Nemesis = {
         evidence: { why: `${target} selects no link of ${order.length} nodes` },
       };
     const replies = cluster.links.replies!;
-    await replies.lose(links, { mode, share });
+    await replies.lose(links, { mode, share, ...present({ durableShare }) });
     return {
       outcome: 'installed',
       evidence: { ...evidence, links: links.map(linkName) },

@@ -7,6 +7,8 @@ export interface LinkActivity extends Link {
   readonly protocol?: Protocol | undefined;
   readonly requests: number;
   readonly writes: number;
+  /** Commits, and writes outside a transaction. */
+  readonly durable?: number;
   /** The connections that await a reply, except to a blocking pop. */
   readonly waiting: number;
   readonly idleTransactions: readonly IdleTransaction[];

@@ -345,6 +345,8 @@ export interface Links {
 export interface ReplyFault extends Pick<LostReply, 'mode'> {
   /** The chance of each reply to be lost, 0 to 1. */
   readonly share: number;
+  /** Replaces it for the replies to commits, and to writes outside a transaction. */
+  readonly durableShare?: number;
 }
 
 export interface DroppedReplies {

@@ -11,6 +11,7 @@ import {
   updateSubscriptions,
   withoutTimes,
 } from './consumers.ts';
+import { isDurable } from './dropper.ts';
 import type { OpenExchange } from './policy.ts';
 import type { Result } from './reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
@@ -19,6 +20,7 @@ interface Totals extends Link {
   protocol?: Protocol | undefined;
   requests: number;
   writes: number;
+  durable?: number;
   /** By shape, the least recently used first. */
   readonly polls: Map<string, Writable<Consumer> & { last?: string }>;
 }
@@ -45,6 +47,7 @@ export class Activity implements TapObserver {
     const unread = tap.protocol === undefined ? 1 : 0;
     totals.requests += unread + requests.length;
     totals.writes += unread + requests.filter(({ access }) => access.kind === 'write').length;
+    totals.durable = (totals.durable ?? 0) + requests.filter(isDurable).length;
   }
 
   answered(tap: Tap, request: OpenExchange, result: Result): void {

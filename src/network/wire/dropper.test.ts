@@ -45,6 +45,15 @@ test('replies to commits are lost more often than others', () => {
   expect(dropper.stop().listed).toMatchObject([{ request: 'MULTI, INCR a, EXEC' }]);
 });
 
+test('a separate share applies to the replies that confirm a lasting change', () => {
+  const { dropper, connect } = dropperAt(0.2);
+  dropper.start([link], { mode: 'reset', share: 0.01, durableShare: 0.5 });
+  for (const commands of ['GET a', 'INCR a', 'MULTI, INCR b', 'MULTI, INCR c, EXEC'])
+    connect().ask(commands);
+  const lost = dropper.stop().listed.map(({ request }) => request);
+  expect(lost).toEqual(['INCR a', 'MULTI, INCR c, EXEC']);
+});
+
 test.each([
   [['POST /cha', 'rges?pin=1 HTTP/1.1\r\n\r\n'], 'POST /charges'],
   [['\0\0\0\x09\0\x03\0\0\0'], 'login'],

@@ -2,8 +2,7 @@
 import { type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
-import type { Access } from '../../core/wire/access.ts';
-import type { Policy, ReplyDecision, WireReply } from './policy.ts';
+import type { OpenExchange, Policy, ReplyDecision, WireReply } from './policy.ts';
 
 /** The most replies that one fault lists. */
 export const listedMax = 1000;
@@ -54,14 +53,15 @@ export class ReplyDropper implements Policy {
 
   reply(reply: WireReply): ReplyDecision | undefined {
     if (this.#fault === undefined) return undefined;
-    const isCommit = reply.requests.values().some(({ access }) => commits(access));
+    const isChosen = this.#fault.durableShare === undefined ? commits : isDurable;
+    const isCommit = reply.requests.values().some(isChosen);
     return this.loses(reply, isCommit) ? { kind: 'lose' } : undefined;
   }
 
   loses({ link, brief, reset }: Omit<WireReply, 'requests'>, isCommit: boolean): boolean {
     if (this.#fault === undefined || !this.#links.has(linkName(link))) return false;
-    const { mode, share } = this.#fault;
-    if (this.#world.fraction(link) >= (isCommit ? share * commitFactor : share)) return false;
+    const { mode, share, durableShare = share * commitFactor } = this.#fault;
+    if (this.#world.fraction(link) >= (isCommit ? durableShare : share)) return false;
     if (++this.#count <= listedMax) {
       const [{ from, to }, request] = [link, brief()];
       this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
@@ -73,5 +73,9 @@ export class ReplyDropper implements Policy {
 }
 
 /** `UPDATE …; COMMIT` in one text counts as a write. */
-const commits = ({ kind, transaction }: Access): boolean =>
+const commits = ({ access: { kind, transaction } }: OpenExchange): boolean =>
   kind === 'commit' || (kind === 'write' && transaction === 'closed');
+
+/** Whether its change stays even if the connection breaks right after it. */
+export const isDurable = (request: OpenExchange): boolean =>
+  commits(request) || (request.access.kind === 'write' && !request.isInTransaction);

@@ -30,11 +30,13 @@ export class WireRecording implements AsyncDisposable {
   readonly #slow = new Map<string, number>();
   #writer: WireLogWriter | undefined;
   #polling: Promise<void> | undefined;
+  #timeoutMs: number;
   #isLoading = false;
   #isEnding = false;
 
   constructor(links: Pick<Links, 'all' | 'wire'>, settings: WireSettings) {
     [this.#links, this.#settings] = [links, settings];
+    this.#timeoutMs = settings.operationTimeoutMs;
   }
 
   /** Called after migrations and `setUp`, which would fill the log. */
@@ -49,8 +51,10 @@ export class WireRecording implements AsyncDisposable {
     this.#polling = this.#poll(wire, writer).catch((error: unknown) => this.#failure.abort(error));
   }
 
-  onLoad(isRunning: boolean): void {
-    this.#isLoading = isRunning;
+  /** A sweep passes the timeout that it has derived. */
+  onLoad(isRunning: boolean, timeoutMs = this.#timeoutMs): void {
+    if (timeoutMs !== this.#timeoutMs) this.#slow.clear();
+    [this.#isLoading, this.#timeoutMs] = [isRunning, timeoutMs];
     this.#setHolds();
   }
 
@@ -62,7 +66,7 @@ export class WireRecording implements AsyncDisposable {
     this.#invokedNs.delete(process);
     // Timeouts are usual under faults.
     if (type === 'info') return;
-    const isSlow = tookMs > this.#settings.operationTimeoutMs / 2;
+    const isSlow = tookMs > this.#timeoutMs / 2;
     const [before, needed] = [
       this.#slow.size,
       isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1,

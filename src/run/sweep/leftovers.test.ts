@@ -38,7 +38,7 @@ function repeat(client: Client, request: () => string, everyMs = 200): () => voi
 test('lists the used links by role, including one that only has a subscription', async () => {
   await scene.connect('api-1', 'redis', 'SUBSCRIBE news');
   scene.handle = (node) => scene.connect(node, 'db', read, write);
-  expect(await (await scene.calm()).usedLinks()).toEqual([
+  expect(await (await scene.calm()).usedLinks(1)).toMatchObject([
     { from: 'api', to: 'redis', protocol: 'redis', requests: 0, writes: 0 },
     { from: 'clients', to: 'api', protocol: 'http', requests: 80, writes: 80 },
     { from: 'api', to: 'db', protocol: 'postgresql', requests: 160, writes: 80 },

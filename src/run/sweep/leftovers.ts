@@ -6,18 +6,19 @@ import { watchPools } from './leftovers-pools.ts';
 import { watchTransactions } from './leftovers-transactions.ts';
 import { sumBy, viewLinks, type WatchContext } from './leftovers-view.ts';
 
-/** The traffic from one role, or from the clients, to a role. See `LinkActivity`. */
+/** The traffic per action from one role, or from the clients, to a role. See `LinkActivity`. */
 export interface UsedLink {
   readonly from: string;
   readonly to: string;
   readonly protocol?: Protocol | undefined;
   readonly requests: number;
   readonly writes: number;
+  readonly durable?: number;
 }
 
 /** `baseline` and `check` need idle clients, and send bursts. */
 export interface LeftoverWatcher {
-  usedLinks(): Promise<UsedLink[]>;
+  usedLinks(actions: number): Promise<UsedLink[]>;
   baseline(): Promise<void>;
   /** Reports each leftover once. It waits only while something looks wrong. */
   check(): Promise<Leftover[]>;
@@ -33,7 +34,7 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
     return [];
   };
   return {
-    async usedLinks() {
+    async usedLinks(actions) {
       // A subscriber uses its link without sending anything.
       const used = (await viewLinks(context)).filter(
         ({ requests, consumers }) => requests + consumers.length > 0,
@@ -41,8 +42,9 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
       return Array.from(Map.groupBy(used, ({ route }) => route).values(), (links) => ({
         ...links[0]!.roles,
         protocol: links.find(({ protocol }) => protocol)?.protocol,
-        requests: sumBy(links, ({ requests }) => requests),
-        writes: sumBy(links, ({ writes }) => writes),
+        requests: sumBy(links, ({ requests }) => requests) / actions,
+        writes: sumBy(links, ({ writes }) => writes) / actions,
+        durable: sumBy(links, ({ durable = 0 }) => durable) / actions,
       }));
     },
     async baseline() {

@@ -2,6 +2,7 @@
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import type { UsedLink } from './leftovers.ts';
 
 export interface Fault {
   readonly family: NemesisName;
@@ -10,6 +11,8 @@ export interface Fault {
   readonly seconds: number;
   /** The clients' timeout during this fault, if they are to give up early. */
   readonly giveUpMs?: number;
+  /** It hits only some requests, so its step needs more of them. */
+  readonly isSampled?: true;
 }
 
 export const sweepFamilies: readonly NemesisName[] = [
@@ -37,17 +40,38 @@ export const roleFaults = {
   pause: (role) => ({ family: 'pause', value: aimAt(role, 'one'), seconds: 6 }),
 } satisfies Record<string, (role: RoleNodes) => Fault>;
 
+const [shareMax, durableShareMax] = [0.2, 0.6];
+
+/** At a fixed share, an action of 30 statements would always fail before it got to its commit. */
+const onceIn = (count: number, limit = shareMax): number =>
+  Number(Math.min(limit, 1 / count).toPrecision(2));
+
 export const linkFaults = {
-  'lost-reply': { family: 'lost-reply', value: { mode: 'reset', share: 0.2 }, seconds: 3 },
-  'error-reply': { family: 'error-reply', value: { share: 0.2 }, seconds: 2 },
-  reset: { family: 'flaky-link', value: { kind: 'break', afterBytes: 1000 }, seconds: 1.5 },
+  'lost-reply': ({ requests, durable = 0 }) => ({
+    family: 'lost-reply',
+    value: {
+      mode: 'reset',
+      ...(onceIn(requests) === shareMax
+        ? { share: shareMax }
+        : { share: onceIn(2 * requests), durableShare: onceIn(durable, durableShareMax) }),
+    },
+    seconds: 3,
+    isSampled: true,
+  }),
+  'error-reply': ({ protocol, requests, writes }) => ({
+    family: 'error-reply',
+    value: { share: onceIn(protocol === 'http' ? requests : writes) },
+    seconds: 2,
+    isSampled: true,
+  }),
+  reset: () => ({ family: 'flaky-link', value: { kind: 'break', afterBytes: 1000 }, seconds: 1.5 }),
   // Round trips take about a second, and the jitter reorders those of different connections.
-  slow: {
+  slow: () => ({
     family: 'slow-link',
     value: { kind: 'delay', latencyMs: 500, jitterMs: 250 },
     seconds: 2,
-  },
-} satisfies Record<string, Fault>;
+  }),
+} satisfies Record<string, (link: UsedLink) => Fault>;
 
 /** Clients hang up while the service awaits one of the first replies of a dependency. */
 export const giveUp: Fault = {

@@ -26,7 +26,7 @@ const config = (more: string): string => `
 const used = [
   { from: 'clients', to: 'api', protocol: 'http', requests: 9, writes: 9 },
   { from: 'clients', to: 'db', protocol: 'postgresql', requests: 1, writes: 0 },
-  { from: 'api', to: 'db', protocol: 'postgresql', requests: 9, writes: 9 },
+  { from: 'api', to: 'db', protocol: 'postgresql', requests: 50, writes: 10, durable: 2 },
   { from: 'api', to: 'mail', requests: 9, writes: 9 },
   { from: 'api', to: 'auth', protocol: 'http', requests: 9, writes: 0 },
 ] as const;
@@ -48,6 +48,13 @@ test('restarts the service first, and aims at one link at a time', async () => {
   );
   expect(steps[2]!.value).toMatchObject({ senders: ['api-1', 'api-2'], order: ['db'] });
   expect(ids.join()).not.toMatch(/auth|migrate|clients:db/);
+});
+
+test('lets an action of many statements reach its commit', async () => {
+  const { ids, steps } = await planned();
+  const valueOf = (id: string) => steps[ids.indexOf(id)]!.value;
+  expect(valueOf('lost-reply:api:db')).toMatchObject({ share: 0.01, durableShare: 0.5 });
+  expect(valueOf('error-reply:api:db')).toMatchObject({ share: 0.1 });
 });
 
 test('gives a reason or flags for each step that it leaves out', async () => {

@@ -114,10 +114,10 @@ function candidates(
     });
   const onLinks = (name: keyof typeof linkFaults, some: readonly UsedLink[]) =>
     some.map((link) => ({
-      ...aimed(linkFaults[name], [link]),
+      ...aimed(linkFaults[name](link), [link]),
       step: stepAt(name, link.from, link.to),
       why:
-        whyNot(linkFaults[name], link.from, link.to) ??
+        whyNot(linkFaults[name](link), link.from, link.to) ??
         (name === 'error-reply' ? whyNoErrors(link) : undefined),
     }));
   const onClients = (name: string, fault: Fault, why = whyNot(fault)) => ({

@@ -22,6 +22,7 @@ import { type Problem, problemIn } from './violations.ts';
 /** For a slow service, the load lasts until that many requests are due, up to `secondsMax`. */
 const calm = { seconds: 3, requests: 100, secondsMax: 30 };
 const faulty = { requests: 20, secondsMax: 15 };
+const sampled = { requests: 60, secondsMax: 30 };
 const measuring = { roundsMax: 5, secondsMax: 2 };
 
 export class Sweep {
@@ -59,7 +60,7 @@ export class Sweep {
 
   /** Once `ending` has aborted, no further step begins. */
   async run(ending: AbortSignal): Promise<void> {
-    const { plan, resolved, cluster, signal } = this.#run;
+    const { plan, resolved, cluster, actions, signal } = this.#run;
     // The simulator's random resets would be a second fault.
     cluster.onLoad?.(false);
     cluster.allowResets?.(false);
@@ -72,15 +73,15 @@ export class Sweep {
     if (signal.aborted) return;
     await this.#finish(calmStep);
     if (signal.aborted) return;
-    const links = await this.#watcher.usedLinks();
+    const links = await this.#watcher.usedLinks(actions!.log.actions.length || 1);
     const { steps, notTried } = stepsOf(plan, resolved, cluster.topology, links);
     const planned = { steps: steps.map(({ step }) => step), notTried };
     this.#note('sweep-planned', { ...this.#settings, ...planned });
     for (const [at, each] of steps.entries()) {
       if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
       this.#begin(each.step, ` (${at + 2}/${steps.length + 1})`);
-      const hasHit = await this.#inject(each);
-      if (!hasHit && !this.#mustStop() && this.#secondsLeft() > 0) await this.#inject(each);
+      const isDone = await this.#inject(each);
+      if (!isDone && !this.#mustStop() && this.#secondsLeft() > 0) await this.#inject(each);
       await this.#finish(each.step);
     }
   }
@@ -111,13 +112,15 @@ export class Sweep {
     return calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
   }
 
-  /** Resolves to whether the fault hit something. */
+  /** Resolves to whether the fault hit something, and a busy host let it meet enough actions. */
   async #inject(planned: PlannedStep): Promise<boolean> {
-    const { history } = this.#run;
-    const from = history.length;
-    const seconds = this.#lengthOf({ ...faulty, seconds: planned.seconds });
+    const { history, actions } = this.#run;
+    const [from, before] = [history.length, actions!.log.actions.length];
+    const size = planned.isSampled ? sampled : faulty;
+    const seconds = this.#lengthOf({ ...size, seconds: planned.seconds });
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
     await this.#perform(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
+    if (planned.isSampled && actions!.log.actions.length - before < size.requests) return false;
     const faults = faultTimeline(history.slice(from).filter(({ process }) => !isClient(process)));
     return faults.some(({ outcome, miss }) => outcome === 'installed' && miss === undefined);
   }
@@ -126,7 +129,7 @@ export class Sweep {
   async #perform(load: Generator, timeoutMs: number): Promise<void> {
     const { interpreter, actions, wire, signal } = this.#run;
     interpreter.setOperationTimeout(timeoutMs);
-    wire?.onLoad(true);
+    wire?.onLoad(true, this.#settings.timeoutMs);
     await actions!.during(interpreter.interpret(load, signal));
     wire?.onLoad(false);
     interpreter.setOperationTimeout(this.#settings.timeoutMs);

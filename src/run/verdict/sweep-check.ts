@@ -19,6 +19,7 @@ import { type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-s
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
+import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 
 /** The first half of the check, which overload and interruption may weaken; none for other runs. */
@@ -59,8 +60,9 @@ export function withSweep(
   const sweep = stepResults(plan, outline, findings);
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
+  const gap = gapIn(steps, isPlanned, isInterrupted(outline.marks));
   const complete = (check: CheckResult): CheckResult =>
-    check.checker === sweepName ? withCoverage(check, steps, isPlanned) : check;
+    check.checker === sweepName ? withCoverage(check, steps, gap) : check;
   return { checks: checks.map(withStepNames).map(complete), sweep };
 }
 
@@ -80,9 +82,8 @@ function withStepNames(check: CheckResult): CheckResult {
 function withCoverage(
   check: CheckResult,
   steps: readonly StepResult[],
-  isPlanned: boolean,
+  gap: [UnknownReason, string] | undefined,
 ): CheckResult {
-  const gap = gapIn(steps, isPlanned);
   const misses = steps.filter(({ outcome }) => outcome === 'hit-nothing').map(missWarning);
   const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
   return {
@@ -97,6 +98,7 @@ function withCoverage(
 function gapIn(
   steps: readonly StepResult[],
   isPlanned: boolean,
+  wasInterrupted: boolean,
 ): [UnknownReason, string] | undefined {
   const all = (outcome: StepResult['outcome']) => steps.filter((step) => step.outcome === outcome);
   const share = ({ length }: readonly StepResult[]) =>
@@ -104,11 +106,8 @@ function gapIn(
   const [cut, notRun, missed] = [all('cut-off'), all('not-run'), all('hit-nothing')];
   const open = all('undecided').find(({ why }) => why !== alreadyBroken);
   if (open) return ['undecided', `after step ${open.id}, ${open.why}`];
-  if (cut.length > 0)
-    return [
-      'undecided',
-      `the sweep was cut off at step ${cut[0]!.id}: raise or remove --time-limit`,
-    ];
+  const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
+  if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
   if (notRun.length > 0) return ['undecided', `${share(notRun)} did not run`];
   if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
