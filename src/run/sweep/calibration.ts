@@ -50,3 +50,14 @@ export function calibrate(
     latencyMs,
   };
 }
+
+/** A service may be quick for one client and collapse under many, as it does with deadlocks. */
+export const eased = (
+  { clients, timeoutMs, ...rest }: LoadSettings,
+  fixed: FixedSettings,
+  instances: number,
+): LoadSettings => ({
+  ...rest,
+  clients: fixed.concurrency ?? Math.max(2, instances, Math.floor(clients / 8)),
+  timeoutMs: fixed.operationTimeoutMs ?? 2 * timeoutMs,
+});

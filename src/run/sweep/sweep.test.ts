@@ -12,7 +12,7 @@ import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import { openInterpreter } from '../interpreter/interpreter.ts';
 import { VirtualClock } from '../interpreter/virtual-clock.fixture.ts';
 import { Inspector } from '../phases/inspector.ts';
-import { calibrate } from './calibration.ts';
+import { calibrate, eased } from './calibration.ts';
 import { SweepLoad } from './load.ts';
 import { type IsStill, watchStillness } from './stillness.ts';
 import { problemIn } from './violations.ts';
@@ -27,6 +27,12 @@ test.each([
 ])('derives the load from latencies of %j ms and the settings %j', (latencies, fixed, expected) => {
   const { clients, rateOpsPerSec, timeoutMs } = calibrate(latencies, fixed, service);
   expect([clients, rateOpsPerSec, timeoutMs]).toEqual(expected);
+});
+
+test('eases only the derived settings for a saturated service', () => {
+  const settings = calibrate([5], {}, service);
+  expect(eased(settings, {}, 2)).toMatchObject({ clients: 4, timeoutMs: 6000 });
+  expect(eased(settings, { concurrency: 32, operationTimeoutMs: 3000 }, 2)).toEqual(settings);
 });
 
 test('uses each id once across steps, and starts a fault while requests are in flight', async () => {

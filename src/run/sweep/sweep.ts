@@ -11,7 +11,7 @@ import type { Generator } from '../../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { workloadContext } from '../phases/generators.ts';
-import { calibrate, type LoadSettings } from './calibration.ts';
+import { calibrate, eased, type LoadSettings } from './calibration.ts';
 import { type LeftoverWatcher, watchLeftovers } from './leftovers.ts';
 import { SweepLoad } from './load.ts';
 import { awaitRecovery } from './recovery.ts';
@@ -24,6 +24,7 @@ const calm = { seconds: 3, requests: 100, secondsMax: 30 };
 const faulty = { requests: 20, secondsMax: 15 };
 const sampled = { requests: 60, secondsMax: 30 };
 const measuring = { roundsMax: 5, secondsMax: 2 };
+const calmTimeoutShareMax = 0.05;
 
 export class Sweep {
   /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
@@ -34,6 +35,7 @@ export class Sweep {
   readonly #baseline = new Baseline();
   readonly #problems = new Set<Problem | undefined>();
   readonly #deadlineNs: number;
+  #burstSize: number;
   #settings!: LoadSettings;
   #watcher!: LeftoverWatcher;
   #healedNs: number | undefined;
@@ -42,6 +44,7 @@ export class Sweep {
   constructor(run: ActiveRun) {
     const { plan, resolved, cluster } = run;
     this.#run = run;
+    this.#burstSize = plan.concurrency;
     this.#fixed = resolved.sweep!;
     const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#fixed;
     this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
@@ -71,6 +74,7 @@ export class Sweep {
     const { timeoutMs } = this.#settings;
     await this.#perform(this.#load.calm(this.#settings, this.#lengthOf(calm)), timeoutMs);
     if (signal.aborted) return;
+    this.#easeIfSaturated();
     await this.#finish(calmStep);
     if (signal.aborted) return;
     const links = await this.#watcher.usedLinks(actions!.log.actions.length || 1);
@@ -112,6 +116,16 @@ export class Sweep {
     return calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
   }
 
+  #easeIfSaturated(): void {
+    const { cluster, interpreter, actions } = this.#run;
+    const performed = actions!.log.actions;
+    const timeouts = performed.filter(({ error }) => error === 'timeout').length;
+    if (timeouts <= calmTimeoutShareMax * performed.length) return;
+    this.#settings = eased(this.#settings, this.#fixed, clientNodes(cluster.topology).length);
+    this.#burstSize = this.#settings.clients;
+    interpreter.setOperationTimeout(this.#settings.timeoutMs);
+  }
+
   /** Resolves to whether the fault hit something, and a busy host let it meet enough actions. */
   async #inject(planned: PlannedStep): Promise<boolean> {
     const { history, actions } = this.#run;
@@ -136,12 +150,12 @@ export class Sweep {
   }
 
   async #burst(): Promise<void> {
-    const { plan, interpreter, clients, signal } = this.#run;
+    const { interpreter, clients, signal } = this.#run;
     // Keep-alive pins clients to a server's worker processes, which would look like a pool's limit.
     interpreter.renewProcesses();
     clients.renew();
-    interpreter.setOperationTimeout(this.#timeoutPlus(plan.concurrency * this.#settings.latencyMs));
-    await interpreter.interpret(this.#load.burst(plan.concurrency), signal);
+    interpreter.setOperationTimeout(this.#timeoutPlus(this.#burstSize * this.#settings.latencyMs));
+    await interpreter.interpret(this.#load.burst(this.#burstSize), signal);
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
