@@ -32,6 +32,7 @@ const order = (id: number, error?: string): RecordedEntry[] => [
 ];
 
 interface Step {
+  readonly fault?: string;
   readonly ids?: readonly number[];
   readonly during?: readonly RecordedEntry[];
   readonly invariant?: object;
@@ -40,8 +41,8 @@ interface Step {
 }
 
 /** Step n has order n, and passes unless it is changed. */
-const entriesOf = ({ ids, during = [], invariant, hit = true, ended }: Step, at: number) => [
-  ...phase('sweep-step', steps[at]),
+const entriesOf = ({ fault, ids, during = [], invariant, hit = true, ended }: Step, at: number) => [
+  ...phase('sweep-step', { ...steps[at], ...(fault && { fault }) }),
   ...(at === 0 ? [] : nemesis('start', 'ok', { effect: 'pending' })),
   ...order(at),
   ...during,
@@ -88,11 +89,14 @@ const leftover = (isCertain: boolean): Step => ({
     isCertain,
   }),
 });
+const hanging = { during: order(9, 'timeout') };
 const error500 = [...order(9, 'HTTP 500'), ...phase('server-error', { id: 9, status: 500 })];
 
 describe('the steps of a sweep', () => {
   test.for<[string, Step[], string]>([
     ['later actions are not lost', [{}, {}, {}], 'valid: passed passed passed'],
+    ['a slow link explains a timeout', [{}, {}, hanging], 'valid: passed passed passed'],
+    ['a reset does not', [{}, {}, { ...hanging, fault: 'reset' }], 'valid: passed passed warning'],
     ['a violation stops it', [{}, { ids: [0, 1, 1] }], 'invalid: passed violation not-run'],
     [
       'a duplicate counts once',

@@ -56,14 +56,32 @@ export function withSweep(
   checks: readonly CheckResult[],
 ): { checks: readonly CheckResult[]; sweep?: readonly StepResult[] } {
   if (outline.steps.length === 0) return { checks };
-  const findings = checks.flatMap((check) => check.findings);
+  const hangs = hangWarnings(outline);
+  const findings = [...checks.flatMap((check) => check.findings), ...hangs];
   const sweep = stepResults(plan, outline, findings);
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
   const gap = gapIn(steps, isPlanned, isInterrupted(outline.marks));
   const complete = (check: CheckResult): CheckResult =>
-    check.checker === sweepName ? withCoverage(check, steps, gap) : check;
+    check.checker === sweepName
+      ? withCoverage({ ...check, findings: [...check.findings, ...hangs] }, steps, gap)
+      : check;
   return { checks: checks.map(withStepNames).map(complete), sweep };
+}
+
+/** These faults delay nothing, so the service knows of each failure at once. */
+const promptFaults = new Set(['lost-reply', 'error-reply', 'reset']);
+
+function hangWarnings({ marks, steps }: Outline): Finding[] {
+  if (steps[0]!.timedOut > 0) return [];
+  return stepSpans(marks).flatMap(({ id, fault, ended }, at) => {
+    const { timedOut } = steps[at]!;
+    if (timedOut === 0 || !promptFaults.has(fault) || ended?.recoverySeconds === undefined)
+      return [];
+    const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
+    const where = { title: id, step: id, entries: [] };
+    return { type: 'no-response', kind: 'note', warning: true, summary, ...where };
+  });
 }
 
 function withStepNames(check: CheckResult): CheckResult {
