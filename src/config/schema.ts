@@ -4,7 +4,11 @@
  * whether a system or nemesis of that name exists, and whether they are compatible.
  */
 import { z } from 'zod';
-import { defaultReadyTimeoutMs, networkChoices } from '../core/model/plan.ts';
+import {
+  defaultReadyTimeoutMs,
+  defaultRecoveryBoundSeconds,
+  networkChoices,
+} from '../core/model/plan.ts';
 
 const name = z.string().min(1);
 const names = z.array(name);
@@ -84,7 +88,7 @@ export const configSchema = z.strictObject({
     .default(2000)
     .describe('how long a node may take to report its leader'),
   recoveryBoundSeconds: seconds
-    .default(20)
+    .default(defaultRecoveryBoundSeconds)
     .describe('after healing, how long clients may take to succeed and the cluster to settle'),
   quietSeconds: z
     .number()

@@ -123,6 +123,8 @@ export const hasDefaultReadyTimeout = ({ readyTimeoutMs, given }: Plan): boolean
 export const slowStartSecondsOf = (plan: Plan): number =>
   plan.roles && hasDefaultReadyTimeout(plan) ? slowStartSecondsMax : 0;
 
+export const defaultRecoveryBoundSeconds = 20;
+
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;
 

@@ -117,6 +117,7 @@ export class Inspector {
   async afterStep(
     isDecided: boolean,
     isStill?: IsStill,
+    boundSeconds?: number,
   ): Promise<{ isInspected: boolean; hasFailed: boolean }> {
     const { plan, isVirtual } = this.#options;
     const outcome = { isInspected: true, hasFailed: false };
@@ -137,7 +138,14 @@ export class Inspector {
         this.#checks.map((check) => check.inspect(unreadSecondsMax)),
       );
       await finish(results, cutShort);
-    } else await this.#poll(false, finish, quietSeconds, this.#hasLagged ? undefined : isStill);
+    } else
+      await this.#poll(
+        false,
+        finish,
+        quietSeconds,
+        this.#hasLagged ? undefined : isStill,
+        boundSeconds,
+      );
     return outcome;
   }
 
@@ -185,9 +193,9 @@ export class Inspector {
     finish: Finish,
     quietSeconds = this.#options.plan.quietSeconds,
     isStill?: IsStill,
+    bound = this.#options.plan.recoveryBoundSeconds,
   ): Promise<void> {
     const { plan, signal } = this.#options;
-    const bound = plan.recoveryBoundSeconds;
     const startSeconds = this.#seconds();
     let progress = { missing: Infinity, at: -Infinity };
     let readAt = 0;

@@ -14,6 +14,7 @@ export interface UsedLink {
   readonly requests: number;
   readonly writes: number;
   readonly durable?: number;
+  readonly takesJobs?: boolean;
 }
 
 /** `baseline` and `check` need idle clients, and send bursts. */
@@ -45,6 +46,7 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
         requests: sumBy(links, ({ requests }) => requests) / actions,
         writes: sumBy(links, ({ writes }) => writes) / actions,
         durable: sumBy(links, ({ durable = 0 }) => durable) / actions,
+        takesJobs: links.some(({ consumers }) => consumers.some(({ kind }) => kind === 'claim')),
       }));
     },
     async baseline() {

@@ -14,6 +14,7 @@ import { VirtualClock } from '../interpreter/virtual-clock.fixture.ts';
 import { Inspector } from '../phases/inspector.ts';
 import { calibrate, eased } from './calibration.ts';
 import { SweepLoad } from './load.ts';
+import { effectBoundSeconds } from './redelivery.ts';
 import { type IsStill, watchStillness } from './stillness.ts';
 import { problemIn } from './violations.ts';
 
@@ -112,16 +113,32 @@ test('waits for missing effects only if they are new, and briefly in a still sys
     sink: undefined,
     signal: new AbortController().signal,
   });
-  const step = async (missing: number, isStill?: IsStill) => {
+  const step = async (missing: number, isStill?: IsStill, bound?: number) => {
     result = { state: 'late', problem: 'misses some', missing, record() {} };
     const startNs = clock.now();
-    const { hasFailed } = await clock.until(inspector.afterStep(false, isStill));
+    const { hasFailed } = await clock.until(inspector.afterStep(false, isStill, bound));
     return [hasFailed, Math.floor((clock.now() - startNs) / nsPerSecond)];
   };
   expect(await step(1)).toEqual([true, 20]);
   expect(await step(1)).toEqual([false, 0]);
   expect(await step(2, async () => false)).toEqual([true, 20]);
   expect(await step(3, async () => true)).toEqual([true, 5]);
+  expect(await step(4, undefined, 100)).toEqual([true, 100]);
+});
+
+test.each([
+  ['worker', 20, 100],
+  ['worker → redis', 20, 100],
+  ['redis', 20, 100],
+  ['api → redis', 20, 20],
+  ['worker', 8, 8],
+])('after a fault of %s, with a bound of %i s, waits %i s for a job', (target, bound, seconds) => {
+  const link = { to: 'redis', protocol: 'redis', requests: 1, writes: 1 } as const;
+  const links = [
+    { ...link, from: 'api' },
+    { ...link, from: 'worker', takesJobs: true },
+  ];
+  expect(effectBoundSeconds({ recoveryBoundSeconds: bound }, { target }, links)).toBe(seconds);
 });
 
 test.each([

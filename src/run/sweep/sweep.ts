@@ -15,6 +15,7 @@ import { calibrate, eased, type LoadSettings } from './calibration.ts';
 import { type LeftoverWatcher, watchLeftovers } from './leftovers.ts';
 import { SweepLoad } from './load.ts';
 import { awaitRecovery } from './recovery.ts';
+import { effectBoundSeconds } from './redelivery.ts';
 import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
 import { watchStillness } from './stillness.ts';
 import { type Problem, problemIn } from './violations.ts';
@@ -75,7 +76,7 @@ export class Sweep {
     await this.#perform(this.#load.calm(this.#settings, this.#lengthOf(calm)), timeoutMs);
     if (signal.aborted) return;
     this.#easeIfSaturated();
-    await this.#finish(calmStep);
+    await this.#finish(calmStep, boundSeconds);
     if (signal.aborted) return;
     const links = await this.#watcher.usedLinks(actions!.log.actions.length || 1);
     const { steps, notTried } = stepsOf(plan, resolved, cluster.topology, links);
@@ -86,7 +87,7 @@ export class Sweep {
       this.#begin(each.step, ` (${at + 2}/${steps.length + 1})`);
       const isDone = await this.#inject(each);
       if (!isDone && !this.#mustStop() && this.#secondsLeft() > 0) await this.#inject(each);
-      await this.#finish(each.step);
+      await this.#finish(each.step, effectBoundSeconds(plan, each.step, links));
     }
   }
 
@@ -159,7 +160,7 @@ export class Sweep {
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
-  async #finish({ id }: SweepStep): Promise<void> {
+  async #finish({ id }: SweepStep, bound: number): Promise<void> {
     const { cluster, actions, isVirtual, signal } = this.#run;
     if (signal.aborted) return;
     const healedNs = this.#healedNs ?? cluster.clock.now();
@@ -175,7 +176,11 @@ export class Sweep {
     const { connections } = cluster.links;
     const mayEndEarly = id === calmStep.id && !isVirtual && connections !== undefined;
     const isStill = mayEndEarly ? watchStillness(() => connections.activity()) : undefined;
-    const { isInspected, hasFailed } = await actions!.inspector.afterStep(isDecided, isStill);
+    const { isInspected, hasFailed } = await actions!.inspector.afterStep(
+      isDecided,
+      isStill,
+      bound,
+    );
     if (hasFailed) this.#problems.add('violation');
     this.hasStopped = recoverySeconds === undefined || !isInspected || this.#mustStop();
     if (!signal.aborted && (!this.#isCutOff || recoverySeconds === undefined))
