@@ -61,6 +61,15 @@ test('stops at the step that shows a bug, and its command repeats only that step
   expect(repeated.sweep!.map(({ id }) => id)).toEqual(['calm', culprit]);
 });
 
+test('uses as many clients as can log in, unless their number is set', async () => {
+  const config = readFileSync('test/fixtures/parcels/dsp.config.mts', 'utf8');
+  const login = "login({ client }) { if (client > 5) throw new Error('too many logins'); },";
+  project.write('dsp.config.mts', config.replace('actions: {', `${login} $&`));
+  const flags = `${simulated} --option sweep.only=kill:api`;
+  expect((await sweep(flags, 0)).sweep![0]!.failed).toBe(0);
+  expect((await sweep(`${flags} --concurrency 6`, 2)).summary).toContain('too many logins');
+});
+
 test('finds the bug as processes', async () => {
   expectBug(await sweep(`--seed 1 --option retry=yes --option sweep.only=${culprit}`, 1));
 });

@@ -74,6 +74,8 @@ export interface WorkloadRun extends Disposable {
   /** Called before the first inspection and the first operation. */
   readonly setUp?: (signal: AbortSignal) => Promise<void>;
   client(session: Session, context: ClientContext): Perform;
+  /** How many clients of a sweep have logged in, if the service refused the next one. */
+  clientLimit?(): number | undefined;
   afterRecovery(): void;
 }
 

@@ -37,7 +37,7 @@ export function openRun(context: RunContext): ActiveRun {
   const listeners: ActiveRun['listeners'] = new Set(sweep && [(entry) => history.push(entry)]);
   const rules = rulesOf(plan);
   const observations = trackObservations(resolved.workload);
-  const actions = actionsRun(context, (): Interpreter => interpreter);
+  const actions = actionsRun({ ...context, plan }, (): Interpreter => interpreter);
   const clients = clientsOf(
     cluster,
     resolved,

@@ -45,7 +45,7 @@ export class Sweep {
   constructor(run: ActiveRun) {
     const { plan, resolved, cluster } = run;
     this.#run = run;
-    this.#burstSize = plan.concurrency;
+    this.#burstSize = run.actions!.workload.clientLimit?.() ?? plan.concurrency;
     this.#fixed = resolved.sweep!;
     const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#fixed;
     this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
@@ -114,7 +114,8 @@ export class Sweep {
       .slice(from)
       .filter(({ error }) => error !== 'timeout')
       .map(({ callNs, returnNs }) => (returnNs - callNs) / nsPerMs);
-    return calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
+    const settings = calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
+    return { ...settings, clients: Math.min(settings.clients, this.#burstSize) };
   }
 
   #easeIfSaturated(): void {

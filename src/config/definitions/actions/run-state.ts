@@ -15,6 +15,7 @@ import { Databases } from './sql.ts';
 export const ownClient = 0;
 
 const retryMs = 250;
+const fewerClientsHint = '; the service may limit logins or sessions, so try --concurrency 4';
 
 export class RunState {
   readonly definition: ActionsDefinition;
@@ -23,6 +24,7 @@ export class RunState {
   /** What every function of the workload receives. */
   readonly common: Omit<ServiceContext, 'http' | 'signal'> & { data: unknown };
   readonly prepared = new Map<Key, unknown>();
+  clientLimit: number | undefined;
   readonly #run: WorkloadRunContext;
   readonly #hooks: Hooks;
   readonly #sessions = new Map<string, WebSession>();
@@ -56,11 +58,16 @@ export class RunState {
         });
       if (usesOwnClient(definition))
         for (const node of clientNodes) await step(() => this.logIn(ownClient, node));
-      for (let thread = 0; thread < plan.concurrency; thread++)
-        await step(() => this.logIn(thread + 1, clientNodes[thread % clientNodes.length]!));
+      for (let thread = 0; thread < (this.clientLimit ?? plan.concurrency); thread++)
+        try {
+          await step(() => this.logIn(thread + 1, clientNodes[thread % clientNodes.length]!));
+        } catch (thrown) {
+          this.#limitClients(thread, thrown as HookError);
+        }
       for (const key of firstKeys(definition)) await step(() => this.prepare(key, first));
     } catch (thrown) {
-      if (!signal.aborted) note('workload-error', { message: (thrown as Error).message });
+      const hint = this.clientLimit === undefined ? '' : fewerClientsHint;
+      if (!signal.aborted) note('workload-error', { message: (thrown as Error).message + hint });
     } finally {
       signal.removeEventListener('abort', close);
     }
@@ -123,6 +130,16 @@ export class RunState {
   close(): void {
     this.#hooks.close();
     this.databases.close();
+  }
+
+  /** A sweep chooses its number of clients, so a limit on logins is not the user's mistake. */
+  #limitClients(loggedIn: number, error: HookError): void {
+    const { plan, clientNodes } = this.#run;
+    const isDerived = plan.sweep?.fixed.includes('concurrency') === false;
+    if (!isDerived || error.code !== 'refused' || loggedIn < Math.max(2, clientNodes.length))
+      throw error;
+    this.clientLimit = loggedIn;
+    this.#refusals.delete('login');
   }
 
   /** Concurrent callers wait for the same attempt. */

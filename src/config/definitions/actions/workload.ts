@@ -56,6 +56,7 @@ function runOf(state: RunState): WorkloadRun {
     inspections: inspectionsOf(state),
     ...((setUp ?? login ?? prepare) && { setUp: (signal) => state.setUp(signal) }),
     client: (session, context) => actionsClient(state, session, context),
+    clientLimit: () => state.clientLimit,
     afterRecovery: () => state.reportRefusals(),
     [Symbol.dispose]: () => state.close(),
   };
