@@ -58,7 +58,10 @@ export interface ClientContext {
 }
 
 export interface WorkloadRunContext {
-  readonly plan: Pick<Plan, 'options' | 'concurrency' | 'operationTimeoutMs' | 'readyTimeoutMs'>;
+  readonly plan: Pick<
+    Plan,
+    'options' | 'concurrency' | 'operationTimeoutMs' | 'readyTimeoutMs' | 'sweep'
+  >;
   readonly rules: Rules;
   readonly clock: Clock;
   readonly nodes: NodeAddresses;

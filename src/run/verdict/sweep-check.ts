@@ -79,8 +79,15 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
     if (timedOut === 0 || !promptFaults.has(fault) || ended?.recoverySeconds === undefined)
       return [];
     const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
-    const where = { title: id, step: id, entries: [] };
-    return { type: 'no-response', kind: 'note', warning: true, summary, ...where };
+    return {
+      type: 'no-response',
+      kind: 'note',
+      warning: true,
+      summary,
+      title: id,
+      step: id,
+      entries: [],
+    };
   });
 }
 
