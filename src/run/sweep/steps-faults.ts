@@ -11,6 +11,8 @@ export interface Fault {
   readonly seconds: number;
   /** The clients' timeout during this fault, if they are to give up early. */
   readonly giveUpMs?: number;
+  /** It is repeated until this much time has passed. */
+  readonly repeatSeconds?: number;
   /** It hits only some requests, so its step needs more of them. */
   readonly isSampled?: true;
 }
@@ -33,7 +35,13 @@ const aimAt = (role: RoleNodes, target: 'one' | 'all') => ({
 });
 
 export const roleFaults = {
-  restart: ({ nodes }) => ({ family: 'restart', value: { order: nodes }, seconds: 0.2 }),
+  // A quick restart may find every worker between two polls.
+  restart: ({ nodes }) => ({
+    family: 'restart',
+    value: { order: nodes },
+    seconds: 0.2,
+    repeatSeconds: 1.5,
+  }),
   // Each instance is another chance to interrupt a request between two writes.
   kill: (role) => ({ family: 'kill', value: aimAt(role, 'all'), seconds: 0.5 }),
   // It outlasts the common timeout of 5 s, while other instances take over locks and jobs.

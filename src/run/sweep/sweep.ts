@@ -85,8 +85,7 @@ export class Sweep {
     for (const [at, each] of steps.entries()) {
       if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
       this.#begin(each.step, ` (${at + 2}/${steps.length + 1})`);
-      const isDone = await this.#inject(each);
-      if (!isDone && !this.#mustStop() && this.#secondsLeft() > 0) await this.#inject(each);
+      await this.#injectEnough(each);
       await this.#finish(each.step, effectBoundSeconds(plan, each.step, links));
     }
   }
@@ -126,6 +125,14 @@ export class Sweep {
     this.#settings = eased(this.#settings, this.#fixed, clientNodes(cluster.topology).length);
     this.#burstSize = this.#settings.clients;
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
+  }
+
+  async #injectEnough(planned: PlannedStep): Promise<void> {
+    const { clock } = this.#run.cluster;
+    const untilNs = clock.now() + (planned.repeatSeconds ?? 0) * nsPerSecond;
+    const mayGoOn = (): boolean => !this.#mustStop() && this.#secondsLeft() > 0;
+    if (!(await this.#inject(planned)) && mayGoOn()) await this.#inject(planned);
+    while (clock.now() < untilNs && mayGoOn()) await this.#inject(planned);
   }
 
   /** Resolves to whether the fault hit something, and a busy host let it meet enough actions. */
