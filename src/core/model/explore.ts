@@ -1,0 +1,174 @@
+/** What `dsp explore` tries and observes, and the marks that it leaves in the history. */
+import type { Exchange } from '../wire/exchange.ts';
+
+export interface ExploreSettings {
+  readonly preemptions: number;
+  /** Ids of subjects. An action's name stands for all its requests. */
+  readonly only?: readonly string[];
+  /** `index` counts from 1. */
+  readonly shard?: { readonly index: number; readonly count: number };
+  readonly timeLimitSeconds?: number;
+}
+
+/** One request of an action. */
+export interface RequestName {
+  /** `buy`, or `checkout.3` for the third of several. */
+  readonly id: string;
+  readonly action: string;
+  /** `POST /orders`. */
+  readonly line: string;
+  readonly node: string;
+}
+
+/** The failures of one request (`buy`), or the races of two (`buy+restock`, `buy+duplicate`). */
+export interface Subject {
+  readonly id: string;
+  readonly requests: readonly RequestName[];
+}
+
+/** An index into a subject's requests. */
+export type Actor = number;
+
+export interface Statement extends Exchange {
+  /** From its actor, its text without values and its occurrence, so the same in each trial. */
+  readonly id: string;
+  /** Absent for a worker's. */
+  readonly actor?: Actor;
+  readonly isInTransaction: boolean;
+  /** The errors that its receiver could really respond with: `40P01`, `1213`, `500 after`. */
+  readonly possibleErrors: readonly string[];
+  /** It was sent after the response. */
+  readonly isLate?: true;
+  /** It waited for a lock of the other request. */
+  readonly wasBlocked?: true;
+  readonly failure?: Failure['kind'];
+  /** For an HTTP call: a digest of its method, target, body and idempotency key. */
+  readonly digest?: string;
+  readonly hasIdempotencyKey?: true;
+}
+
+/** `first` runs until it is about to send `switches[0]`, the other until `switches[1]`, and so on. */
+export interface Race {
+  readonly kind: 'race';
+  readonly first: Actor;
+  readonly switches: readonly string[];
+}
+
+export interface Failure {
+  /** A `cut` resets the connection before the statement arrives. */
+  readonly kind: 'cut' | 'lost-reply' | 'error';
+  readonly statement: string;
+  /** One of its `possibleErrors`. */
+  readonly error?: string;
+}
+
+export type Disturbance = Race | Failure;
+
+/** As the action's own code sees the response. */
+export interface Reply {
+  /** `failed` is a 5xx, a response that reports errors, or a broken connection. */
+  readonly outcome: 'accepted' | 'refused' | 'failed' | 'timeout';
+  /** `201`, `409`, `200 with errors`, `200 InsufficientStock`, `no reply`. */
+  readonly status: string;
+  /** The message of an assertion of the action that this response has failed. */
+  readonly assertion?: string;
+}
+
+/** JSON values. Numbers that a double cannot hold are strings. */
+export type Row = Readonly<Record<string, unknown>>;
+
+/** Without `before` an insert, and without `after` a delete. */
+export interface RowChange {
+  /** Qualified only where that is needed to tell tables apart. */
+  readonly table: string;
+  readonly before?: Row;
+  readonly after?: Row;
+}
+
+export interface TableShape {
+  /** Empty without a primary key. */
+  readonly key: readonly string[];
+  readonly times: readonly string[];
+  /** The columns that a sequence or a random default fills. */
+  readonly generated: readonly string[];
+  /** The table that each column of a foreign key points to. */
+  readonly references: Readonly<Record<string, string>>;
+}
+
+/** What one execution of a subject's requests has left. */
+export interface Observation {
+  /** By actor; null for one that was not sent. */
+  readonly replies: readonly (Reply | null)[];
+  readonly rows: readonly RowChange[];
+  /** The result of each reading action afterwards. */
+  readonly reads: Readonly<Record<string, unknown>>;
+  /** The problem of each `once` and invariant that failed afterwards. */
+  readonly broken: Readonly<Record<string, string>>;
+  /** In the order in which their receivers got them. */
+  readonly statements: readonly Statement[];
+  /** A statement of a transaction that stayed open. */
+  readonly openTransaction?: string;
+  /** A node that exited, with its error. */
+  readonly crash?: string;
+  /** `settled` did not come true. */
+  readonly isUnsettled?: true;
+}
+
+/** Undisturbed executions. Each inner list has repetitions of the same one. */
+export interface References {
+  /** No request at all: before and after the others. */
+  readonly nothing: readonly Observation[];
+  /** By actor. */
+  readonly alone: readonly (readonly Observation[])[];
+  /** For a pair, by the actor that goes first. For one request, it is sent twice in a row. */
+  readonly serial: readonly (readonly Observation[])[];
+  /** For a pair, the replies to sending both again after each order. */
+  readonly later: readonly Observation['replies'][];
+  readonly tables: Readonly<Record<string, TableShape>>;
+  /** Tables and `table.column`. */
+  readonly ignore: readonly string[];
+  /** Work goes on after the response, and the workload has no `settled`. */
+  readonly isOpenEnded: boolean;
+}
+
+export interface Trial {
+  readonly disturbance: Disturbance;
+  readonly observed: Observation;
+  /** Only if it differs from the references: after the requests were sent again, with no reset. */
+  readonly again?: Observation;
+  /** After a failure and a reset, the request kept ending like this, unlike its reference. */
+  readonly unrecovered?: Observation;
+}
+
+export interface Coverage {
+  readonly subject: string;
+  readonly kind: 'races' | 'failures';
+  readonly tried: number;
+  /** An estimate as long as the subject has not been begun. */
+  readonly planned: number;
+  /** For failures, the statements that they aim at. */
+  readonly statements: number;
+}
+
+/** By name. All lie in the load phase. */
+export interface ExploreMarks {
+  /** The trials up to the next such mark are compared with these references. */
+  'explore-subject': {
+    readonly subject: Subject;
+    readonly references: References;
+    /** The instances have just been restarted, to confirm a violation. */
+    readonly isRestarted: boolean;
+  };
+  /** A difference counts only in a repetition, and a violation only after a restart. */
+  'explore-trial': Trial & { readonly isRepetition: boolean };
+  /** Makes its subject, or without one the whole exploration, `unknown`. */
+  'explore-doubt': { readonly subject?: string; readonly type: string; readonly why: string };
+  'explore-ended': {
+    readonly coverage: readonly Coverage[];
+    readonly seconds: number;
+    /** Whether any request of the workload changed a row or wrote to another role. */
+    readonly hasWritten: boolean;
+    /** Tables that are not compared, because they change while the service is idle. */
+    readonly restless: readonly string[];
+  };
+}

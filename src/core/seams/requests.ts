@@ -1,0 +1,49 @@
+/** The single requests of a workload's actions, which `dsp explore` sends many times. */
+import type { Key } from '../history/entry.ts';
+import type { PerformedAction } from '../history/performed-actions.ts';
+import type { Reply } from '../model/explore.ts';
+import type { NodeId } from '../model/ids.ts';
+
+export interface ActionCall {
+  readonly action: string;
+  /** From 1. */
+  readonly client: number;
+  readonly node: NodeId;
+  readonly key: Key;
+  readonly id: number;
+}
+
+/** An action that has been stopped before one of its requests. */
+export interface PausedAction {
+  /** `POST /orders`. Undefined once the action has ended. */
+  readonly line: string | undefined;
+  /** By its method, or as a GraphQL query. */
+  readonly isRead: boolean;
+  /** Sends the same bytes at each call. Neither the action nor the client's cookies move on. */
+  send(timeoutMs: number, node?: NodeId): Promise<Reply>;
+  /** Sends the request, and lets the action run up to its next one. */
+  advance(timeoutMs: number): Promise<Reply>;
+  /** For `once` and invariants: the action so far, or with this reply from `send`. */
+  performed(reply?: Reply): PerformedAction;
+}
+
+export interface Requests {
+  /** Those with a weight, in the order of their definition. */
+  readonly actions: readonly string[];
+  readonly idempotent: readonly string[];
+  readonly ignore: readonly string[];
+  /** The nth key to use: a new one if keys are fresh, and if possible none of `used`. */
+  key(n: number, used: readonly Key[]): Key;
+  /** Logs in and prepares the key where needed, and runs the action up to its first request. */
+  begin(call: ActionCall): Promise<PausedAction>;
+  /** Runs a whole action, and resolves to the statuses and bodies of its responses. */
+  read(call: ActionCall, timeoutMs: number): Promise<unknown>;
+  /** The returned function forgets the logins, cookies and prepared keys since this call. */
+  checkpoint(): () => void;
+  /** Makes all clients log in again: a restart may have ended their sessions. */
+  logOut(): void;
+  /** The workload's `explore.settled`. False if it cannot be read at the moment. */
+  readonly isSettled: (() => Promise<boolean>) | undefined;
+  /** The problems of those `once` and invariants that fail now, by name. */
+  inspect(operations: readonly PerformedAction[]): Promise<Record<string, string>>;
+}
