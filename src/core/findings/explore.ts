@@ -1,0 +1,59 @@
+/** The details of the findings of `dsp explore`, and its statement of coverage. */
+import type { Coverage, Subject } from '../model/explore.ts';
+
+/** The replies, rows and reads of a trial beside those of its references. */
+export interface Comparison {
+  /** The trial first: `race`, `buy, then restock`, …; or `after the failure`, `nothing`, `once`. */
+  readonly columns: readonly string[];
+  /** The replies, then only what differs. A label is like `products.stock (id = 7)`. */
+  readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
+  /** How many more rows differ. */
+  readonly omitted: number;
+}
+
+export interface ExploreDetails {
+  readonly subject: Subject;
+  /** The ids of other subjects that show the same bug. */
+  readonly alsoIn: readonly string[];
+  /** The history index of its `explore-trial` mark. Absent if a serial run shows the bug. */
+  readonly trialIndex?: number;
+  /** How many different trials show it. */
+  readonly trials: number;
+  /** The line below the summary: `orders has 2 new rows instead of 1`. May be empty. */
+  readonly effect: string;
+  readonly comparison: Comparison;
+  /** `explore: { ignore: ['audit_log'] }`, if that would remove the finding. */
+  readonly ignoreLine?: string;
+}
+
+/** Undefined for the findings of other checkers, and for doubts. */
+export function exploreDetailsOf(finding: {
+  readonly details?: unknown;
+}): ExploreDetails | undefined {
+  const { details } = finding;
+  return typeof details === 'object' && details !== null && 'comparison' in details
+    ? (details as ExploreDetails)
+    : undefined;
+}
+
+/** `tried 41 of 41 interleavings of 3 pairs, and 26 of 26 failures of 9 statements, in 8 s`. */
+export function describeCoverage(coverage: readonly Coverage[], seconds: number): string {
+  const races = coverage.filter(({ kind }) => kind === 'races');
+  const failures = coverage.filter(({ kind }) => kind === 'failures');
+  return (
+    `tried ${share(races, 'interleaving')} of ${plural(races.length, 'pair')}, ` +
+    `and ${share(failures, 'failure')} of ${plural(total(failures, 'statements'), 'statement')}, ` +
+    `in ${Math.max(1, Math.round(seconds))} s`
+  );
+}
+
+function share(coverage: readonly Coverage[], noun: string): string {
+  return `${total(coverage, 'tried')} of ${plural(total(coverage, 'planned'), noun)}`;
+}
+
+function total(coverage: readonly Coverage[], field: 'tried' | 'planned' | 'statements'): number {
+  return coverage.reduce((sum, each) => sum + each[field], 0);
+}
+
+export const plural = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
