@@ -85,7 +85,7 @@ function ofHttp({ text, parameters }: Redactable): Redacted {
 }
 
 /** In a table such as `sessions` or `api_keys`, these hold the secret. */
-const contentColumn =
+export const contentColumn =
   /^\W?(?:id|(?:\w+_)?(?:key|value|data|payload|content|hash|digest|code))\W?$/i;
 
 const none = new Map<never, never>();
@@ -138,7 +138,7 @@ function ofSql(sent: Redactable, dialect: Dialect): Redacted {
   };
 }
 
-const settingSecrecy = (values: readonly string[]): Secrecy =>
+export const settingSecrecy = (values: readonly string[]): Secrecy =>
   values.some((value) => keySecrecy(value) === 'always') ? 'if-random' : undefined;
 
 /** Django joins its prefix and the session id without a separator. */

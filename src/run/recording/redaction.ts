@@ -70,7 +70,9 @@ export function entryRedaction(plan: Plan, definitions: Definitions): (entry: En
   return (entry) => {
     // Replaying and shrinking repeat the invocations.
     if (entry.type === 'invoke') return entry;
-    if (!isClient(entry.process)) return redactRecord(entry);
+    // These come redacted, and a second pass could make different values equal.
+    if (!isClient(entry.process))
+      return entry.f.startsWith('explore-') ? entry : redactRecord(entry);
     return isJudged ? entry : redactOperation(entry, withValue);
   };
 }

@@ -1,0 +1,168 @@
+/**
+ * Redacts the marks of an exploration, which are judged from the history by comparing their values.
+ * So equal values must stay equal and different ones different, which the redactor alone does not
+ * ensure: it learns secrets as it goes, and gives all encodings of one the same placeholder.
+ */
+import { hash } from 'node:crypto';
+import { present } from '../data/present.ts';
+import type { ExploreMarks, Observation, References, Row, Statement } from '../model/explore.ts';
+import { shortened } from '../text/visible-text.ts';
+import { protocolOf } from '../wire/access.ts';
+import { redactor } from './current.ts';
+import { contentColumn, redactExchange, settingSecrecy } from './exchange.ts';
+import { type Secrecy, strictest } from './names.ts';
+
+type Redact = <Name extends keyof ExploreMarks>(
+  name: Name,
+  value: ExploreMarks[Name],
+) => ExploreMarks[Name];
+
+const [lengthMax, searchedLengthMax, sessionLengthMin] = [1000, 20_000, 40];
+
+export function exploreRedactor(): Redact {
+  const ids = new Map<string, string>();
+  // An id may contain a secret key, and guesses could be tested against a digest.
+  const opaque = (id: string): string => ids.get(id) ?? ids.set(id, `#${ids.size + 1}`).get(id)!;
+  let values = new Values();
+
+  const statement = (sent: Statement): Statement => ({
+    ...redactExchange(sent),
+    id: opaque(sent.id),
+    ...(sent.digest && { digest: opaque(sent.digest) }),
+  });
+  const replies = (all: Observation['replies']): Observation['replies'] =>
+    all.map((reply) => reply && { ...values.fields(reply), outcome: reply.outcome });
+  const observation = (seen: Observation): Observation => ({
+    ...seen,
+    statements: seen.statements.map(statement),
+    replies: replies(seen.replies),
+    rows: seen.rows.map(({ table, before, after }) => ({
+      table,
+      ...(before && { before: values.fields(before, (name) => secrecyIn(table, name)) }),
+      ...(after && { after: values.fields(after, (name) => secrecyIn(table, name)) }),
+    })),
+    reads: values.fields(seen.reads, (name) => redactor().names.secrecyOf(name) && 'if-random'),
+    broken: values.fields(seen.broken),
+    ...present({
+      openTransaction: seen.openTransaction && inStatement(seen.openTransaction),
+      crash: seen.crash && inText(seen.crash),
+    }),
+  });
+  const inReferences = (all: References): References => ({
+    ...all,
+    nothing: all.nothing.map(observation),
+    alone: all.alone.map((some) => some.map(observation)),
+    serial: all.serial.map((some) => some.map(observation)),
+    later: all.later.map(replies),
+  });
+
+  const marks: { [Name in keyof ExploreMarks]: (mark: ExploreMarks[Name]) => ExploreMarks[Name] } =
+    {
+      'explore-subject': ({ subject, references, ...rest }) => {
+        // Nothing is compared across this mark, so memory stays bounded.
+        values = new Values();
+        [references.nothing, ...references.alone, ...references.serial].flat().forEach(learn);
+        const requests = subject.requests.map((each) => ({ ...each, line: inText(each.line) }));
+        return { ...rest, subject: { ...subject, requests }, references: inReferences(references) };
+      },
+      'explore-trial': ({ disturbance, observed, again, unrecovered, ...rest }) => {
+        for (const each of [observed, again, unrecovered]) if (each) learn(each);
+        return {
+          ...rest,
+          disturbance:
+            disturbance.kind === 'race'
+              ? { ...disturbance, switches: disturbance.switches.map(opaque) }
+              : { ...disturbance, statement: opaque(disturbance.statement) },
+          observed: observation(observed),
+          ...(again && { again: observation(again) }),
+          ...(unrecovered && { unrecovered: observation(unrecovered) }),
+        };
+      },
+      'explore-doubt': (doubt) => ({ ...doubt, why: inText(doubt.why) }),
+      'explore-ended': (ended) => ended,
+    };
+  return (name, value) => marks[name](value);
+}
+
+/** Remembers what each value became, and numbers those that would become the same. */
+class Values {
+  readonly #shown = new Map<string, string>();
+  readonly #uses = new Map<string, number>();
+
+  /** Keeps the names, which are those of columns, actions or invariants. */
+  fields<T extends object>(all: T, secrecyOf?: (name: string) => Secrecy): T {
+    return Object.fromEntries(
+      Object.entries(all).map(([name, value]) => [name, this.#data(value, secrecyOf?.(name))]),
+    ) as T;
+  }
+
+  #data(data: unknown, secrecy: Secrecy): unknown {
+    if (typeof data === 'string' || (typeof data === 'number' && secrecy === 'always'))
+      return this.#scalar(data, secrecy);
+    if (typeof data !== 'object' || data === null) return data;
+    if (data instanceof Date) return this.#data(data.toJSON(), secrecy);
+    if (Array.isArray(data)) return data.map((item) => this.#data(item, secrecy));
+    return Object.fromEntries(
+      Object.entries(data).map(([name, value]) => [
+        this.#scalar(name, undefined),
+        this.#data(value, strictest([secrecy, redactor().names.secrecyOf(name)])),
+      ]),
+    );
+  }
+
+  #scalar(value: string | number, secrecy: Secrecy): string {
+    const text = String(value);
+    const brief = text.length > lengthMax ? hash('sha256', text) : text;
+    // A serialised session has spaces, so it does not look random.
+    const hidden = redactor().hide(
+      brief,
+      secrecy && text.length >= sessionLengthMin ? 'always' : secrecy,
+    );
+    // The PIN 1234 is hidden in its column, and an amount of 1234 elsewhere is not.
+    const key = `${typeof value} ${hidden === brief ? 'plain' : 'secret'} ${brief}`;
+    if (!this.#shown.has(key)) {
+      const shown =
+        hidden === brief
+          ? shortened(inText(shortened(text, searchedLengthMax)), lengthMax)
+          : hidden;
+      const twin = this.#shown.get(
+        `${typeof value} ${hidden === brief ? 'secret' : 'plain'} ${brief}`,
+      );
+      this.#shown.set(key, twin?.startsWith(shown) === true ? twin : this.#unique(shown));
+    }
+    return this.#shown.get(key)!;
+  }
+
+  #unique(shown: string): string {
+    const uses = (this.#uses.get(shown) ?? 0) + 1;
+    this.#uses.set(shown, uses);
+    return uses === 1 ? shown : this.#unique(`${shown} (variant ${uses})`);
+  }
+}
+
+function secrecyIn(table: string, column: string): Secrecy {
+  const { names } = redactor();
+  const isContent = names.secrecyOf(table) !== undefined && contentColumn.test(column);
+  return names.secrecyOf(column) ?? (isContent ? 'if-random' : undefined);
+}
+
+/** A token may be copied to a harmless column, or be quoted, before its own column comes. */
+function learn({ rows, reads }: Observation): void {
+  const inRow = (table: string, row: Row = {}): void => {
+    const names = Object.values(row).filter((value) => typeof value === 'string');
+    const ofSetting = settingSecrecy(names);
+    for (const [name, value] of Object.entries(row)) {
+      if (typeof value === 'string' && value.length > searchedLengthMax) continue;
+      const isSetting = ofSetting && contentColumn.test(name) && !settingSecrecy([String(value)]);
+      redactor().learn(value, secrecyIn(table, name) ?? (isSetting ? ofSetting : undefined));
+    }
+  };
+  for (const { table, before, after } of rows) for (const row of [before, after]) inRow(table, row);
+  redactor().learn(reads);
+}
+
+/** Also hides what only the statements have shown to be secret. */
+const inText = (text: string): string => redactor().onWire(() => redactor().text(text));
+
+const inStatement = (text: string): string =>
+  redactExchange({ protocol: protocolOf(text), text, parameters: [] }).text;
