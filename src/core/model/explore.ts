@@ -47,7 +47,9 @@ export interface Statement extends Exchange {
   readonly hasIdempotencyKey?: true;
 }
 
-/** `first` runs until it is about to send `switches[0]`, the other until `switches[1]`, and so on. */
+/**
+ * `first` runs until it is about to send `switches[0]`, the other until `switches[1]`, and so on.
+ */
 export interface Race {
   readonly kind: 'race';
   readonly first: Actor;

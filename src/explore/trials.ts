@@ -1,0 +1,181 @@
+/** Makes the references and the trials of one scene, and records them. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Difference, Oracle } from '../../checkers/explore/oracle.ts';
+import type {
+  Actor,
+  Disturbance,
+  Observation,
+  References,
+  Subject,
+  Trial,
+} from '../core/model/explore.ts';
+import type { ExploreContext } from './context.ts';
+import { changedPlaces, type Schema } from './footprint.ts';
+import type { Manner, Scene } from './scene.ts';
+import { Unexplorable } from './seams.ts';
+import type { PlannedSubject } from './subjects.ts';
+
+export interface Outcome {
+  readonly trial: Trial;
+  /** Never a note. */
+  readonly difference: Difference | undefined;
+}
+
+/** For a fault to fire, and for a request to end as usual: drivers reconnect after a delay. */
+const pausesMs = [0, 50, 250, 1000];
+const repairMs = 400;
+const outsideState = 'it depends on state that dsp cannot reset, such as a cache in the service';
+
+export class Trials {
+  readonly references: References;
+  readonly oracle: Oracle;
+  readonly #context: ExploreContext;
+  readonly #scene: Scene;
+  readonly #subject: Subject;
+  readonly #everyone: readonly Actor[];
+
+  static async open(
+    context: ExploreContext,
+    scene: Scene,
+    { id, requests }: PlannedSubject,
+    schema: Schema,
+  ): Promise<Trials> {
+    const named = scene.cast.actors.map(({ action: { line }, node }, actor) => {
+      const request = requests[actor]!;
+      return { id: request.id, action: request.action, line: line!, node };
+    });
+    const isOpenEnded = requests.some((each) => each.isOpenEnded);
+    const references = { ...(await referencesOf(scene)), ...schema, isOpenEnded };
+    const trials = new Trials(context, scene, { id, requests: named }, references);
+    const all = [...references.alone, ...references.serial].flat();
+    if (all.some(({ isUnsettled }) => isUnsettled))
+      throw new Unexplorable(
+        'unsettled',
+        'explore.settled does not come true, even without a fault',
+      );
+    const { instability } = trials.oracle;
+    if (instability !== undefined) throw new Unexplorable('unstable', instability);
+    const isIdle = all.every(({ rows }) => changedPlaces(rows, schema).length === 0);
+    if (isIdle && requests.length === 1 && requests[0]!.changesRows && !requests[0]!.isRead)
+      throw new Unexplorable('unstable', `it changed rows only the first time: ${outsideState}`);
+    return trials;
+  }
+
+  private constructor(
+    context: ExploreContext,
+    scene: Scene,
+    subject: Subject,
+    references: References,
+  ) {
+    [this.#context, this.#scene, this.#subject] = [context, scene, subject];
+    this.references = references;
+    this.oracle = new Oracle(subject, references);
+    this.#everyone = [...subject.requests.keys()];
+  }
+
+  recordReferences(isRestarted: boolean): void {
+    const { nothing, alone, serial } = this.references;
+    const shortened = (runs: readonly Observation[]) =>
+      this.oracle.serialViolation ? runs : runs.map(withOnlyCalls);
+    const runs = { nothing, alone: alone.map(shortened), serial: serial.map(shortened) };
+    const references = { ...this.references, ...runs };
+    this.#context.note('explore-subject', { subject: this.#subject, references, isRestarted });
+  }
+
+  /**
+   * Undefined if the disturbance does not fire. A difference with a `known` key gets no patience.
+   */
+  async make(
+    disturbance: Disturbance,
+    isRepetition: boolean,
+    known: ReadonlySet<string>,
+  ): Promise<Outcome | undefined> {
+    const observed = await this.#fire(disturbance);
+    if (observed === undefined) return undefined;
+    let trial: Trial = { disturbance, observed };
+    const first = this.#judge(trial);
+    if (first && !known.has(first.key) && !isDamaging(trial))
+      trial = { disturbance, observed: await this.#scene.lookAgain(observed, repairMs) };
+    if (first && this.#judge(trial) && !isDamaging(trial))
+      trial = { ...trial, again: withOnlyCalls(await this.#undisturbed({ continues: true })) };
+    if (disturbance.kind !== 'race' && !isDamaging(trial)) trial = await this.#recovered(trial);
+    const difference = this.#judge(trial);
+    const kept = difference && isRepetition ? trial.observed : withOnlyCalls(trial.observed);
+    this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition });
+    return { trial, difference };
+  }
+
+  /** Throws unless the requests still end as their references do. */
+  async checkDrift(): Promise<void> {
+    for (const ms of pausesMs) {
+      await this.#pause(ms);
+      if (this.oracle.matches(await this.#undisturbed({ isBrief: true }))) return;
+    }
+    throw new Unexplorable('unstable', `it no longer ends as it did at first: ${outsideState}`);
+  }
+
+  async #fire(disturbance: Disturbance): Promise<Observation | undefined> {
+    for (const ms of pausesMs) {
+      await this.#pause(ms);
+      const { observed, hasFired } = await this.#scene.execute(this.#everyone, { disturbance });
+      if (hasFired) return observed;
+    }
+    return undefined;
+  }
+
+  async #recovered(trial: Trial): Promise<Trial> {
+    const endMs = performance.now() + this.#context.boundMs;
+    for (let attempt = 0; ; attempt++) {
+      const control = await this.#undisturbed({ isBrief: true });
+      const { crash, replies } = control;
+      if (crash !== undefined) return { ...trial, observed: { ...trial.observed, crash } };
+      if (this.oracle.matches(control)) return trial;
+      if (replies[0]!.outcome === 'accepted' || replies[0]!.outcome === 'refused')
+        return this.checkDrift().then(() => trial);
+      if (performance.now() > endMs) return { ...trial, unrecovered: control };
+      await this.#pause(pausesMs[attempt] ?? pausesMs.at(-1)!);
+    }
+  }
+
+  async #undisturbed(manner: Manner): Promise<Observation> {
+    return (await this.#scene.execute(this.#everyone, manner)).observed;
+  }
+
+  #judge(trial: Trial): Difference | undefined {
+    const difference = this.oracle.judge(trial);
+    return difference?.grade === 'note' ? undefined : difference;
+  }
+
+  async #pause(ms: number): Promise<void> {
+    if (ms > 0) await sleep(ms, undefined, { signal: this.#context.signal });
+  }
+}
+
+/** Whether the service needs a restart before the next trial. */
+export const isDamaging = ({ observed, again, unrecovered }: Trial): boolean =>
+  (unrecovered ?? observed.crash ?? again?.crash) !== undefined ||
+  observed.replies.some((reply) => reply?.outcome === 'timeout');
+
+const withOnlyCalls = (observed: Observation): Observation => ({
+  ...observed,
+  statements: observed.statements.filter(({ protocol }) => protocol === 'http'),
+});
+
+async function referencesOf(
+  scene: Scene,
+): Promise<Pick<References, 'nothing' | 'alone' | 'serial' | 'later'>> {
+  const run = async (order: readonly Actor[], manner?: Manner) =>
+    (await scene.execute(order, manner)).observed;
+  const actors = [...scene.cast.actors.keys()];
+  const before = await run([]);
+  const [alone, serial]: [Observation[][], Observation[][]] = [[], []];
+  const later: Observation['replies'][] = [];
+  for (const actor of actors) alone.push([await run([actor]), await run([actor])]);
+  for (const first of actors) {
+    const order = [first, actors.length - 1 - first];
+    serial.push([await run(order), await run(order)]);
+    if (actors.length > 1)
+      later.push((await run(actors, { continues: true, isBrief: true })).replies);
+  }
+  return { nothing: [before, await run([])], alone, serial, later };
+}

@@ -1,0 +1,168 @@
+/** Works through a subject's trials, and confirms what they find. */
+import type { Difference } from '../../checkers/explore/oracle.ts';
+import type { Disturbance } from '../core/model/explore.ts';
+import type { Agenda } from './agenda.ts';
+import type { ExploreContext } from './context.ts';
+import type { Schema } from './footprint.ts';
+import type { Scene } from './scene.ts';
+import { Unexplorable } from './seams.ts';
+import type { Stage } from './stage.ts';
+import { isDamaging, Trials } from './trials.ts';
+
+/** What the visits of all subjects share. */
+export interface Exploration {
+  readonly context: ExploreContext;
+  readonly stage: Stage;
+  readonly schema: Schema;
+  readonly readers: readonly string[];
+  /** The keys of the differences that have been reported. */
+  readonly known: Set<string>;
+  readonly doubt: (subject: string, type: string, why: string) => void;
+  readonly onTrial: (subject: string) => void;
+  readonly isOverdue: () => boolean;
+}
+
+/** Without a disturbance, it showed in a serial order. */
+interface Suspicion {
+  readonly difference: Difference;
+  readonly disturbance?: Disturbance;
+}
+
+type Ending = 'done' | 'restart';
+
+const repetitionsMax = 3;
+/** A timer of the service may disturb the references, and a cold instance may do extra work. */
+const unstableScenesMax = 3;
+
+export class Visit {
+  readonly #shared: Exploration;
+  readonly #agenda: Agenda;
+  readonly #isFirst: boolean;
+  #suspicion: Suspicion | undefined;
+  #hasReferences = false;
+
+  constructor(shared: Exploration, agenda: Agenda, isFirst: boolean) {
+    [this.#shared, this.#agenda, this.#isFirst] = [shared, agenda, isFirst];
+  }
+
+  /** Rejects with an `Unexplorable` if the subject must be given up. */
+  async run(): Promise<void> {
+    const { context } = this.#shared;
+    while ((await this.#playStable()) === 'restart') {
+      await context.restart();
+      context.requests.logOut();
+    }
+  }
+
+  async #playStable(): Promise<Ending> {
+    for (let attempt = 1; ; attempt++)
+      try {
+        this.#hasReferences = false;
+        return await this.#play();
+      } catch (error) {
+        const mayPass = error instanceof Unexplorable && error.type === 'unstable';
+        if (!mayPass || this.#hasReferences || attempt === unstableScenesMax) throw error;
+      }
+  }
+
+  async #play(): Promise<Ending> {
+    const { stage, readers, doubt } = this.#shared;
+    const { id, requests, isDuplicate } = this.#agenda.subject;
+    const routes = isDuplicate ? requests.slice(0, 1) : requests;
+    const quietMs = Math.max(...requests.map((each) => each.quietMs));
+    const fillsCaches = !requests.some(({ isRead }) => isRead);
+    const setting = { routes, isDuplicate, readers, fillsCaches, quietMs };
+    const ending = await stage.play(setting, (scene) =>
+      this.#work(scene).finally(() => {
+        for (const link of scene.unread) doubt(id, 'unread-link', unreadLink(link));
+      }),
+    );
+    if (ending !== undefined) return ending;
+    if (routes.length === 1 || this.#agenda.coverage.tried > 0 || this.#suspicion)
+      throw new Unexplorable('unreached', 'its action no longer gets as far as this request');
+    this.#agenda.clear();
+    return 'done';
+  }
+
+  async #work(scene: Scene): Promise<Ending> {
+    const { context, schema, known, isOverdue } = this.#shared;
+    const trials = await Trials.open(context, scene, this.#agenda.subject, schema);
+    this.#hasReferences = true;
+    this.#agenda.plan(trials.references);
+    if (this.#suspicion !== undefined && (await this.#confirm(trials))) return 'restart';
+    trials.recordReferences(false);
+    const { serialViolation: difference } = trials.oracle;
+    if (difference !== undefined && !known.has(difference.key)) {
+      this.#suspicion = { difference };
+      return 'restart';
+    }
+    for (let next; !isOverdue() && (next = this.#agenda.next(this.#isFirst));)
+      if (await this.#try(trials, next)) return 'restart';
+    await trials.checkDrift();
+    return 'done';
+  }
+
+  /** Resolves to whether a restart is needed. */
+  async #try(trials: Trials, disturbance: Disturbance): Promise<boolean> {
+    const { known, doubt, onTrial } = this.#shared;
+    const { id } = this.#agenda.subject;
+    const outcome = await trials.make(disturbance, false, known);
+    this.#agenda.tick(outcome?.trial.observed);
+    onTrial(id);
+    if (outcome === undefined) {
+      const statement =
+        disturbance.kind === 'race' ? disturbance.switches.at(-1)! : disturbance.statement;
+      doubt(
+        id,
+        'not-fired',
+        `a trial did not take effect at the statement ${statement.slice(0, 120)}`,
+      );
+      return false;
+    }
+    const { trial, difference } = outcome;
+    if (trial.observed.isUnsettled)
+      doubt(id, 'unsettled', 'explore.settled did not come true: raise --recovery-bound-seconds');
+    if (difference === undefined || known.has(difference.key)) return isDamaging(trial);
+    const needsRestart = difference.grade === 'violation' || isDamaging(trial);
+    const repeated = needsRestart ? outcome : await trials.make(disturbance, true, known);
+    if (repeated?.difference === undefined) return false;
+    if (repeated.difference.grade === 'warning' && !isDamaging(repeated.trial)) {
+      this.#report(repeated.difference);
+      return false;
+    }
+    this.#suspicion = { difference: repeated.difference, disturbance };
+    return true;
+  }
+
+  /** Resolves to whether another restart is needed. */
+  async #confirm(trials: Trials): Promise<boolean> {
+    const { known, doubt } = this.#shared;
+    const { difference: suspected, disturbance } = this.#suspicion!;
+    this.#suspicion = undefined;
+    trials.recordReferences(true);
+    let found = disturbance ? undefined : trials.oracle.serialViolation;
+    let isDamaged = false;
+    for (let made = 0; made < (disturbance ? repetitionsMax : 0); made++) {
+      const outcome = await trials.make(disturbance!, true, known);
+      [found, isDamaged] = [
+        outcome?.difference,
+        outcome !== undefined && isDamaging(outcome.trial),
+      ];
+      if (found?.grade === 'violation' || isDamaged) break;
+    }
+    if (found !== undefined) this.#report(found);
+    // A serial violation that comes and goes would cause restarts without end.
+    if (disturbance === undefined) known.add(suspected.key);
+    const why = `this was seen once, but not on restarted instances: ${suspected.summary}`;
+    if (found?.grade !== suspected.grade) doubt(this.#agenda.subject.id, 'not-repeated', why);
+    return isDamaged;
+  }
+
+  #report({ grade, key, summary }: Difference): void {
+    const { known, context } = this.#shared;
+    if (grade !== 'note' && !known.has(key)) context.onFinding(grade, summary);
+    known.add(key);
+  }
+}
+
+export const unreadLink = (link: string): string => `dsp cannot read the link ${link}`;
