@@ -1,0 +1,204 @@
+/**
+ * PostgreSQL: triggers log the image and the ctid of each row that is written. A reset deletes by
+ * ctid, so it needs no key and no scan. Its writes are logged too: an empty ledger proves it.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client } from 'pg';
+import type { Row } from '../../core/model/explore.ts';
+import { copies, Ledger, parseExactly, type Delta } from './ledger.ts';
+import * as sql from './postgres-sql.ts';
+import {
+  requireSameSchema,
+  schemaChanged,
+  statementMsMax,
+  type OpenServer,
+  type Store,
+} from './store.ts';
+
+export const openPostgres: OpenServer = async (url, stack) => {
+  const { default: pg } = await import('pg');
+  // Only the URL counts: the shell's PGSSLMODE is meant for another server.
+  const { host, port, user, password, database: first } = new pg.Client(url);
+  const limits = { connectionTimeoutMillis: statementMsMax, query_timeout: statementMsMax };
+  const connect = async (database: string | undefined): Promise<Client> => {
+    const client = new pg.Client({ host, port, user, password, database, ssl: false, ...limits });
+    // An error of the connection also rejects its queries.
+    await client.on('error', () => {}).connect();
+    stack.defer(() => client.end());
+    await client.query(sql.session);
+    return client;
+  };
+  const main = await connect(first);
+  // So short that the victim is always the transaction that closes the cycle.
+  await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
+  await main.query('SELECT pg_reload_conf()');
+  const stores: Store[] = [];
+  for (const { datname } of (await main.query<{ datname: string }>(sql.databases)).rows)
+    stores.push(await new Database(datname === first ? main : await connect(datname)).open());
+  return stores;
+};
+
+/** Waiting for locks could make a poller the victim of a deadlock, so the first attempts do not. */
+const attemptsWithoutWait = 10;
+const attemptsMax = 20;
+/** A trigger that is enabled ALWAYS fires on undo, and the next pass undoes what it wrote. */
+const passesMax = 5;
+
+class Database implements Store {
+  tables: sql.PostgresTable[] = [];
+  readonly ledger = new Ledger<sql.PostgresTable>();
+  readonly #client: Client;
+  readonly #byId = new Map<string, sql.PostgresTable>();
+  /** Of the live rows that have been logged, by table and image. */
+  readonly #ctids = new Map<string, Set<string>>();
+  /** A materialized view has one image for all its rows, which is empty if it is not populated. */
+  readonly #views = new Map<sql.PostgresTable, string>();
+  /** Statements for the next reset. */
+  readonly #chores = new Set<string>();
+  #schema = new Set<string>();
+  #databases: string | undefined;
+  #hasSeenDdl = false;
+  #lost: string | undefined;
+
+  constructor(client: Client) {
+    this.#client = client;
+  }
+
+  async open(): Promise<this> {
+    const all = await this.#query<sql.PostgresTable>(sql.tables);
+    this.tables = all.filter(({ kind }) => kind !== 'm');
+    await this.#query(sql.install);
+    for (const table of all) {
+      this.#byId.set(table.id, table);
+      if (table.kind === 'r')
+        await this.#retry(() => this.#query(sql.watch(table)), attemptsWithoutWait);
+      if (table.kind === 'm') this.#views.set(table, await this.#readView(table));
+    }
+    await this.#query(sql.watchSchema);
+    this.#schema = await this.#readSchema();
+    // A transaction from before the last trigger may be logged in part.
+    await this.sync();
+    this.checkpoint();
+    return this;
+  }
+
+  checkpoint = (): void => this.ledger.checkpoint();
+  dropCheckpoint = (): void => this.ledger.dropCheckpoint();
+
+  async isBlocked(session: number): Promise<boolean> {
+    const blockers = `pg_blocking_pids(${session}) || pg_safe_snapshot_blocking_pids(${session})`;
+    return (await this.#query(`SELECT unnest(${blockers})`)).length > 0;
+  }
+
+  async sync(): Promise<void> {
+    await this.#record(await this.#query('EXECUTE drain'));
+  }
+
+  async reset(): Promise<void> {
+    await this.sync();
+    if (this.#byId.size === 0) return;
+    await this.#retry(async (mayWait) => {
+      // The lock on the log waits for all uncommitted writes, and holds back new ones.
+      const lock = (): string => {
+        const tables = this.ledger.deltas
+          .map(({ table }) => table)
+          .filter(({ kind }) => kind === 'r');
+        const names = [...new Set(tables.map(({ name }) => `ONLY ${name}`)), '_dsp.log'];
+        return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
+      };
+      const step = async (statements: readonly string[]): Promise<void> =>
+        this.#record(
+          await this.#query([...statements, 'EXECUTE drain; SAVEPOINT drained'].join(';')),
+        );
+      try {
+        await step(['BEGIN; SAVEPOINT drained', lock()]);
+        for (let pass = 0; this.ledger.deltas.length + this.#chores.size > 0; pass++) {
+          const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
+          if (pass === passesMax)
+            throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
+          await step([
+            lock(),
+            ...this.#chores,
+            ...[...byTable].flatMap((each) => this.#undo(...each)),
+          ]);
+          this.#chores.clear();
+        }
+      } finally {
+        // What the ledger has counted must not return to the log.
+        await this.#query('ROLLBACK TO drained; COMMIT');
+      }
+    });
+  }
+
+  #undo(table: sql.PostgresTable, deltas: readonly Delta<sql.PostgresTable>[]): string[] {
+    const images = copies(deltas, -1).map(({ image }) => image);
+    if (table.kind === 'm') return [sql.refill(table, images[0]!)];
+    const ctids = deltas.flatMap(({ image, count }) =>
+      count > 0 ? [...this.#ctids.get(table.id + image)!].slice(-count) : [],
+    );
+    const array = (items: string[]): string => `ARRAY[${items.map(sql.literal).join()}]`;
+    return [
+      ctids.length > 0
+        ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${array(ctids)}::tid[])`
+        : '',
+      images.length > 0 ? sql.insert(table, array(images)) : '',
+    ];
+  }
+
+  async #record(entries: readonly sql.LogEntry[]): Promise<void> {
+    for (const { kind, id, image, data, ctid, count } of entries) {
+      const table = this.#byId.get(id);
+      if (kind === 'row' && table) {
+        this.ledger.add({ table, image, count, row: () => parseExactly(data) as Row });
+        const ctids = this.#ctids.get(id + image) ?? new Set();
+        if (count > 0) this.#ctids.set(id + image, ctids.add(ctid));
+        else if (ctids.delete(ctid) && ctids.size === 0) this.#ctids.delete(id + image);
+      } else if (kind === 'refresh' && table) {
+        const content = await this.#readView(table);
+        this.ledger.add({ table, image: this.#views.get(table)!, count: -1 });
+        this.ledger.add({ table, image: content, count: 1 });
+        this.#views.set(table, content);
+      } else if (kind === 'sequence')
+        // After RESTART IDENTITY, new rows would collide with the restored ones.
+        this.#chores.add(
+          `DO 'BEGIN PERFORM setval(${id}, greatest(${image}, pg_sequence_last_value(${id}))); END'`,
+        );
+      else if (kind === 'full') this.#chores.add('TRUNCATE _dsp.log');
+      else if (kind === 'table_rewrite') this.#lost ??= table?.name;
+      else if (kind !== 'databases') this.#hasSeenDdl = true;
+      else if (image !== (this.#databases ??= image)) this.#lost = 'a database';
+    }
+    if (this.#lost !== undefined) throw schemaChanged(this.#lost);
+    if (this.#hasSeenDdl) requireSameSchema(this.#schema, await this.#readSchema());
+    this.#hasSeenDdl = false;
+  }
+
+  async #retry(work: (mayWait: boolean) => Promise<unknown>, attempt = 0): Promise<void> {
+    const mayWait = attempt >= attemptsWithoutWait;
+    try {
+      await work(mayWait);
+    } catch (error) {
+      const isConflict = ['55P03', '40P01'].includes((error as { code: string }).code);
+      if (!isConflict || attempt === attemptsMax) throw error;
+      await (mayWait ? this.#query(sql.endLeaked) : sleep(attempt));
+      await this.#retry(work, attempt + 1);
+    }
+  }
+
+  async #readView({ id, name }: sql.PostgresTable): Promise<string> {
+    const populated = await this.#query(
+      `SELECT FROM pg_class WHERE oid = ${id} AND relispopulated`,
+    );
+    if (populated.length === 0) return '';
+    const query = `SELECT ARRAY(SELECT (v.*)::text FROM ${name} v ORDER BY 1)::text AS content`;
+    return (await this.#query<{ content: string }>(query))[0]!.content;
+  }
+
+  async #readSchema(): Promise<Set<string>> {
+    return new Set((await this.#query<{ line: string }>(sql.schema)).map(({ line }) => line));
+  }
+
+  async #query<Result>(text: string): Promise<Result[]> {
+    return [await this.#client.query(text)].flat().flatMap(({ rows }) => rows as Result[]);
+  }
+}

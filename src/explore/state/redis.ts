@@ -1,0 +1,146 @@
+/**
+ * Redis and Valkey: client tracking names the keys that change, and a reset restores their dumps.
+ * Other keys, scripts and blocked clients are left alone, so an idle worker notices nothing.
+ */
+import type { ChainableCommander, Redis } from 'ioredis';
+import { statementMsMax, type OpenServer, type Store } from './store.ts';
+
+export const openRedis: OpenServer = async (url, stack) => {
+  const { Redis: Client } = await import('ioredis');
+  const connect = async (): Promise<Redis> => {
+    // A new connection would have missed changes.
+    const options = {
+      lazyConnect: true,
+      retryStrategy: () => null,
+      commandTimeout: statementMsMax,
+    };
+    const client = new Client(url.replace(/^valkey/, 'redis'), options).on('error', () => {});
+    stack.defer(() => client.disconnect());
+    await client.connect();
+    return client;
+  };
+  return [await new Keyspace(await connect(), await connect()).open()];
+};
+
+interface Saved {
+  readonly database: number;
+  readonly dump: Buffer;
+  /** What was left at the checkpoint, or 0 for no expiry. */
+  readonly ttlMs: number;
+}
+
+/** Keys are binary, and kept as Latin-1. Tracking does not say in which database a key is. */
+class Keyspace implements Store {
+  readonly tables = [];
+  readonly #client: Redis;
+  readonly #listener: Redis;
+  /** For each checkpoint, the keys that have changed since the one before. */
+  readonly #levels: Map<string, Saved[]>[] = [];
+  readonly #streams = new Set<string>();
+  readonly #databases = new Set<number>();
+  #touched = new Set<string>();
+  #stats: string | undefined;
+
+  constructor(client: Redis, listener: Redis) {
+    this.#client = client;
+    this.#listener = listener;
+  }
+
+  async open(): Promise<this> {
+    const id = await this.#listener.client('ID');
+    await this.#listener.subscribe('__redis__:invalidate');
+    this.#listener.on('messageBuffer', (_, keys: unknown) => {
+      if (Array.isArray(keys)) this.#touch(keys as Buffer[]);
+    });
+    await this.#client.call('CLIENT', 'TRACKING', 'ON', 'REDIRECT', id, 'BCAST', 'NOLOOP');
+    await this.sync();
+    await this.checkpoint();
+    return this;
+  }
+
+  async sync(): Promise<void> {
+    // The reply comes after all earlier notifications.
+    await this.#listener.ping();
+    const stats = (await run(this.#client.pipeline().info('commandstats').info('keyspace'))).join();
+    for (const [, index] of stats.matchAll(/^db(\d+):/gm)) this.#databases.add(Number(index));
+    // Tracking names no keys for these commands.
+    const wasCalled = (commands: string): boolean => {
+      const calls = new RegExp(`^cmdstat_(${commands})[^,]*`, 'gm');
+      return String(stats.match(calls)) !== String(this.#stats?.match(calls));
+    };
+    if (wasCalled('xreadgroup|xack|xclaim|xautoclaim|xgroup|xsetid')) this.#touch(this.#streams);
+    if (wasCalled('flush|swapdb')) await this.#touchAll();
+    this.#stats = stats;
+  }
+
+  async checkpoint(): Promise<void> {
+    const level = new Map(this.#take().map((key) => [key, [] as Saved[]]));
+    this.#levels.push(level);
+    for (const database of this.#databases) {
+      const reads = this.#client.multi().select(database);
+      for (const key of level.keys().map(bytesOf)) reads.dumpBuffer(key).pttl(key).type(key);
+      const replies = await run(reads);
+      for (const [i, [key, saved]] of [...level].entries()) {
+        const [dump, ttlMs, type] = replies.slice(3 * i + 1, 3 * i + 4) as [
+          Buffer | null,
+          number,
+          string,
+        ];
+        if (dump) saved.push({ database, dump, ttlMs: ttlMs === -1 ? 0 : Math.max(ttlMs, 1) });
+        if (type === 'stream') this.#streams.add(key);
+      }
+    }
+  }
+
+  dropCheckpoint(): void {
+    this.#touch(this.#levels.pop()!.keys());
+  }
+
+  /** A worker's script that runs just before a pass is undone in part, so another pass follows. */
+  async reset(): Promise<void> {
+    for (let pass = 0; pass < 3; pass++) {
+      await this.sync();
+      if (this.#touched.size === 0) return;
+      const writes = this.#client.multi();
+      const keys = this.#take();
+      for (const database of this.#databases) {
+        writes.select(database);
+        for (const key of keys) {
+          const level = this.#levels.findLast((each) => each.has(key));
+          const saved = level?.get(key)!.find((each) => each.database === database);
+          if (saved) writes.restore(bytesOf(key), saved.ttlMs, saved.dump, 'REPLACE');
+          else writes.del(bytesOf(key));
+        }
+      }
+      await run(writes);
+    }
+  }
+
+  async #touchAll(): Promise<void> {
+    for (const level of this.#levels) this.#touch(level.keys());
+    for (const database of this.#databases) {
+      await this.#client.select(database);
+      for await (const keys of this.#client.scanBufferStream({ count: 1000 }))
+        this.#touch(keys as Buffer[]);
+    }
+  }
+
+  #touch(keys: Iterable<Buffer | string>): void {
+    for (const key of keys) this.#touched.add(key.toString('latin1'));
+  }
+
+  #take(): string[] {
+    const keys = [...this.#touched];
+    this.#touched = new Set();
+    return keys;
+  }
+}
+
+const bytesOf = (key: string): Buffer => Buffer.from(key, 'latin1');
+
+async function run(commands: ChainableCommander): Promise<unknown[]> {
+  return (await commands.exec())!.map(([error, reply]) => {
+    if (error) throw error;
+    return reply;
+  });
+}

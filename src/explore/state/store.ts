@@ -1,0 +1,41 @@
+/** What the state needs from one database. */
+import type { TableShape } from '../../core/model/explore.ts';
+import { Unexplorable } from '../seams.ts';
+import type { Ledger } from './ledger.ts';
+
+export interface Store {
+  readonly tables: readonly Table[];
+  /** Absent if its data is restored, but not compared. */
+  readonly ledger?: Ledger<Table>;
+  /** Catches up with what has been committed. */
+  sync(): Promise<void>;
+  /** Follows a `sync`. */
+  checkpoint(): Promise<void> | void;
+  dropCheckpoint(): void;
+  reset(): Promise<void>;
+  isBlocked?(session: number): Promise<boolean>;
+}
+
+/** Registers its connections in `stack`. */
+export type OpenServer = (url: string, stack: AsyncDisposableStack) => Promise<Store[]>;
+
+/** Its `references` are ids. */
+export interface Table extends TableShape {
+  readonly id: string;
+  /** Database, schema and name. A partition has the path of its root. */
+  readonly path: readonly [string, string, string];
+}
+
+export const statementMsMax = 60_000;
+
+/** Each line describes one object, and has its name before a tab. */
+export function requireSameSchema(before: ReadonlySet<string>, after: ReadonlySet<string>): void {
+  const [line] = after.symmetricDifference(before);
+  if (line !== undefined) throw schemaChanged(line.split('\t')[0]!);
+}
+
+export const schemaChanged = (what: string): Unexplorable =>
+  new Unexplorable(
+    'schema-changed',
+    `the service created, altered or dropped ${what}, which dsp cannot undo: change the schema in setUp, or leave that action out`,
+  );
