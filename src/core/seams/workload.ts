@@ -10,6 +10,7 @@ import type { CallTable } from './calls.ts';
 import type { CheckerSpec, OwnChecker } from './checker.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Inspection } from './inspection.ts';
+import type { Requests } from './requests.ts';
 import type { NodeAddresses, Session } from './system.ts';
 
 /** What a workload receives to build its generator. */
@@ -60,14 +61,19 @@ export interface ClientContext {
 export interface WorkloadRunContext {
   readonly plan: Pick<
     Plan,
-    'options' | 'concurrency' | 'operationTimeoutMs' | 'readyTimeoutMs' | 'sweep'
+    'seed' | 'options' | 'concurrency' | 'operationTimeoutMs' | 'readyTimeoutMs' | 'sweep'
   >;
   readonly rules: Rules;
   readonly clock: Clock;
+  /** When the history began. */
+  readonly originNs: number;
   readonly nodes: NodeAddresses;
   readonly clientNodes: readonly NodeId[];
   /** The current URL, without a link, of a node or role in `nodes` that has a `url`. */
   readonly directUrl: (name: string) => string;
+  /** Opens a session of the system. */
+  readonly connect: (client: string, node: NodeId) => Promise<Session>;
+  readonly signal: AbortSignal;
   readonly note: NoteMark;
 }
 
@@ -79,6 +85,8 @@ export interface WorkloadRun extends Disposable {
   client(session: Session, context: ClientContext): Perform;
   /** How many clients of a sweep have logged in, if the service refused the next one. */
   clientLimit?(): number | undefined;
+  /** For an exploration, after the warm-up. */
+  requests(): Requests;
   afterRecovery(): void;
 }
 

@@ -31,7 +31,7 @@ export interface ActionsRun extends ActionNotes {
 
 /** Undefined for other workloads. */
 export function actionsRun(
-  { plan, resolved, cluster, userCode, loadWatch, isVirtual, signal }: RunContext,
+  { plan, resolved, cluster, userCode, loadWatch, isVirtual, originNs, signal }: RunContext,
   interpreter: () => Interpreter,
 ): ActionsRun | undefined {
   if (resolved.workload.openRun === undefined) return undefined;
@@ -42,9 +42,12 @@ export function actionsRun(
     plan,
     rules: rulesOf(plan),
     clock: cluster.clock,
+    originNs,
     nodes: cluster.clientAddresses ?? {},
     clientNodes: clientNodes(cluster.topology),
     directUrl: (name) => directUrl(cluster, resolved.system, name),
+    connect: (client, node) => cluster.connect({ client, node, options: plan.options }),
+    signal,
     note,
   });
   const { inspections, setUp } = workload;

@@ -18,12 +18,11 @@ import {
 import type { HookError } from './hooks.ts';
 import { HttpConnections } from './http.ts';
 import type { RunState } from './run-state.ts';
-import { SqlError } from './sql.ts';
 import { awaitHint, StrictCall } from './strict-call.ts';
-import { bugOf, failedAssertionOf, isOwnError, withOrigin } from './thrown.ts';
+import { bugOrWrongQueryOf, failedAssertionOf, isOwnError, withOrigin } from './thrown.ts';
 
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
-const actionHeader = 'x-dsp-action';
+export const actionHeader = 'x-dsp-action';
 
 export function actionsClient(state: RunState, session: object, context: ClientContext): Perform {
   const { actions, headers, checks = [] } = state.definition;
@@ -60,7 +59,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
       exchanges: own,
       rules,
       session: webSession,
-      onRequest: () => call.onRequest(),
+      onRequest: () => (state.httpActions.add(action), call.onRequest()),
       onServerError(response) {
         if (rules.warnings) note('server-error', { action, id, node, ...response });
       },
@@ -92,7 +91,8 @@ const notSentErrors = {
   'server-error': 'not-sent',
 };
 
-function outcomeOfThrown(
+/** Rethrows an error that does not tell the outcome. */
+export function outcomeOfThrown(
   thrown: unknown,
   exchanges: readonly Exchange[],
   { action, id }: { readonly action: string; readonly id: number },
@@ -105,9 +105,7 @@ function outcomeOfThrown(
     return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
   if (thrown instanceof HttpError) return outcomeOf(thrown, exchanges);
   const failure = failedAssertionOf(thrown);
-  const isWrongQuery = thrown instanceof SqlError && thrown.sqlState.startsWith('42');
-  const wrongQuery = isWrongQuery ? `SqlError: ${withOrigin(thrown)}` : undefined;
-  const bug = signal.aborted ? undefined : (wrongQuery ?? bugOf(thrown));
+  const bug = signal.aborted ? undefined : bugOrWrongQueryOf(thrown);
   if (failure !== undefined) note('assertion-failed', { action, id, ...failure });
   else if (bug === undefined) throw thrown;
   else note('workload-error', { message: `the action ${action} threw ${bug}` });
@@ -161,7 +159,7 @@ function outcomeOf(error: HttpError, exchanges: readonly Exchange[]): OperationE
 const resultLengthMax = 16_384;
 
 /** Actions often return whatever a driver did, which JSON may be unable to hold. */
-function recordable(result: unknown, lengthMax: number): unknown {
+export function recordable(result: unknown, lengthMax = Infinity): unknown {
   try {
     const json = JSON.stringify(result, (_, value: unknown) =>
       typeof value === 'bigint' ? String(value) : value,

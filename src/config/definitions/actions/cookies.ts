@@ -1,6 +1,7 @@
 /** The cookies of one client. */
 import { createRequire } from 'node:module';
 import type * as ToughCookie from 'tough-cookie';
+import { copyOf } from './copy.ts';
 
 /** Loaded synchronously, so that no virtual time passes meanwhile. */
 const library = (): typeof ToughCookie =>
@@ -19,6 +20,10 @@ export class Cookies {
 
   clear(): void {
     this.#jar = undefined;
+  }
+
+  copyFrom(other: Cookies): void {
+    this.#jar = other.#jar?.cloneSync();
   }
 
   headerFor(path: string): string {
@@ -49,4 +54,12 @@ export class WebSession {
   user: unknown;
   /** Set by a 401 response, so that the client logs in again. */
   isExpired = false;
+
+  /** Leaves `isExpired` as it is: a token stays expired when the databases are rolled back. */
+  copyFrom(other: WebSession): this {
+    this.cookies.copyFrom(other.cookies);
+    this.headers = { ...other.headers };
+    this.user = copyOf(other.user);
+    return this;
+  }
 }

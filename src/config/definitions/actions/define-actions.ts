@@ -162,6 +162,16 @@ export interface ActionsDefinition<
       ServiceInvariant<NoInfer<Name>, NoInfer<K>, Awaited<Data>, Awaited<User>, Awaited<Prepared>>
     >
   >;
+  /** Settings of `dsp explore`. */
+  readonly explore?: {
+    /** Tables and columns that are not compared: `['audit_log', 'users.login_count']`. */
+    readonly ignore?: readonly string[];
+    /**
+     * Whether background work is done. A string is a query that then returns no rows, or one true
+     * value.
+     */
+    readonly settled?: Check<UserContext<Awaited<Data>, Awaited<User>>, Awaitable<boolean>>;
+  };
   /** More checkers of the history: dsp's by name, or user-defined ones. */
   readonly checks?: readonly (CheckerSpec | OwnChecker)[];
 }

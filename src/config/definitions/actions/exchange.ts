@@ -26,6 +26,7 @@ export interface Exchange {
   readonly isRead: boolean;
   /** Whether the string is in the path, in the body or in a header of the request's options. */
   readonly contains: (text: string) => boolean;
+  response?: HttpResponse<unknown>;
   /** What the call resolved to, or the body of a response that is not a success. */
   body?: unknown;
   /** For a response that is not a success. */

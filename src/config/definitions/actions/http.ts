@@ -29,6 +29,15 @@ import {
 } from './http-body.ts';
 import { exchangeOf, headersOf, type HttpRequest, redirected, targetOf } from './http-request.ts';
 
+export interface EncodedRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string | number>>;
+  readonly bytes: Uint8Array | undefined;
+}
+
+export type OnCookies = (lines?: readonly string[], date?: string) => void;
+
 export interface HttpUse {
   readonly headers: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
@@ -37,6 +46,11 @@ export interface HttpUse {
   readonly onRequest: () => void;
   /** Receives each request when it is sent. */
   readonly exchanges?: Exchange[];
+  /** Replaces the network, unless it returns undefined. */
+  readonly transport?: (
+    request: EncodedRequest,
+    onCookies: OnCookies,
+  ) => Promise<HttpResponse | Error> | undefined;
   /** Receives each 5xx response, and each 2xx response that reports errors. */
   readonly onServerError?: (response: { request: string; status: number; body: string }) => void;
 }
@@ -82,6 +96,23 @@ export class HttpConnections {
     };
   }
 
+  transmit(
+    { bytes, ...head }: EncodedRequest,
+    onCookies: OnCookies,
+    { signal, rules }: Pick<HttpUse, 'signal' | 'rules'>,
+    agent = this.#pool.agent(),
+  ): Promise<HttpResponse | Error> {
+    const { host, port } = this.#address!;
+    const sent = request({ host, port, ...head, agent, signal });
+    return new Promise((resolve) => {
+      sent.on('error', resolve).on('response', (message) => {
+        if (rules.webClients) onCookies(message.headers['set-cookie'], message.headers.date);
+        read(message, rules.webClients, resolve);
+      });
+      sent.end(bytes);
+    });
+  }
+
   close(): void {
     this.#pool.close();
   }
@@ -97,22 +128,17 @@ export class HttpConnections {
     learnSecrets(headers, [path, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
     signal.throwIfAborted();
     use.onRequest();
-    const { host, port } = this.#address;
     const agent = this.#pool.agent();
-    const sent = request({ host, port, method, path, headers, agent, signal });
+    const encoded = { method, path, headers, bytes };
+    const store: OnCookies = (lines, date) => session.cookies.store(path, lines, date);
+    const sent = use.transport?.(encoded, store) ?? this.transmit(encoded, store, use, agent);
     const exchange = exchangeOf(given, bytes);
     use.exchanges?.push(exchange);
-    const response = await new Promise<HttpResponse | NodeJS.ErrnoException>((resolve) => {
-      sent.on('error', resolve).on('response', (message) => {
-        const { 'set-cookie': cookies, date } = message.headers;
-        if (rules.webClients) session.cookies.store(path, cookies, date);
-        read(message, rules.webClients, resolve);
-      });
-      sent.end(bytes);
-    });
+    const response = await sent;
     if (response instanceof Error) throw unanswered(error, exchange, response, signal);
     if (rules.webClients) this.#pool.responded(agent, response.headers['connection']);
     exchange.reply = String(response.status);
+    exchange.response = response;
     exchange.body = response.body;
     if (response.status === 401) session.isExpired = true;
     const next = redirected(given, response, String(headers['host']));

@@ -45,7 +45,7 @@ export function actionLoad(mix: Mix, random: Random): Generator {
 
 /** Every action once, in the order of the definition and on one key, as a user would try them. */
 export function actionTrial(mix: Mix, random: Random, ordinal: number): Generator {
-  const names = Object.keys(mix.actions).filter((name) => weightOf(mix, name) > 0);
+  const names = weightedActions(mix);
   const key = mix.keys === 'fresh' ? 10 * (ordinal + 1) : fixedKey(mix, anyPlace(mix, random));
   return inOrder(names.map((f, at) => ({ f, key, value: 10 * (ordinal * names.length + at + 1) })));
 }
@@ -55,6 +55,18 @@ export const firstKeys = (mix: Mix): readonly Key[] =>
   mix.keys === 'fresh'
     ? [10]
     : Array.from({ length: Math.min(keyCount(mix), firstKeysMax) }, (_, at) => fixedKey(mix, at));
+
+export const weightedActions = (mix: Mix): string[] =>
+  Object.keys(mix.actions).filter((name) => weightOf(mix, name) > 0);
+
+/** The nth key that is not `used`. Fixed keys repeat when they run out. */
+export function unusedKey(mix: Mix, n: number, used: readonly Key[]): Key {
+  const isFresh = mix.keys === 'fresh';
+  const length = Math.min(n + used.length + 1, isFresh ? Infinity : keyCount(mix));
+  const all = Array.from({ length }, (_, at) => (isFresh ? loadNumber(at) : fixedKey(mix, at)));
+  const unused = [...new Set(all).difference(new Set(used))];
+  return unused[n % unused.length] ?? all[n % length]!;
+}
 
 function drawn(mix: Mix, random: Random, n: number, round: number): readonly OperationSpec[] {
   const isOpening = mix.keys !== 'fresh' && round < Math.min(keyCount(mix), openingBurstsMax);
@@ -91,7 +103,7 @@ const weightOf = ({ weights = {} }: Mix, name: string): number =>
   (Object.hasOwn(weights, name) ? weights[name] : undefined) ?? 1;
 
 function drawnAction(mix: Mix, random: Random): string {
-  const names = Object.keys(mix.actions).filter((name) => weightOf(mix, name) > 0);
+  const names = weightedActions(mix);
   let left = random.fraction() * names.reduce((sum, name) => sum + weightOf(mix, name), 0);
   return names.find((name) => (left -= weightOf(mix, name)) < 0) ?? names.at(-1)!;
 }

@@ -10,13 +10,22 @@ import { RunState } from './run-state.ts';
 export function stateOf(definition: ActionsDefinition, port: number) {
   const notes: unknown[] = [];
   const context: WorkloadRunContext = {
-    plan: { options: {}, concurrency: 2, operationTimeoutMs: 60_000, readyTimeoutMs: 60_000 },
+    plan: {
+      seed: '1',
+      options: {},
+      concurrency: 2,
+      operationTimeoutMs: 60_000,
+      readyTimeoutMs: 60_000,
+    },
     rules: rulesOf({ rules: currentRules }),
     clock: hostClock,
+    originNs: 0,
     nodes: { api: { host: '127.0.0.1', port, others: {} } },
     clientNodes: ['api' as NodeId],
     directUrl: () => '',
+    connect: () => Promise.resolve({}),
+    signal: new AbortController().signal,
     note: (_, value) => void notes.push(value),
   };
-  return { state: new RunState(definition, context, realSurroundings), notes };
+  return { state: new RunState(definition, context, realSurroundings), context, notes };
 }

@@ -24,10 +24,12 @@ export class RunState {
   /** What every function of the workload receives. */
   readonly common: Omit<ServiceContext, 'http' | 'signal'> & { data: unknown };
   readonly prepared = new Map<Key, unknown>();
+  /** The actions that have sent a request with `http`. */
+  readonly httpActions = new Set<string>();
+  readonly sessions = new Map<string, WebSession>();
   clientLimit: number | undefined;
   readonly #run: WorkloadRunContext;
   readonly #hooks: Hooks;
-  readonly #sessions = new Map<string, WebSession>();
   readonly #pending = new Map<string, Promise<void>>();
   readonly #triedKeys = new Set<Key>();
   /** Refusals that no success has followed. */
@@ -56,7 +58,7 @@ export class RunState {
         await step(async () => {
           this.common.data = await this.#hooks.call('setUp', first, new WebSession(), this.common);
         });
-      if (usesOwnClient(definition))
+      if (definition.prepare || hasCheckFunctions(definition))
         for (const node of clientNodes) await step(() => this.logIn(ownClient, node));
       for (let thread = 0; thread < (this.clientLimit ?? plan.concurrency); thread++)
         try {
@@ -76,9 +78,9 @@ export class RunState {
   /** Undefined until the client has logged in. */
   session(client: number, node: NodeId): WebSession | undefined {
     const name = sessionName(client, node);
-    if (!this.definition.login && !this.#sessions.has(name))
-      this.#sessions.set(name, new WebSession());
-    return this.#sessions.get(name);
+    if (!this.definition.login && !this.sessions.has(name))
+      this.sessions.set(name, new WebSession());
+    return this.sessions.get(name);
   }
 
   needsLogin(client: number, node: NodeId): boolean {
@@ -97,7 +99,7 @@ export class RunState {
       session.user = await this.#hooks.call('login', node, session, { ...this.common, client });
       // A login may begin with a 401, as a challenge or before it registers its user.
       session.isExpired = false;
-      this.#sessions.set(name, session);
+      this.sessions.set(name, session);
     });
   }
 
@@ -186,7 +188,7 @@ export class RunState {
 const sessionName = (client: number, node: NodeId): string =>
   client === ownClient ? `at ${node}` : String(client);
 
-const usesOwnClient = ({ prepare, once = {}, invariants = {} }: ActionsDefinition): boolean =>
-  [prepare, ...Object.values(once), ...Object.values(invariants)].some(
+export const hasCheckFunctions = ({ once = {}, invariants = {} }: ActionsDefinition): boolean =>
+  [...Object.values(once), ...Object.values(invariants)].some(
     (each) => typeof (typeof each === 'object' ? each.check : each) === 'function',
   );

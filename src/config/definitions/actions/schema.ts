@@ -46,6 +46,17 @@ const schema = z.strictObject({
     '{ order: () => ids }',
   ).optional(),
   invariants: byName(invariant, "{ 'none is negative': () => assert(…) }").optional(),
+  explore: z
+    .strictObject(
+      {
+        ignore: z
+          .array(is('a table, or table.column', isText), 'a list of tables and columns')
+          .optional(),
+        settled: is('a function that returns a boolean, or a query', isCheck).optional(),
+      },
+      { error: "an object such as { ignore: ['audit_log'] }" },
+    )
+    .optional(),
   checks: is("a list of checks, such as [{ checker: 'set-full' }]", isChecks).optional(),
 });
 

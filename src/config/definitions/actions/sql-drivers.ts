@@ -10,8 +10,9 @@ export interface Table {
 }
 
 export interface Connection {
-  /** Closes the connection afterwards. */
-  query(text: string, values: unknown[] | undefined): Promise<Table[]>;
+  /** Closes the connection afterwards, unless it `staysOpen`. */
+  query(text: string, values: unknown[] | undefined, staysOpen?: boolean): Promise<Table[]>;
+  isOpen(): boolean;
   destroy(): void;
 }
 
@@ -33,18 +34,20 @@ function connectPostgres({ Client, types }: typeof Pg, connectionString: string)
   // Only the URL may ask for TLS: the shell's PGSSLMODE is meant for another server.
   const client = new Client({ connectionString, ssl: false }).on('error', ignore);
   client.setTypeParser(types.builtins.INT8, exactInteger);
+  let connected: Promise<unknown> | undefined;
   return {
-    async query(text, values = []) {
+    async query(text, values = [], staysOpen = false) {
       try {
-        await client.connect();
+        await (connected ??= client.connect());
         return [await client.query({ text, values, rowMode: 'array' })]
           .flat()
           .filter(({ fields, command }) => fields.length > 0 || command === 'SELECT')
           .map(({ fields, rows }) => tableOf(fields, rows));
       } finally {
-        await client.end();
+        if (!staysOpen) await client.end();
       }
     },
+    isOpen: () => client.connection.stream.writable,
     destroy: () => void client.connection.stream.destroy(),
   };
 }
@@ -52,8 +55,9 @@ function connectPostgres({ Client, types }: typeof Pg, connectionString: string)
 function connectMysql({ createConnection }: typeof Mysql, uri: string): Connection {
   const settings = { multipleStatements: true, supportBigNumbers: true, rowsAsArray: true };
   const connection = createConnection({ uri, timezone: 'Z', ...settings }).on('error', ignore);
+  const socket = (): Socket => Reflect.get(connection, 'stream') as Socket;
   return {
-    query: (sql, values) =>
+    query: (sql, values, staysOpen) =>
       new Promise((resolve, reject) => {
         const tables: { columns: Columns; rows: unknown[][] }[] = [];
         connection.on('error', reject);
@@ -63,12 +67,14 @@ function connectMysql({ createConnection }: typeof Mysql, uri: string): Connecti
           .on('fields', (columns?: Columns) => columns && tables.push({ columns, rows: [] }))
           .on('result', (row) => Array.isArray(row) && tables.at(-1)!.rows.push(row))
           .on('end', () => {
-            connection.end(ignore);
+            if (staysOpen) connection.off('error', reject);
+            else connection.end(ignore);
             resolve(tables.map(({ columns, rows }) => tableOf(columns, rows)));
           });
       }),
+    isOpen: () => socket().writable,
     // The driver's own `destroy` waits for the server to close its side.
-    destroy: () => void (Reflect.get(connection, 'stream') as Socket).destroy(),
+    destroy: () => void socket().destroy(),
   };
 }
 

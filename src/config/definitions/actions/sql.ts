@@ -1,4 +1,4 @@
-/** Queries to the SQL databases of a run. Each has a new connection, which bypasses the links. */
+/** Queries to the SQL databases of a run. Their connections bypass the links. */
 import { fields } from '../../../core/data/fields.ts';
 import { messageOf } from '../../../core/errors.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
@@ -19,13 +19,20 @@ export class SqlError extends Error {
 
 type Cluster = Pick<WorkloadRunContext, 'nodes' | 'directUrl'>;
 
+/** After these, a connection is not like a new one. */
+const changesSession =
+  /(^|;)\s*(begin|start|set|lock|use|create|prepare|declare)\b|_lock\(|set_config/i;
+
 export class Databases {
+  /** Off under faults, where an idle connection may be dead without a sign. */
+  reusesConnections = false;
   /** How many queries have been started. */
   queries = 0;
   readonly #cluster: Cluster;
   readonly #surroundings: Surroundings;
   readonly #packages = new Map<string, Promise<object>>();
   readonly #open = new Set<Connection>();
+  readonly #idle = new Map<string, Connection[]>();
   #isClosed = false;
 
   constructor(cluster: Cluster, surroundings: Surroundings) {
@@ -50,14 +57,19 @@ export class Databases {
     // Made here, where the stack still has the user's line.
     const error = new SqlError();
     this.queries += 1;
+    const reuses = this.reusesConnections && !changesSession.test(text);
     let connection: Connection | undefined;
     try {
       const loaded = await this.#load(driver.packageName);
       if (this.#isClosed) throw new Error('the run has ended');
-      connection = driver.connect(fields(loaded)['default'], this.#cluster.directUrl(node));
+      if (reuses) connection = this.#idleAt(node).pop();
+      connection ??= driver.connect(fields(loaded)['default'], this.#cluster.directUrl(node));
       this.#open.add(connection);
-      return await connection.query(text, values && [...values]);
+      const tables = await connection.query(text, values && [...values], reuses);
+      if (reuses) this.#idleAt(node).push(connection);
+      return tables;
     } catch (thrown) {
+      if (reuses) connection?.destroy();
       const { code, severity, sqlState = severity === undefined ? '' : code } = fields(thrown);
       throw Object.assign(error, { message: messageOf(thrown), code, sqlState });
     } finally {
@@ -67,7 +79,13 @@ export class Databases {
 
   close(): void {
     this.#isClosed = true;
-    for (const connection of this.#open) connection.destroy();
+    for (const connection of [...this.#open, ...this.#idle.values()].flat()) connection.destroy();
+  }
+
+  #idleAt(node: string): Connection[] {
+    const idle = this.#idle.get(node)?.filter((each) => each.isOpen()) ?? [];
+    this.#idle.set(node, idle);
+    return idle;
   }
 
   #load(name: string): Promise<object> {

@@ -8,6 +8,7 @@ import { redactor } from '../../../core/redaction/current.ts';
 import { isOperationError } from '../../../core/seams/client.ts';
 import { shown } from '../../../core/text/shown.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
+import { SqlError } from './sql.ts';
 
 /** Knows `node:assert`, Chai and Vitest by the error's name, and Jest by its `matcherResult`. */
 export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined {
@@ -41,6 +42,11 @@ export function bugOf(thrown: unknown): string | undefined {
   if (isOfPackage) return undefined;
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
+
+export const bugOrWrongQueryOf = (thrown: unknown): string | undefined =>
+  thrown instanceof SqlError && thrown.sqlState.startsWith('42')
+    ? `SqlError: ${withOrigin(thrown)}`
+    : bugOf(thrown);
 
 /** Drivers have assertions too, which say nothing about the service. */
 export const isOwnAssertion = (thrown: unknown): boolean =>

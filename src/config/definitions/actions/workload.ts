@@ -1,7 +1,7 @@
 /** Converts a checked workload of actions into a workload of the harness. */
 import { isRead } from '../../../../checkers/availability/kinds.ts';
 import { realSurroundings, type Surroundings } from '../../../core/seams/surroundings.ts';
-import type { Workload, WorkloadRun } from '../../../core/seams/workload.ts';
+import type { Workload, WorkloadRun, WorkloadRunContext } from '../../../core/seams/workload.ts';
 import { hasAssertions } from './returned.ts';
 import { nothing } from '../../../core/generator/step.ts';
 import { checksOf, namedAs } from '../workload.ts';
@@ -9,6 +9,7 @@ import { actionsClient } from './client.ts';
 import type { ActionsDefinition } from './define-actions.ts';
 import { inspectionsOf } from './inspections.ts';
 import { actionLoad, actionTrial } from './load.ts';
+import { ActionRequests } from './requests/requests.ts';
 import { RunState } from './run-state.ts';
 
 /** The parameters are those of `workloadFrom`. */
@@ -38,7 +39,7 @@ export function actionsWorkloadFrom(
     ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
     finalReads: () => nothing,
     client: (_, session, context) => context!.run!.client(session, context!),
-    openRun: (context) => runOf(new RunState(definition, context, surroundings)),
+    openRun: (context) => runOf(new RunState(definition, context, surroundings), context),
     idempotent,
     checks: () => [
       ...inspected,
@@ -50,15 +51,18 @@ export function actionsWorkloadFrom(
   };
 }
 
-function runOf(state: RunState): WorkloadRun {
+function runOf(state: RunState, run: WorkloadRunContext): WorkloadRun {
   const { setUp, login, prepare } = state.definition;
+  const inspections = inspectionsOf(state);
+  let requests: ActionRequests | undefined;
   return {
-    inspections: inspectionsOf(state),
+    inspections,
+    requests: () => (requests ??= new ActionRequests(state, run, inspections)),
     ...((setUp ?? login ?? prepare) && { setUp: (signal) => state.setUp(signal) }),
     client: (session, context) => actionsClient(state, session, context),
     clientLimit: () => state.clientLimit,
     afterRecovery: () => state.reportRefusals(),
-    [Symbol.dispose]: () => state.close(),
+    [Symbol.dispose]: () => (requests?.close(), state.close()),
   };
 }
 
