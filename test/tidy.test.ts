@@ -80,7 +80,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/judge': [...src('core store config'), 'checkers', 'workloads'],
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
   'src/report/gate': src('core store'),
-  'src/run': [...src('core store config runtimes simulator judge report'), ...registries],
+  'src/explore': [...src('core network'), 'checkers'],
+  'src/run': [...src('core store config runtimes simulator judge report explore'), ...registries],
   'src/campaign': [
     ...src('core store config runtimes simulator judge report run'),
     'nodes/patterns',

@@ -17,8 +17,12 @@ import { serverErrors } from './server-errors.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
 
+/** `onlyErrors` is for an exploration, whose only operations are those of the warm-up. */
 export function actionsFrom(options: GivenOptions): NamedChecker {
-  const { checksNothing = false } = readOptions('actions', options, { checksNothing: yesOrNo });
+  const { checksNothing = false, onlyErrors = false } = readOptions('actions', options, {
+    checksNothing: yesOrNo,
+    onlyErrors: yesOrNo,
+  });
   return {
     name: 'actions',
     description: 'every action has succeeded, and no assertion in an action has failed',
@@ -34,11 +38,11 @@ export function actionsFrom(options: GivenOptions): NamedChecker {
       const result = resultOf('actions', [
         ...failedAssertions(marks, operations),
         ...actionMarks(marks, 'workload-error').map(({ message }) => mistake(String(message))),
-        ...serverErrors(marks, operations, input),
+        ...(onlyErrors ? [] : serverErrors(marks, operations, input)),
         ...notInspected(marks),
-        ...[...kinds.values()].flatMap(neverSucceeded),
+        ...(onlyErrors ? [] : [...kinds.values()].flatMap(neverSucceeded)),
         ...(checksNothing ? [{ verdict: unknown('vacuous'), summary: nothingChecked }] : []),
-        kinds.size === 0
+        kinds.size === 0 && !onlyErrors
           ? { verdict: unknown('vacuous'), summary: 'there were no actions' }
           : {
               verdict: valid,

@@ -1,4 +1,5 @@
 /** Parses numbers in flags that are not settings. */
+import type { Shard } from '../campaign/campaign.ts';
 import { usageError } from '../core/errors.ts';
 
 /** Throws a usage error that names the flag and the nearest valid value. */
@@ -28,4 +29,11 @@ export function positiveNumber(flag: string, text: string, { whole }: { whole: b
     `${flag} is ${text}; it must be a ${whole ? 'whole number' : 'number'} above 0`,
     number > positiveMax ? `the nearest valid value is ${positiveMax}` : 'for example 10',
   );
+}
+
+export function shardFrom(text: string | undefined): Shard | undefined {
+  if (text === undefined) return undefined;
+  const [, index, of] = /^(\d{1,5})\/(\d{1,5})$/.exec(text)?.map(Number) ?? [];
+  if (index !== undefined && of !== undefined && index >= 1 && index <= of) return { index, of };
+  throw usageError(`--shard is ${text}; it must be i/n, with i from 1 to n`, 'for example 1/4');
 }

@@ -3,11 +3,12 @@ import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import { fails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { redactor } from '../core/redaction/current.ts';
+import type { ExploreProgress } from '../explore/context.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
 import { say } from './output.ts';
-import { statusLine } from './progress/status.ts';
+import { explorationLine, statusLine } from './progress/status.ts';
 import { progressView } from './progress/view.ts';
 
 export interface OneRunOptions {
@@ -38,7 +39,11 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
   using _ = { [Symbol.dispose]: () => say(warnings) };
-  await using view = progressView(options.title, options.quiet, statusLine);
+  let explored: ExploreProgress | undefined;
+  const lineOf: typeof statusLine = plan.explore
+    ? (_earlier, now) => explorationLine(now, explored)
+    : statusLine;
+  await using view = progressView(options.title, options.quiet, lineOf);
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),
   );
@@ -65,6 +70,10 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
         view.note(
           `violation after ${Math.round(violation.seconds)} s: ${redactor().text(violation.summary)}${suffix}`,
         );
+      },
+      explorationWatch: {
+        onProgress: (progress) => void (explored = progress),
+        onFinding: (grade, summary) => view.list(`${grade}: ${summary}`),
       },
       onWarning: (line) => view.note(line),
       onSecretKept: (line) => void warnings.push(`warning: ${line}`),

@@ -18,6 +18,8 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
     throw usageError(`--search needs a run that was judged invalid, and ${folder} was not`);
   if (plan.roles?.some(({ external }) => external) === true)
     throw usageError('--search adds faults, so it needs a cluster that dsp starts', 'use --times');
+  // An exploration is a search already.
+  if (plan.explore) return runAll([plan], options);
   const result = await interruptibleSearch(run, options.quiet);
   if (typeof result === 'number') return result;
   if (result.message !== undefined) say(result.message);

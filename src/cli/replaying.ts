@@ -32,7 +32,7 @@ export async function replay(
   const history = readHistory(folder);
   const exact = traitsOf(plan.runtime).isVirtual;
   const again: Plan =
-    exact || plan.sweep || plan.schedule !== undefined
+    exact || plan.sweep || plan.explore || plan.schedule !== undefined
       ? plan
       : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
   const tell = options.json ? say : print;
@@ -60,7 +60,7 @@ export async function replay(
     },
   });
   const isGone = status === exitStatus.valid || status === exitStatus.unknown;
-  if (isGone && hasVerdict(folder) && readVerdict(folder).verdict === 'invalid')
+  if (isGone && !plan.explore && hasVerdict(folder) && readVerdict(folder).verdict === 'invalid')
     say('the recorded failure did not recur, which does not prove a fix: add --search to check');
   return status;
 }

@@ -11,7 +11,7 @@ import { binFlagOf } from '../core/text/bin-flag.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
-import { hasTimeLimit, type Plan } from '../core/model/plan.ts';
+import { faultNamesOf, hasTimeLimit, type Plan } from '../core/model/plan.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../report/gate/terminal.ts';
@@ -150,7 +150,7 @@ function isConfigLikelyMissing({ system, given }: Plan): boolean {
 
 /** Begins with the seed, so that it is visible even if the run is interrupted. */
 function titleOf(plan: Plan, ordinal: number, runs: number): string {
-  const nemesis = plan.nemeses.length === 0 ? 'no faults' : plan.nemeses.join(', ');
+  const nemesis = faultNamesOf(plan).join(', ') || 'no faults';
   const limit = hasTimeLimit(plan) ? `, ${plan.timeLimitSeconds} s` : '';
   const count = runs === 1 ? '' : `run ${ordinal}${Number.isFinite(runs) ? ` of ${runs}` : ''} · `;
   return `${count}seed ${plan.seed} · ${plan.system}, ${plan.workload}, ${nemesis} · ${describeCluster(plan)}${limit}`;

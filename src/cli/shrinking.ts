@@ -44,7 +44,9 @@ export async function shrinkRecorded(
   const failed = await failedRun(recorded.folder, recorded.plan);
   announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) => say(first ? onFirst : onSecond));
-  const shrunk = await search(recorded, failed, options, interruption);
+  const { explore } = failed.narrowed ?? {};
+  if (explore && !options.quiet) say(`exploring ${explore.only?.join() ?? 'everything'} again`);
+  const shrunk = explore ? undefined : await search(recorded, failed, options, interruption);
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))
     return interruption.status!;
   if (shrunk === undefined && failed.narrowed === undefined)
@@ -128,7 +130,7 @@ async function write(
         : 'the failed step of the sweep, since its operations alone do not show the failure',
       test,
     };
-    print(closingText(run, paint, more, terminalColumns()));
+    print(closingText(run, paint, smallest.explore ? { test } : more, terminalColumns()));
     const { header, entries } = readHistory(folder);
     const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);
     if (shrunk) print(['', ...storyOf([...entries], originUs)]);

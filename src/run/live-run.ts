@@ -45,6 +45,7 @@ export interface LiveRun {
   readonly warn?: ClusterSpec['warn'];
   /** See `RunContext`. */
   readonly loadWatch?: RunContext['loadWatch'];
+  readonly explorationWatch?: RunContext['explorationWatch'];
   readonly program?: RunContext['program'];
   readonly onPorts?: RunContext['onPorts'];
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
@@ -91,14 +92,16 @@ export async function liveRun(
   log(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
   if (cluster.network !== undefined) log(cluster.network);
   const holds = { ...plan, holdShare: realHoldShare(plan, resolved, calm) };
-  await using wire = spec.readsLinks
-    ? new WireRecording(cluster.links, { ...holds, runFolder, originNs })
-    : undefined;
+  await using wire =
+    spec.readsLinks && !plan.explore
+      ? new WireRecording(cluster.links, { ...holds, runFolder, originNs })
+      : undefined;
   const losses = [cluster.lost, program?.failed, wire?.failed].filter((each) => each !== undefined);
   const untilLost = AbortSignal.any([signal, ...losses]);
   const boundSeconds = Math.max(readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   const unsettled = await setUp(cluster, spec, boundSeconds, untilLost);
   await cluster.afterSetUp?.();
+  if (unsettled && plan.explore) throw unhealthy(system.name, unsettled);
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
   await runPhases({
@@ -122,6 +125,7 @@ export async function liveRun(
     },
     signal: untilLost,
     stopNow: AbortSignal.any([stopNow, cluster.lost]),
+    explorationWatch: rest.explorationWatch,
     onPorts: rest.onPorts,
     onStart: (interpreter) => onStart(interpreter, cluster),
   });
@@ -186,6 +190,6 @@ function unhealthy(system: string, { leaders, silent }: Unsettled): Error {
   ];
   return environmentError(
     `${system} has not settled before any fault: ${states.join(', ')}`,
-    'a running cluster must be healthy at the start; status and settled say what that means',
+    'the cluster must be healthy at the start; status and settled say what that means',
   );
 }

@@ -26,7 +26,7 @@ import { differences } from './recording/determinism.ts';
 import { judgeRun } from './verdict/judge.ts';
 import { budgetOf } from './verdict/checker-specs.ts';
 import { type OnPorts, PortsFound, withFoundPorts } from './found-ports.ts';
-import { historyHeader, liveRun } from './live-run.ts';
+import { historyHeader, type LiveRun, liveRun } from './live-run.ts';
 import { definitionsIn, type Definitions } from './plan/definitions.ts';
 import { type LoadWatchOptions, watchLoad } from './phases/load-watch.ts';
 import { resolvePlan } from './plan/plan.ts';
@@ -38,7 +38,7 @@ import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
 import { watchRun, type RunSnapshot } from './watch.ts';
 import { withFailure } from './verdict/with-failure.ts';
 
-export interface RunOptions extends LoadWatchOptions {
+export interface RunOptions extends LoadWatchOptions, Pick<LiveRun, 'explorationWatch'> {
   /** The definitions that contain the plan's system. */
   readonly definitions: Definitions;
   readonly outFolder: string;
@@ -160,7 +160,8 @@ async function executeAndRecord(
     originNs: header.originNs,
     runFolder: folder,
     keepDisks: options.keep,
-    snapshots: options.snapshots,
+    // Other runs must never start from a database with an exploration's triggers.
+    snapshots: plan.explore ? undefined : options.snapshots,
     coverage: options.coverage,
     record(entry) {
       writer.append(redacted(entry));
@@ -173,8 +174,11 @@ async function executeAndRecord(
     },
     program,
     loadWatch,
+    explorationWatch: options.explorationWatch,
     onPorts: hooks.onPorts && ((ports) => hooks.onPorts!(ports, folder)),
-    onStart: (interpreter, cluster) => watch.follow(interpreter, cluster),
+    // A status request may query the database, in the middle of a trial.
+    onStart: (interpreter, cluster) =>
+      watch.follow(interpreter, plan.explore ? undefined : cluster),
     signal: options.signal,
     stopNow: options.stopNow,
   });

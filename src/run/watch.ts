@@ -28,7 +28,8 @@ export interface RunSnapshot {
 const watchIntervalMs = 500;
 
 export interface Watch extends AsyncDisposable {
-  follow(interpreter: Interpreter, cluster: Cluster): void;
+  /** Without a cluster, its leader is not polled. */
+  follow(interpreter: Interpreter, cluster: Cluster | undefined): void;
   stopping(): void;
 }
 

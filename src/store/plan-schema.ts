@@ -47,6 +47,15 @@ const role = object({
   job: flag,
 });
 
+const positive = z.int('a whole number').min(1, 'at least 1');
+const explore = object({
+  preemptions: positive,
+  only: texts.exactOptional(),
+  shard: object({ index: positive, count: positive }).exactOptional(),
+  timeLimitSeconds: amount.exactOptional(),
+  overrides: texts,
+});
+
 const plan = object({
   format: z.literal('dsp-plan', '"dsp-plan"'),
   version: z.literal(1, '1'),
@@ -55,6 +64,7 @@ const plan = object({
   workload: text,
   nemeses: texts,
   sweep: object({ fixed: z.array(z.enum(derivedSettings), 'a list of settings') }).exactOptional(),
+  explore: explore.exactOptional(),
   runtime: text,
   nodes: z.int('a whole number from 1 to 100').min(1, 'at least 1').max(100, 'at most 100'),
   firstNode: z.literal(0, '0').exactOptional(),

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
-import type { Plan } from '../core/model/plan.ts';
+import { faultNamesOf, type Plan } from '../core/model/plan.ts';
 import { planText } from './plan-text.ts';
 import type { VerdictFile } from './verdict-file.ts';
 
@@ -47,7 +47,7 @@ export const runFiles = {
  * becomes part of the folder's name.
  */
 export function createRunFolder(outFolder: string, plan: Plan, startedAt: Date): string {
-  const nemesis = plan.nemeses.length === 0 ? 'none' : plan.nemeses.join('+');
+  const nemesis = faultNamesOf(plan).join('+') || 'none';
   const kind = `${plan.system}-${plan.workload}-${nemesis}`;
   const folder = join(outFolder, kind, folderName(startedAt, plan.seed));
   createIn(outFolder, folder, () => {

@@ -8,7 +8,7 @@ import { readRows } from '../row-file.ts';
 import { openTally } from '../summary.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
 import { messageOf } from '../../core/errors.ts';
-import type { Plan } from '../../core/model/plan.ts';
+import { faultNamesOf, type Plan } from '../../core/model/plan.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict, runFiles } from '../../store/run-folder.ts';
@@ -22,7 +22,8 @@ export function runEntry(path: string): Content<ListedRun> {
   const bare = { fingerprints: [], hasReport: existsSync(join(path, runFiles.report)) };
   try {
     const plan = readPlan(path);
-    const { system, workload, nemeses, seed } = plan;
+    const { system, workload, seed } = plan;
+    const nemeses = faultNamesOf(plan);
     const planned = { ...bare, system, workload, nemeses, seed, facts: factsOf(plan) };
     if (!hasVerdict(path))
       return { ...planned, verdict: 'unfinished', summary: 'in progress, or it was killed' };
@@ -44,11 +45,15 @@ export function runEntry(path: string): Content<ListedRun> {
 const factsOf = (plan: Plan): ListedRun['facts'] => ({
   runtime: plan.runtime,
   nodes: plan.roles === undefined ? plan.nodes : describeCluster(plan),
-  concurrency: plan.concurrency,
-  rate: plan.rateOpsPerSec,
-  timeLimit: plan.timeLimitSeconds,
-  faultSeconds: plan.stability.faultSeconds.join('-'),
-  calmSeconds: plan.stability.calmSeconds.join('-'),
+  ...(plan.explore
+    ? { preemptions: plan.explore.preemptions }
+    : {
+        concurrency: plan.concurrency,
+        rate: plan.rateOpsPerSec,
+        timeLimit: plan.timeLimitSeconds,
+        faultSeconds: plan.stability.faultSeconds.join('-'),
+        calmSeconds: plan.stability.calmSeconds.join('-'),
+      }),
   bugs: plan.bugs.join(', '),
   options: Object.entries(plan.options)
     .map((pair) => pair.join('='))

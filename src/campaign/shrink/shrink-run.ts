@@ -5,11 +5,13 @@ import type { Plan } from '../../core/model/plan.ts';
 import { hasSteppedRoles } from '../../core/model/roles.ts';
 import { isFault, scheduleOf } from '../../core/model/schedule.ts';
 import { leftoverTypes } from '../../core/model/sweep.ts';
+import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
+import { withOnlySubject } from '../../run/plan/replay.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
 import { openWorker } from '../workers/worker.ts';
@@ -27,7 +29,7 @@ export interface FailedRun {
   /** The plan with the recorded load as its schedule. */
   readonly start: ScheduledPlan;
   readonly evidence: Evidence;
-  /** For a sweep: one of only the failed step, since no schedule checks for leftovers. */
+  /** A sweep of only the failed step, or an exploration of only the failed subject. */
   readonly narrowed?: Plan;
 }
 
@@ -69,7 +71,14 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
     };
   }
   const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
-  return { failure, start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
+  const subject = exploreDetailsOf(findings[0] ?? {})?.subject.id;
+  const narrowed = plan.explore && { narrowed: withOnlySubject(plan, subject) };
+  return {
+    failure,
+    start: { ...plan, schedule },
+    evidence: evidenceOf(findings, history),
+    ...narrowed,
+  };
 }
 
 /** Undefined if the original run no longer fails. Leaves no process and no folder behind. */

@@ -25,6 +25,7 @@ export interface ShrunkFailure {
 
 export function testFile(found: ShrunkFailure): string {
   const { plan, finding, summary, replay, trials } = found;
+  if (plan.explore) return explorationTest(found);
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
   const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime);
   const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${trials - 1}`;
@@ -46,6 +47,28 @@ const plan: Plan = ${planText(plan)};
 
 test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)}${repeats} }, async () => {
   const { findings } = await replayPlan(plan, { finding: ${JSON.stringify(finding)}, budgetSeconds: ${budgetSeconds} });
+  expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
+});
+`;
+}
+
+function explorationTest({ plan, finding, summary, replay }: ShrunkFailure): string {
+  const title = `${plan.system}, ${plan.explore?.only?.join() ?? plan.workload}: ${finding}`;
+  return `/**
+ * Found by dsp explore. It fails while the bug is there:
+ *
+ *     ${comment(summary)}
+ *
+ * It explores these requests again, whatever their queries are now, and also fails if the result is
+ * unknown. The same with a report: ${comment(replay)}
+ */
+import { expect, test } from 'vitest';
+import { replayPlan, type Plan } from 'dsp-harness';
+
+const plan: Plan = ${planText(plan)};
+
+test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)} }, async () => {
+  const { findings } = await replayPlan(plan);
   expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
 });
 `;

@@ -35,7 +35,7 @@ export async function writeShrunk(
   options: WriteOptions,
 ): Promise<WrittenRun> {
   const { trials } = options;
-  let runsLeft = traitsOf(plan.runtime).isVirtual ? 1 : trials * attemptsPerTrial;
+  let runsLeft = traitsOf(plan.runtime).isVirtual || plan.explore ? 1 : trials * attemptsPerTrial;
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
     rmSync(result.folder, { recursive: true, force: true });

@@ -1,13 +1,7 @@
 /**
  * Creates a campaign from the command line's flags. All of it is checked before anything starts.
  */
-import {
-  seedsMax,
-  runsPlanned,
-  type Campaign,
-  type Keep,
-  type Shard,
-} from '../../campaign/campaign.ts';
+import { seedsMax, runsPlanned, type Campaign, type Keep } from '../../campaign/campaign.ts';
 import { cellsOf, type MatrixEntries } from '../../campaign/cells.ts';
 import { runSecondsMaxOf } from '../../campaign/runtime.ts';
 import type { IsFree } from '../../campaign/variation.ts';
@@ -17,7 +11,7 @@ import { settingsOf } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
-import { wholeNumber } from '../numbers.ts';
+import { shardFrom, wholeNumber } from '../numbers.ts';
 
 /** The flags' texts; a repeatable flag has a list. */
 export interface CampaignTexts {
@@ -85,13 +79,6 @@ export function newCampaign(
   };
   refuseEmptyShard(campaign);
   return campaign;
-}
-
-function shardFrom(text: string | undefined): Shard | undefined {
-  if (text === undefined) return undefined;
-  const [, index, of] = /^(\d{1,5})\/(\d{1,5})$/.exec(text)?.map(Number) ?? [];
-  if (index !== undefined && of !== undefined && index >= 1 && index <= of) return { index, of };
-  throw usageError(`--shard is ${text}; it must be i/n, with i from 1 to n`, 'for example 1/4');
 }
 
 /** Without any run, the shard would pass without having tested anything. */

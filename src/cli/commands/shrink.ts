@@ -13,6 +13,7 @@ export class Shrink extends DspCommand {
     'Removes faults, operations, nodes and seconds as long as the run still has a finding of the same type. ' +
     'Under --runtime sim each candidate runs once; under other runtimes it counts as failing if most of its --trials fail. ' +
     'The smallest run gets a folder like any other, with a regression.test.ts for your own test suite. ' +
+    'An exploration is reduced to the request or pair of its first finding. ' +
     'Ctrl-C ends the search and keeps the smallest run so far. Exits as dsp test does: with 1 if the smaller run is invalid.';
   static override examples = [
     'dsp shrink',

@@ -4,6 +4,7 @@
  */
 export const summaries = {
   test: 'run a system under faults and check what its clients saw',
+  explore: "try every race and every failed statement of a service's requests",
   campaign: 'make many runs: systems × workloads × nemeses × seeds',
   worker: 'make runs for the campaigns in a queue, on any number of machines',
   maelstrom: 'run a node that was written for Maelstrom or Gossip Glomers, in any language',

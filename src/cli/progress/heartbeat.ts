@@ -22,6 +22,7 @@ export function heartbeatView<S extends Snapshot>(
       lastPrinted = now;
     },
     note: say,
+    list: say,
     [Symbol.asyncDispose]: () => Promise.resolve(),
   };
 }

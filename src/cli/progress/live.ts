@@ -7,6 +7,8 @@ import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 /** Rates are averaged over this time, so that they do not change too fast to read. */
 const windowSeconds = 2;
+/** Lines that have scrolled out of the terminal cannot be redrawn. */
+const listedMax = 12;
 
 /** Draws until it is disposed of, and then removes its output. */
 export function liveView<S extends Snapshot>(title: string, lineOf: LineOf<S>): ProgressView<S> {
@@ -30,13 +32,17 @@ export function liveView<S extends Snapshot>(title: string, lineOf: LineOf<S>): 
     },
   }).run();
   const recent: S[] = [];
+  const listed: string[] = [];
   return {
     update(now) {
       while (recent.length > 1 && now.elapsedSeconds - recent[0]!.elapsedSeconds > windowSeconds)
         recent.shift();
-      wrapper.output = terminalLine(lineOf(recent[0], now));
+      wrapper.output = [...listed.slice(-listedMax), lineOf(recent[0], now)]
+        .map((line) => terminalLine(line))
+        .join('\n');
       recent.push(now);
     },
+    list: (line) => void listed.push(line),
     note(line) {
       wrapper.title = terminalLine(`${line} · ${title}`);
     },

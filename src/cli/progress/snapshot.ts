@@ -15,4 +15,6 @@ export interface ProgressView<S extends Snapshot> extends AsyncDisposable {
   update(snapshot: S): void;
   /** Writes a line without disturbing the progress. */
   note(line: string): void;
+  /** Like `note`, but on a terminal the next line does not replace it. */
+  list(line: string): void;
 }

@@ -2,6 +2,7 @@
  * The progress of a run on one line: its step, the rate of operations, their outcomes, the active
  * faults, and the leader if known.
  */
+import type { ExploreProgress } from '../../explore/context.ts';
 import type { RunSnapshot } from '../../run/watch.ts';
 
 /** The rate is the average between the two snapshots. */
@@ -18,6 +19,18 @@ export function statusLine(earlier: RunSnapshot | undefined, now: RunSnapshot): 
     describeActiveFaults(faults),
     ...(leader === undefined ? [] : [`leader ${leader}`]),
   ].join(' · ');
+}
+
+const barWidth = 20;
+
+/** `7 s · [#####---------------] 12 of 48 trials · buy+restock`. */
+export function explorationLine(now: RunSnapshot, progress: ExploreProgress | undefined): string {
+  const { subject, tried = 0, planned = 0 } = progress ?? {};
+  if (now.step !== 'load') return statusLine(undefined, { ...now, progress: undefined });
+  const time = `${Math.round(now.elapsedSeconds)} s`;
+  if (planned === 0) return `${time} · sending each request once`;
+  const bar = '#'.repeat(barWidth * Math.min(1, tried / planned)).padEnd(barWidth, '-');
+  return `${time} · [${bar}] ${tried} of ${planned} trials · ${subject}`;
 }
 
 function opsPerSec(earlier: RunSnapshot | undefined, now: RunSnapshot): number {

@@ -25,5 +25,6 @@ export function progressView<S extends Snapshot>(
 const silentView: ProgressView<Snapshot> = {
   update: () => {},
   note: say,
+  list: () => {},
   [Symbol.asyncDispose]: () => Promise.resolve(),
 };

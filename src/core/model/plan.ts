@@ -3,6 +3,7 @@
  * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts` makes
  * it from flags and configuration.
  */
+import type { ExploreSettings } from './explore.ts';
 import type { Schedule } from './schedule.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
 import type { Stability } from '../seams/stability.ts';
@@ -26,6 +27,11 @@ export interface Given {
 export const networkChoices = ['auto', 'own', 'host'] as const;
 export type NetworkChoice = (typeof networkChoices)[number];
 
+export interface PlannedExploration extends ExploreSettings {
+  /** The settings from flags and variables. The commands that repeat it name only these. */
+  readonly overrides: readonly string[];
+}
+
 /** The settings and the seed of one run, as its `plan.json` records them. */
 export interface Plan {
   readonly format: 'dsp-plan';
@@ -38,6 +44,8 @@ export interface Plan {
   readonly nemeses: readonly string[];
   /** Present for the built-in sweep. `fixed`: the settings that it must not derive. */
   readonly sweep?: { readonly fixed: readonly DerivedSetting[] };
+  /** Present for `dsp explore`, which ignores the settings of load and faults. */
+  readonly explore?: PlannedExploration;
   readonly runtime: string;
   /** The number of nodes; with `roles`, of each role that follows `--nodes`. */
   readonly nodes: number;
@@ -128,12 +136,20 @@ export const defaultRecoveryBoundSeconds = 20;
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;
 
-/** A sweep has none unless the user has set one. */
-export const hasTimeLimit = ({ sweep }: Plan): boolean =>
-  sweep?.fixed.includes('timeLimitSeconds') ?? true;
+/** A sweep or an exploration has none unless the user has set one. */
+export const hasTimeLimit = ({ sweep, explore }: Plan): boolean =>
+  explore
+    ? explore.timeLimitSeconds !== undefined
+    : (sweep?.fixed.includes('timeLimitSeconds') ?? true);
 
 /** What a watchdog must allow for the load. A sweep has up to about ten steps for each role. */
 export const loadSecondsMaxOf = (plan: Plan): number =>
   hasTimeLimit(plan)
     ? plan.timeLimitSeconds
     : 10 * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
+
+/** The kinds of faults of a run, for its names and titles. */
+export const faultNamesOf = ({
+  nemeses,
+  explore,
+}: Pick<Plan, 'nemeses' | 'explore'>): readonly string[] => (explore ? ['explore'] : nemeses);

@@ -141,6 +141,9 @@ export interface Workload<Calls extends object = object> {
   client(session: Session<Calls>, own: Session, context?: ClientContext): Performs;
   /** Only an actions workload has it. */
   openRun?(context: WorkloadRunContext): WorkloadRun;
+  /** The names of its actions. */
+  readonly actions?: readonly string[];
+  readonly hasOneKey?: boolean;
   /** The functions whose operations may be sent twice. */
   readonly idempotent?: readonly string[];
   /** The checks that judge it, as data: registered names of checkers, and options. */

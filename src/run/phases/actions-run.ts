@@ -91,7 +91,7 @@ export function actionsRun(
   };
 }
 
-function directUrl({ topology, nodes }: Cluster, system: System, name: string): string {
+export function directUrl({ topology, nodes }: Cluster, system: System, name: string): string {
   const node = topology.roles.find((role) => role.name === name)?.nodes[0] ?? (name as NodeId);
   const role = roleAt({ system, topology }, node);
   const url = role.url!(nodes.address!(node));

@@ -48,6 +48,7 @@ export function watchLoad(
   folder: string,
   { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
 ): LoadWatch | undefined {
+  if (plan.explore) return undefined;
   const isShort = plan.timeLimitSeconds < loadSecondsMin;
   if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;

@@ -57,7 +57,8 @@ export async function runPhases(context: RunContext): Promise<void> {
     run.rules,
     context.loadWatch,
   );
-  if (neverSettled === undefined) await testCluster(run, exits);
+  if (run.plan.explore) await exploreCluster(run, exits);
+  else if (neverSettled === undefined) await testCluster(run, exits);
   else {
     if (userCode !== undefined)
       await throwIfMisconfigured(run, neverSettled, userCode.statusErrors);
@@ -73,13 +74,12 @@ export async function runPhases(context: RunContext): Promise<void> {
 
 async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
   const { plan, rules, cluster, interpreter, actions, signal } = run;
-  const reportPorts = async () => run.onPorts!((await listeningRoles(run)) ?? new Map());
-  if (run.onPorts) await reportPorts();
+  if (run.onPorts) await reportPorts(run);
   try {
     await setUp(run, exits);
   } finally {
     // A slow service may begin to listen only while the first operations wait for it.
-    if (run.onPorts) await reportPorts();
+    if (run.onPorts) await reportPorts(run);
   }
   if (actions?.hasProblem() === true) return;
   if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
@@ -116,6 +116,19 @@ async function testCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<
   await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
 }
 
+/** An exploration undoes each fault itself, so it has no phases between the load and the end. */
+async function exploreCluster(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
+  const { runExploration } = await import('../exploration/exploration.ts');
+  await runExploration(run, async (beforeWarmUp) => {
+    await reportPorts(run);
+    await setUp(run, exits, beforeWarmUp).finally(() => reportPorts(run));
+    return !run.actions!.hasProblem() && usesDatabases(run, run.interpreter);
+  });
+}
+
+const reportPorts = async (run: ActiveRun): Promise<void> =>
+  run.onPorts?.((await listeningRoles(run)) ?? new Map());
+
 /** Returns the list to which unexpected exits are added. */
 function beginSetUp(run: ActiveRun): readonly NodeExit[] {
   const { rules, cluster, interpreter } = run;
@@ -142,7 +155,11 @@ function beginSetUp(run: ActiveRun): readonly NodeExit[] {
 }
 
 /** Throws the clients' errors if no operation succeeds, which indicates a misconfiguration. */
-async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> {
+async function setUp(
+  run: ActiveRun,
+  exits: readonly NodeExit[],
+  beforeWarmUp?: () => Promise<void>,
+): Promise<void> {
   const { rules, resolved, cluster, actions, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
@@ -155,6 +172,7 @@ async function setUp(run: ActiveRun, exits: readonly NodeExit[]): Promise<void> 
     if (actions.hasProblem() && exits[0]) throw exitedBeforeLoad(exits[0]);
     if (actions.hasProblem()) return;
   }
+  if (beforeWarmUp) await beforeWarmUp();
   if (run.wire) await run.wire.begin();
   await actions?.inspector.begin();
   const anySucceeded = await (rules.trials

@@ -3,6 +3,7 @@ import type { CalmBounds } from '../../core/model/calm.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
+import type { ExploreContext } from '../../explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
 import type { HostWatch } from './host-lateness.ts';
@@ -38,6 +39,8 @@ export interface RunContext {
   readonly logLines?: LineCounts;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
+  /** Receives the progress of an exploration, and its redacted findings. */
+  readonly explorationWatch?: Pick<ExploreContext, 'onProgress' | 'onFinding'> | undefined;
   /** Present if the links of real nodes are read. */
   readonly wire?: WireRecording | undefined;
   /** Serves the sessions, where `connect` is a program. */

@@ -24,6 +24,7 @@ import { needsConfig } from '../../config/definitions/own-check.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
+import { validateExploration } from '../exploration/refusals.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
@@ -61,7 +62,9 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
     ...plan,
     leaderFirst: system.leaderless !== true,
     invariants: invariantNamesOf(system.patterns),
-    checks: workload.checks({ ...system.promises?.(plan.options), ...plan.options }),
+    checks: plan.explore
+      ? [{ checker: 'explore' }, { checker: 'actions', options: { onlyErrors: true } }]
+      : workload.checks({ ...system.promises?.(plan.options), ...plan.options }),
   };
 }
 
@@ -72,6 +75,7 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
 export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   const resolved = resolvePlan(plan, definitions);
   validateRules(plan);
+  if (plan.explore) validateExploration(plan, resolved);
   validateRoles(plan, resolved.system);
   validateNodeCount(plan, resolved.system);
   validatePorts(plan, resolved.system);

@@ -6,7 +6,8 @@
 import { flagName } from '../../config/fields.ts';
 import { type ConfigKey, configSchema } from '../../config/schema.ts';
 import { checkSecondsOf, type Settings, settingsOf } from '../../config/settings.ts';
-import type { Plan } from '../../core/model/plan.ts';
+import { present } from '../../core/data/present.ts';
+import type { Plan, PlannedExploration } from '../../core/model/plan.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { recheckCommand } from '../../store/run-commands.ts';
@@ -14,6 +15,7 @@ import { triggerSettings } from './bug-settings.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function replayCommand(settings: Settings): string {
+  if (settings.explore) return exploreCommand(settings, settings.explore);
   const { nodes } = configSchema.parse({});
   const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
   const { config, settings: given = [] } = settings.given ?? {};
@@ -28,6 +30,36 @@ export function replayCommand(settings: Settings): string {
   const size =
     settings.nodes === nodes && !given.includes('nodes') ? [] : [`--nodes ${settings.nodes}`];
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
+}
+
+/** An exploration always needs its configuration file, so that file's settings are left out. */
+function exploreCommand(settings: Settings, explore: PlannedExploration): string {
+  const { overrides, only = [], preemptions, shard, timeLimitSeconds } = explore;
+  const valuesOf = {
+    ...flagValues,
+    nodes: () => [`${settings.nodes}`],
+    seed: () => [settings.seed],
+  };
+  const own = present({
+    config: settings.given?.config,
+    only: list(only)[0],
+    preemptions: preemptions === 1 ? undefined : preemptions,
+    shard: shard && `${shard.index}/${shard.count}`,
+    timeLimit: timeLimitSeconds,
+  });
+  return [
+    'npx dsp explore',
+    ...Object.entries(own).flatMap(([key, value]) => flagsOf(key, [String(value)])),
+    ...Object.entries(valuesOf).flatMap(([key, valuesIn]) =>
+      overrides.includes(key) ? flagsOf(key, valuesIn(settings)) : [],
+    ),
+  ].join(' ');
+}
+
+/** The plan that explores all of this subject, and no other. */
+export function withOnlySubject(plan: Plan, id: string | undefined): Plan {
+  const { shard: _, timeLimitSeconds: __, ...explore } = plan.explore!;
+  return { ...plan, explore: { ...explore, ...(id !== undefined && { only: [id] }) } };
 }
 
 /** Runs the system and workload of a sweep with the faults that `flags` select. */

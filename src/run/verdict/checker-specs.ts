@@ -24,6 +24,8 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
 
 /** The checkers that judge every run, whatever its workload. */
 export function generalChecks(plan: Plan): readonly string[] {
+  // An exploration judges crashes and recovery trial by trial.
+  if (plan.explore) return ['assertions'];
   const { system, invariants } = plan;
   const patterns = ownEntry(builtIn.systems, system)?.patterns ?? [];
   const { assertions, calmBounds } = rulesOf(plan);

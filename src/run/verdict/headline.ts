@@ -45,6 +45,8 @@ const reasonsMax = 2;
 const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
 
 function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): string {
+  const explored = deciding.find(({ checker }) => checker === 'explore');
+  if (explored !== undefined) return explored.summary;
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
   if (sweep !== undefined) return `${sweep.summary}; ${succeeded}`;

@@ -1,0 +1,140 @@
+/** `dsp explore`: one run whose load is every race and every failed statement of its requests. */
+import { Flags } from '@oclif/core';
+import { flagName, variableName } from '../../config/fields.ts';
+import { resolveWithFile } from '../../config/resolve.ts';
+import type { ConfigKey } from '../../config/schema.ts';
+import { exitStatus } from '../../core/errors.ts';
+import type { ExploreSettings } from '../../core/model/explore.ts';
+import { DspCommand } from '../command.ts';
+import { gateFlags } from '../gate-flags.ts';
+import { positiveNumber, shardFrom, wholeNumber } from '../numbers.ts';
+import { printJson, say } from '../output.ts';
+import { settingFlags, typedSettings } from '../setting-flags.ts';
+import { systemNotes } from '../system-notes.ts';
+import { summaries } from './summaries.ts';
+import { Test } from './test.ts';
+
+/** The settings of `dsp test` that apply, with their help where it differs. */
+const shared: Partial<
+  Record<ConfigKey, { readonly summary?: string; readonly helpValue?: string }>
+> = {
+  system: { summary: 'the service, from the configuration file', helpValue: 'shop' },
+  workload: { summary: 'a workload of actions, from the configuration file', helpValue: 'orders' },
+  runtime: { summary: 'where nodes run: process or docker [process]', helpValue: 'docker' },
+  nodes: {},
+  seed: { summary: "seed of the actions' random values [1]" },
+  toxiproxy: {},
+  network: {},
+  image: {},
+  option: {
+    summary: 'an option of the system or the workload, KEY=VALUE; repeatable',
+    helpValue: 'fixed=true',
+  },
+  keep: {},
+  out: {},
+  readyTimeoutMs: {},
+  statusTimeoutMs: {},
+  recoveryBoundSeconds: {
+    summary: 'how long the service may take to respond, to recover and to settle [20]',
+  },
+  checkBudgetSeconds: {},
+  checkMemoryMegabytes: {},
+};
+
+export class Explore extends DspCommand {
+  static override summary = summaries.explore;
+  static override description =
+    'Two requests at once must end like one after the other, and a request that meets a failure must take effect once or not at all. ' +
+    'Needs a workload of actions and a database that dsp starts. ' +
+    "The nemesis, timeLimit, rate, concurrency and runtime: 'sim' of the configuration do not apply. Exits as dsp test does.";
+  static override usage = 'explore [FLAGS]';
+  static override examples = [
+    'dsp explore',
+    'dsp explore --only buy+restock --preemptions 2',
+    'dsp explore --shard 1/4 --known known.txt',
+  ];
+  static override flags = {
+    only: Flags.string({
+      multiple: true,
+      multipleNonGreedy: true,
+      helpValue: 'buy+restock',
+      summary:
+        'the races of a pair (buy+restock) or the failures of an action (buy); comma-separated or repeated [all]',
+    }),
+    shard: Flags.string({ helpValue: '1/4', summary: 'explore only part i of n' }),
+    preemptions: Flags.string({
+      helpValue: '2',
+      summary: 'how often a race may interrupt a request [1]',
+    }),
+    'time-limit': Flags.string({
+      helpValue: '300',
+      summary: 'seconds after which no trial is started [none]',
+    }),
+    ...Object.fromEntries(
+      Object.entries(shared).map(([key, help]) => [
+        flagName(key),
+        { ...settingFlags[flagName(key)]!, ...help },
+      ]),
+    ),
+    config: Test.flags.config,
+    ...gateFlags,
+    'dry-run': Test.flags['dry-run'],
+    json: Flags.boolean({ summary: 'print the verdict file' }),
+    quiet: Test.flags.quiet,
+    verbose: Test.flags.verbose,
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Explore);
+    const settings = exploreSettings(flags);
+    const policy = (await import('../policy.ts')).policyOf(flags);
+    const typed = typedSettings({ ...flags, 'time-limit': undefined });
+    const resolved = await resolveWithFile({
+      flags: typed,
+      environment: process.env,
+      path: flags.config,
+      folder: process.cwd(),
+    });
+    const { definitionsWith } = await import('../../run/plan/definitions.ts');
+    const { explorationPlan } = await import('../../run/exploration/plan.ts');
+    const definitions = definitionsWith(resolved.file);
+    const overrides = Object.keys(shared).filter(
+      (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
+    );
+    const plan = explorationPlan(resolved, { ...settings, overrides }, definitions);
+    if (!flags.quiet) say(systemNotes([plan], definitions));
+    if (flags['dry-run']) {
+      printJson(plan);
+      return exitStatus.valid;
+    }
+    const { runAll } = await import('../run-all.ts');
+    const { json, quiet, verbose } = flags;
+    const once = { repeat: 1, untilFail: false, checkDeterminism: false };
+    return runAll([plan], {
+      ...resolved.config,
+      ...once,
+      definitions,
+      json,
+      quiet,
+      verbose,
+      policy,
+    });
+  }
+}
+
+interface ExploreFlags extends Record<'shard' | 'preemptions' | 'time-limit', string | undefined> {
+  readonly only: readonly string[] | undefined;
+}
+
+function exploreSettings(flags: ExploreFlags): ExploreSettings {
+  const { only, preemptions = '1', 'time-limit': limit } = flags;
+  const shard = shardFrom(flags.shard);
+  return {
+    preemptions: wholeNumber('--preemptions', preemptions, 1, 3),
+    ...(only && { only: only.flatMap((list) => list.split(',')).map((id) => id.trim()) }),
+    ...(shard && { shard: { index: shard.index, count: shard.of } }),
+    ...(limit !== undefined && {
+      timeLimitSeconds: positiveNumber('--time-limit', limit, { whole: false }),
+    }),
+  };
+}

@@ -1,0 +1,94 @@
+/** Connects the explorer to a run: its databases, links, requests and history. */
+import { asUserCode } from '../../core/host/user-code.ts';
+import { roleAt } from '../../core/model/roles.ts';
+import { clientNodes } from '../../core/model/topology.ts';
+import { redactor } from '../../core/redaction/current.ts';
+import { exploreRedactor } from '../../core/redaction/explore.ts';
+import type { Requests } from '../../core/seams/requests.ts';
+import { nsPerMs, sleep } from '../../core/time.ts';
+import type { ExploreContext } from '../../explore/context.ts';
+import { explore } from '../../explore/explore.ts';
+import { openScheduler } from '../../explore/scheduler/scheduler.ts';
+import { type State, Unexplorable } from '../../explore/seams.ts';
+import { openState } from '../../explore/state/state.ts';
+import { directUrl } from '../phases/actions-run.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { isStore } from './refusals.ts';
+import { restartsOf } from './restarts.ts';
+
+const settledPollMs = 50;
+
+/** Runs the ordinary set-up, and resolves to whether the load may begin. */
+type SetUp = (beforeWarmUp: () => Promise<void>) => Promise<boolean>;
+
+export async function runExploration(run: ActiveRun, setUp: SetUp): Promise<void> {
+  const { plan, resolved, cluster, interpreter, originNs, explorationWatch, signal } = run;
+  const { workload, log } = run.actions!;
+  const requests = workload.requests();
+  const redact = exploreRedactor();
+  const note: ExploreContext['note'] = (name, value) => interpreter.note(name, redact(name, value));
+  await using resources = new AsyncDisposableStack();
+  let early: { readonly state: State; readonly forget: () => void } | undefined;
+  // The warm-up may use up the only key, such as the last item in stock, so it is undone.
+  const beforeWarmUp = async (): Promise<void> => {
+    if (!resolved.workload.hasOneKey) return;
+    await untilSettled(run, requests);
+    early = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
+  };
+  try {
+    if (!(await setUp(beforeWarmUp)) || signal.aborted) return;
+    await untilSettled(run, requests);
+    await early?.state.reset();
+    early?.forget();
+    const state = early?.state ?? resources.use(await stateOf(run));
+    const restarts = restartsOf(run);
+    const noteStrayCrash = async (): Promise<void> => {
+      const crash = signal.aborted ? undefined : await restarts.takeCrash();
+      if (crash) note('explore-doubt', { type: 'crash', why: `outside any trial, ${crash}` });
+    };
+    interpreter.markPhase('load', { nemeses: [], roles: cluster.topology.roles });
+    await noteStrayCrash();
+    const context: ExploreContext = {
+      settings: plan.explore!,
+      requests,
+      state,
+      scheduler: openScheduler(cluster, state, { originNs, signal }),
+      instances: clientNodes(cluster.topology),
+      warmUp: early ? [] : [...log.actions],
+      boundMs: plan.operationTimeoutMs,
+      ...restarts,
+      note,
+      onProgress: (progress) => explorationWatch?.onProgress(progress),
+      onFinding: (grade, summary) => explorationWatch?.onFinding(grade, redactor().text(summary)),
+      signal,
+    };
+    await asUserCode(run.userCode!.errors.sink, () => explore(context));
+    await noteStrayCrash();
+  } catch (thrown) {
+    if (signal.aborted) return;
+    if (!(thrown instanceof Unexplorable)) throw thrown;
+    note('explore-doubt', { type: thrown.type, why: thrown.message });
+  }
+}
+
+function stateOf({ cluster, resolved: { system } }: ActiveRun): Promise<State> {
+  const { topology, nodes } = cluster;
+  const stores = nodes.ids.filter((node) => isStore(roleAt({ system, topology }, node)));
+  return openState(stores.map((node) => ({ node, url: directUrl(cluster, system, node) })));
+}
+
+/** Unfinished jobs would become part of the state, and run again after each reset. */
+async function untilSettled(
+  { plan, cluster: { clock }, signal }: ActiveRun,
+  { isSettled }: Requests,
+): Promise<void> {
+  const deadlineNs = clock.now() + plan.operationTimeoutMs * nsPerMs;
+  while ((await isSettled?.()) === false) {
+    if (clock.now() > deadlineNs)
+      throw new Unexplorable(
+        'unsettled',
+        `explore.settled did not come true within ${plan.operationTimeoutMs / 1000} s, before any trial`,
+      );
+    await sleep(clock, settledPollMs * nsPerMs, signal);
+  }
+}

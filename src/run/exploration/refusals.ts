@@ -1,0 +1,103 @@
+/** Rejects an exploration that could not work, or would change data that dsp did not create. */
+import { isDeepStrictEqual } from 'node:util';
+import { usageError } from '../../core/errors.ts';
+import {
+  databaseAddresses,
+  isDatabasePort,
+  productIn,
+} from '../../core/host/database-addresses.ts';
+import { formatOutside } from '../../core/model/outside.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import type { Role } from '../../core/seams/role.ts';
+import type { System } from '../../core/seams/system.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { readsLinks } from '../plan/wire-options.ts';
+
+const sample = { host: 'node.invalid', port: 1 };
+const storePorts = new Set([5432, 3306, 6379]);
+const urlHint = 'url: ({ host, port }) => `postgres://USER:PASSWORD@${host}:${port}/DATABASE`';
+
+/** Whether dsp can restore the role's data. */
+export const isStore = (role: Role): boolean =>
+  /^(postgres(ql)?|mysql|mariadb|redis):/.test(role.url?.(sample) ?? '');
+
+export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
+  const { system, workload, runtime } = resolved;
+  if (runtime.isVirtual)
+    throw usageError(
+      'dsp explore schedules real processes, so it cannot use --runtime sim',
+      '--runtime process or --runtime docker',
+    );
+  if (workload.actions === undefined)
+    throw usageError(
+      `dsp explore needs a workload of actions, and ${workload.name} is not one`,
+      '--workload selects one; docs/actions.md shows how to write it',
+    );
+  if (readsLinks(plan, resolved) === false)
+    throw usageError(
+      'dsp explore must read the statements on the links, which wire.read=false forbids',
+      '--option wire.read=true',
+    );
+  if (hasExternalRoles(system))
+    throw usageError(
+      `dsp explore undoes writes and restarts nodes, and ${system.name} has nodes that dsp did not start`,
+      'give each role a command or an image instead of addresses',
+    );
+  validateStores(plan, system);
+  for (const id of plan.explore?.only ?? []) validateSubject(id, workload.actions);
+}
+
+function validateStores(plan: Plan, system: System): void {
+  const foreign = system.outside?.find((address) =>
+    'path' in address
+      ? productIn(address.path.replace('mysqld', 'mysql')) !== undefined
+      : isDatabasePort(address.port),
+  );
+  if (foreign !== undefined)
+    throw usageError(
+      `dsp explore cannot undo writes to ${formatOutside(foreign)}, a database that dsp did not start`,
+      'replace this entry of outside with a role',
+    );
+  const services = topologyOf(plan).roles.filter(({ job }) => !job);
+  const stores = services.filter(({ name }) => isStore(system.roles[name]!));
+  for (const { name } of services) {
+    const role = system.roles[name]!;
+    const isPooler = stores.some((store) => role.dependsOn?.includes(store.name));
+    if (isStore(role) ? !hasOwnUrl(role) : storePorts.has(role.ports?.client ?? 0) && !isPooler)
+      throw usageError(
+        `dsp explore cannot restore the database ${name}: it has no url with the host and port that dsp gives it`,
+        `in its role, for example ${urlHint}`,
+      );
+  }
+  const spared = stores.find(({ faults, linkFaults }) => !faults && !linkFaults);
+  if (spared !== undefined)
+    throw usageError(
+      `dsp explore holds and fails the statements sent to ${spared.name}, which has faults: false`,
+      "faults: 'links' allows that, and still leaves its nodes alone",
+    );
+  if (stores.length === 0)
+    throw usageError(
+      `dsp explore needs a PostgreSQL, MySQL, MariaDB or Redis that dsp starts, and ${system.name} has none`,
+      `add a role such as postgres(), or give its database's role ${urlHint}`,
+    );
+}
+
+/** A fixed address could be that of the developer's own database. */
+function hasOwnUrl(role: Role): boolean {
+  const addresses = databaseAddresses('url', role.url!(sample)).map(({ address }) => address);
+  return isDeepStrictEqual(addresses, [sample]);
+}
+
+function validateSubject(id: string, actions: readonly string[]): void {
+  const isKnown = (part: string): boolean =>
+    actions.includes(part) || actions.includes(part.replace(/\.\d+$/, ''));
+  const unknown = id
+    .replace(/\+duplicate$/, '')
+    .split('+')
+    .find((part) => !isKnown(part));
+  if (unknown !== undefined && !actions.some((name) => name.includes('+')))
+    throw usageError(`--only: "${unknown}" is not an action`, nearestHint(unknown, actions));
+}

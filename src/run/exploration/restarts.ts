@@ -1,0 +1,54 @@
+/** Restarts a service during an exploration. These restarts are not faults of the history. */
+import type { NodeId } from '../../core/model/ids.ts';
+import { isDatabase, roleAt } from '../../core/model/roles.ts';
+import type { ExploreContext } from '../../explore/context.ts';
+import { Unexplorable } from '../../explore/seams.ts';
+import type { RunContext } from '../phases/run-context.ts';
+import { settle } from '../phases/settle.ts';
+import { untilRestarted } from '../phases/slow-starts.ts';
+import { messageOf } from '../../core/errors.ts';
+import { isStore } from './refusals.ts';
+
+export type Restarts = Pick<ExploreContext, 'restart' | 'takeCrash'>;
+
+export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunContext): Restarts {
+  const { nodes, topology, clock } = cluster;
+  const crashes = new Map<NodeId, string>();
+  let isEarlier = true;
+  nodes.onUnexpectedExit((node, how, error, outcome) => {
+    if (outcome === 'finished' || nodes.supervision?.isPeriodic(node)) return;
+    if (isEarlier && outcome === 'restarted') return;
+    crashes.set(node, `${node} exited with ${how}${error ? `: ${error}` : ''}`);
+  });
+  isEarlier = false;
+
+  const restart = async (some: readonly NodeId[]): Promise<void> => {
+    await Promise.all(some.map((node) => nodes.kill(node)));
+    const starts = await Promise.allSettled(some.map((node) => nodes.restart(node)));
+    const failed = starts.find((start) => start.status === 'rejected');
+    if (failed) throw new Unexplorable('not-restarted', messageOf(failed.reason));
+    const boundSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
+    if ((await settle(cluster, system, boundSeconds, signal)) === undefined) return;
+    await untilRestarted(nodes, clock, signal);
+    const unsettled = await settle(cluster, system, 0, signal);
+    if (unsettled === undefined) return;
+    const late = unsettled.silent.join(', ') || system.name;
+    throw new Unexplorable('not-restarted', `${late} did not become ready after a restart`);
+  };
+  const hasNoData = (node: NodeId): boolean => {
+    const role = roleAt({ system, topology }, node);
+    return !isDatabase(role) && !isStore(role);
+  };
+  return {
+    restart: () => restart(nodes.ids.filter(hasNoData)),
+    async takeCrash() {
+      const [first] = crashes.values();
+      while (crashes.size > 0) {
+        const crashed = [...crashes.keys()];
+        await restart(crashed);
+        for (const node of crashed) crashes.delete(node);
+      }
+      return first;
+    },
+  };
+}
