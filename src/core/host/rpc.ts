@@ -78,7 +78,7 @@ export function connectChild<Api>(child: ChildProcess, errors: RpcErrors): RpcCl
   };
 }
 
-type Schedule = (call: () => Promise<unknown>) => Promise<unknown>;
+type Schedule = (call: () => Promise<unknown>, method: string) => Promise<unknown>;
 
 /** Serves `api`, and exits with the parent. A mutex as `schedule` runs one call at a time. */
 export function serveParent(api: object, schedule: Schedule = (call) => call()): void {
@@ -87,7 +87,7 @@ export function serveParent(api: object, schedule: Schedule = (call) => call()):
   process.on('disconnect', () => process.exit());
   process.on('message', (request: RpcRequest & { id: number }) => {
     const respond = (outcome: object) => process.send!({ id: request.id, ...outcome }, () => {});
-    void schedule(() => invoke(api, request)).then(
+    void schedule(() => invoke(api, request), request.method).then(
       (result) => respond({ result }),
       (error: unknown) => respond({ error: messageOf(error) }),
     );

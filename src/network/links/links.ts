@@ -95,6 +95,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       connections: relayed.connections,
       errors: relayed.errors,
       wire: relayed.wire,
+      gate: relayed.gate,
     }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {

@@ -3,4 +3,6 @@ import { serveParent } from '../../core/host/rpc.ts';
 import { createMutex } from '../links/mutex.ts';
 import { createRelay } from './relay.ts';
 
-serveParent(createRelay(), createMutex());
+const inTurn = createMutex();
+// The gate's calls wait for each other's effects.
+serveParent(createRelay(), (call, method) => (method === 'gate' ? call() : inTurn(call)));

@@ -6,6 +6,7 @@
  */
 import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
+import { invoke, type RpcRequest } from '../../core/host/rpc.ts';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
@@ -14,6 +15,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
+import { RelayGate } from '../gate/gate.ts';
 import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';
@@ -39,6 +41,8 @@ export interface RelayApi extends Connections, Errors, Replies, Omit<Wire, 'take
   /** The relay's clock, which gives the times of lost replies and exchanges. */
   nowNs(): Promise<number>;
   take(): Promise<ReturnType<Backlog['take']>>;
+  /** Calls a method of `Gate`. */
+  gate(request: RpcRequest): Promise<unknown>;
 }
 
 /** A relay in this process, without routes. */
@@ -48,7 +52,9 @@ export function createRelay(): RelayApi & Disposable {
   const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
   const [late, holds, backlog] = [new LateMessages(), new RationedHolds(), new Backlog()];
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
-  const parts = { policies: [holds, dropper, policy], late, backlog, reads: false };
+  const gate = new RelayGate();
+  const policies = [holds, dropper, policy, gate.policy];
+  const parts = { policies, gate, late, backlog, reads: false };
   const state: RelayState = {
     ...parts,
     activity: new Activity(),
@@ -91,6 +97,7 @@ export function createRelay(): RelayApi & Disposable {
     },
     hold: async (share, msMax) => holds.use(holdPolicy(random, share), msMax),
     take: async () => backlog.take(),
+    gate: (request) => invoke(gate.api, request),
     lose: async (links, fault) => dropper.start(links, fault),
     lostCount: async () => dropper.count,
     heal: async () => dropper.stop(),

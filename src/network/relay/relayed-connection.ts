@@ -4,6 +4,8 @@ import { clientsHost, type HostId, type HostPair, type Link } from '../../core/m
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
+import { behindHeld, Channel } from '../gate/channel.ts';
+import type { RelayGate } from '../gate/gate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
 import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
@@ -16,6 +18,7 @@ export interface RelayState {
   readonly policies: readonly Policy[];
   readonly backlog: Backlog;
   readonly activity: Activity;
+  readonly gate: RelayGate;
   reads: boolean;
   readonly late: LateMessages;
   /** The hosts that have vanished. */
@@ -36,12 +39,16 @@ export class RelayedConnection {
   /** Reported with the next traffic that is recorded. */
   #unread: UnreadLink | undefined;
   #isProbe = true;
+  readonly #number: number;
+  /** Absent for probes and clients. */
+  #channel: Channel | undefined;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly survivor: Socket; readonly lost: HostId; mode: HalfOpenMode } | undefined;
 
   /** `ask` is what a probe sends, once or several times, and nothing else. */
   constructor(link: Link, sender: Socket, receiver: Socket, ask: Uint8Array, state: RelayState) {
     [this.#link, this.#sender, this.#receiver, this.#state] = [link, sender, receiver, state];
+    this.#number = ++state.accepted;
     const tap = (this.#tap = this.#openTap());
     const forward = this.#lane(sender, receiver, link);
     const backward = this.#lane(receiver, sender, { from: link.to, to: link.from });
@@ -51,21 +58,23 @@ export class RelayedConnection {
         this.#isProbe = false;
         tap.observer = state.activity;
         this.#policies.push(...state.policies);
+        if (link.from !== clientsHost) this.#joinGate();
       }
       sentBytes += bytes.length;
-      if (!this.#swallows(sender) && !tap.isBroken) forward.pass(bytes, tap.fromSender(bytes));
+      if (!this.#swallows(sender) && !tap.isBroken) this.#fromSender(bytes, forward.pass);
     });
     receiver.on('data', (bytes: Buffer) => {
       wasAnswered = true;
-      if (!this.#swallows(receiver) && tap.fromReceiver(bytes))
-        backward.pass(tap.editedReply ?? bytes);
+      if (!this.#swallows(receiver)) this.#fromReceiver(bytes, backward.pass);
     });
-    const senderEnded = (act: () => void) => () => this.#hidesEnd(sender) || forward.next(act);
+    const senderEnded = (act: () => void) => () =>
+      this.#hidesEnd(sender) || behindHeld(this.#channel?.requests, () => forward.next(act));
     const receiverEnded = (act: () => void) => () => {
       // A host that is gone does not refuse new connections either.
       if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, 'reset');
       // A sender that hangs does not learn that the receiver has gone.
-      if (!this.#hidesEnd(receiver) && !tap.isBroken) backward.next(act);
+      if (!this.#hidesEnd(receiver) && !tap.isBroken)
+        behindHeld(this.#channel?.replies, () => backward.next(act));
     };
     sender.on(
       'end',
@@ -113,19 +122,52 @@ export class RelayedConnection {
     return this.#halfOpen !== undefined && (this.#halfOpen.mode !== 'reset' || this.#reset());
   }
 
+  #joinGate(): void {
+    const { gate } = this.#state;
+    const channel = (this.#channel = new Channel(this.#tap, () => this.#cut()));
+    gate.channels.set(this.#number, channel);
+    this.#receiver.on('close', () => {
+      gate.channels.delete(this.#number);
+      this.#channel = undefined;
+      gate.execution?.closed(channel);
+    });
+  }
+
+  #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
+    const [chunk, execution] = [this.#tap.fromSender(bytes), this.#state.gate.execution];
+    if (execution && this.#channel)
+      execution.forward(this.#channel, chunk, () => pass(bytes, chunk));
+    else pass(bytes, chunk);
+  }
+
+  #fromReceiver(bytes: Buffer, pass: (bytes: Uint8Array) => void): void {
+    const execution = this.#channel && this.#state.gate.execution;
+    const awaited = execution?.trackedOf(this.#tap.open);
+    if (!this.#tap.fromReceiver(bytes)) return;
+    const reply = this.#tap.editedReply ?? bytes;
+    if (execution) execution.backward(this.#channel!, awaited!, () => pass(reply));
+    else pass(reply);
+  }
+
+  #cut(): void {
+    resetSocket(this.#sender);
+    // A reset could overtake the end of the request.
+    this.#receiver.end().resume();
+  }
+
   #openTap(): Tap {
     return new Tap({
       link: this.#link,
-      connection: ++this.#state.accepted,
+      connection: this.#number,
       protocol: this.#state.reads ? undefined : 'none',
       policies: this.#policies,
       nowNs: trueTimeNow,
-      reset: () => {
-        resetSocket(this.#sender);
-        // A reset could overtake the end of the request.
-        this.#receiver.end().resume();
+      reset: () => this.#cut(),
+      identifiesCalls: () => this.#state.gate.execution !== undefined,
+      ended: (request) => {
+        this.#record(request);
+        if (this.#channel) this.#state.gate.ended(this.#channel, request);
       },
-      ended: (request) => this.#record(request),
       unread: (link) => (this.#unread = link),
     });
   }

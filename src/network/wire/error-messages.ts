@@ -6,9 +6,12 @@ const messages = {
   '40001': 'could not serialize access due to concurrent update',
   '40P01': 'deadlock detected',
   '25006': 'cannot execute this statement in a read-only transaction',
+  '57014': 'canceling statement due to statement timeout',
+  '1317': 'Query execution was interrupted',
   '1213': 'Deadlock found when trying to get lock; try restarting transaction',
   '1290':
     'The MySQL server is running with the --read-only option so it cannot execute this statement',
+  LOADING: 'Redis is loading the dataset in memory',
   READONLY: "You can't write against a read only replica.",
   '429': 'Too Many Requests',
   '500': 'Internal Server Error',
@@ -16,6 +19,8 @@ const messages = {
 };
 
 export type ErrorCode = keyof typeof messages;
+
+const mysqlStates: Partial<Record<ErrorCode, string>> = { '1213': '40001', '1317': '70100' };
 
 /** The name of a cursor or command that does not exist. It shows in the server's log. */
 export const marker = 'error injected by dsp';
@@ -36,7 +41,7 @@ export function errorReply(
     return { text, bytes: postgresMessage('E', fields) };
   }
   if (protocol === 'mysql') {
-    const bytes = mysqlPacket(1, `\xFF\0\0#${code === '1213' ? '40001' : 'HY000'}${message}`);
+    const bytes = mysqlPacket(1, `\xFF\0\0#${mysqlStates[code] ?? 'HY000'}${message}`);
     bytes.writeUInt16LE(Number(code), 5);
     return { text, bytes };
   }

@@ -1,6 +1,7 @@
 /** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import { actionOfTraceparent } from '../../core/wire/tags.ts';
+import { CallHasher } from './call-identity.ts';
 import type { Injection } from './injector.ts';
 import { isBinary, startOf } from './literals.ts';
 import { Queue } from './queue.ts';
@@ -32,6 +33,7 @@ export class HttpReader implements ProtocolReader {
 
   constructor(listener: Listener) {
     this.#listener = listener;
+    this.#client.isHashed = listener.identifiesCalls;
   }
 
   fromClient(bytes: Buffer): void {
@@ -55,9 +57,9 @@ export class HttpReader implements ProtocolReader {
   }
 
   #request(isComplete = false): void {
-    const { head, body, start, offset } = this.#client;
+    const { head, body, start, offset, hasher } = this.#client;
     if (head === undefined) return;
-    this.#client.head = undefined;
+    this.#client.head = this.#client.hasher = undefined;
     const method = HTTPParser.methods[head.method]!;
     // A request to a proxy names the whole URL, which may have a password.
     const text = `${method} ${startOf(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
@@ -66,7 +68,8 @@ export class HttpReader implements ProtocolReader {
       ? Number(id)
       : actionOfTraceparent(headerOf(head, 'traceparent'));
     const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
-    const pending: Pending = { method, finish: this.#listener.began(sent, offset) };
+    const finish = this.#listener.began(sent, offset, hasher?.finish());
+    const pending: Pending = { method, finish };
     this.#pending.push(pending);
     const { injector } = this.#listener;
     const mayFail = isComplete && pending === this.#pending.first && method !== 'CONNECT';
@@ -124,6 +127,8 @@ class Messages {
   /** Where the current message begins. */
   start = 0;
   isInBody = false;
+  isHashed: (() => boolean) | undefined;
+  hasher: CallHasher | undefined;
   /** With the fields that its declarations leave out. */
   readonly #parser: InstanceType<typeof HTTPParser> & {
     offset?: number;
@@ -147,6 +152,7 @@ class Messages {
     };
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
       this.head = head;
+      if (this.isHashed?.()) this.hasher = new CallHasher(head.method, head.url, head.headers);
       this.isInBody = true;
       this.#bodyBytes = 0;
       // The parser misses `gzip, chunked`, and chunks beside the upgrade that Java's client offers.
@@ -158,6 +164,7 @@ class Messages {
       if (!Number.isInteger(length) || length < 0) throw new Unreadable();
       if (this.#bodyBytes < bodyBytesMax) chunk.copy(this.#body, this.#bodyBytes);
       this.#bodyBytes += length;
+      this.hasher?.add(chunk);
     };
   }
 

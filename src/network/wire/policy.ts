@@ -4,6 +4,7 @@ import type { Link } from '../../core/model/ids.ts';
 import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
+import type { CallIdentity } from './call-identity.ts';
 import type { ErrorCode } from './error-messages.ts';
 
 /** An exchange that has begun. */
@@ -15,6 +16,7 @@ export interface OpenExchange {
   readonly isInTransaction: boolean;
   /** Where its request ends in the sender's bytes. */
   readonly endOffset: number;
+  readonly identity?: CallIdentity | undefined;
 }
 
 /** The first data from a receiver after data from its sender, so unread links have replies too. */
@@ -34,7 +36,7 @@ export type RequestDecision = { readonly kind: 'hold'; readonly ms: number };
 export type ReplyDecision = { readonly kind: 'lose' };
 
 export interface ErrorDecision {
-  readonly by: ErrorFamily;
+  readonly by: ErrorFamily | 'explore';
   readonly code: ErrorCode | 'reset';
   /** An HTTP server does the work first. */
   readonly isAfter: boolean;

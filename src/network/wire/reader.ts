@@ -1,5 +1,6 @@
 /** What the readers of the wire protocols have in common. */
 import type { Protocol, Sent } from '../../core/wire/exchange.ts';
+import type { CallIdentity } from './call-identity.ts';
 import type { Injector } from './injector.ts';
 
 export type { Sent };
@@ -16,8 +17,10 @@ export interface Result {
 /** Gets values as they are on the wire: redaction comes later. Logins are never among them. */
 export interface Listener {
   readonly injector?: Injector;
+  /** Whether HTTP calls are to have an `identity`, which costs a hash of each body. */
+  readonly identifiesCalls?: (() => boolean) | undefined;
   /** `endOffset`: where it ends in the client's bytes. The returned function takes its result. */
-  began(sent: Sent, endOffset: number): (result: Result) => void;
+  began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void;
   /** Nothing follows this call, not even the results that are due. */
   unreadable?(reason: UnreadReason): void;
   /** The server's number for this connection. */

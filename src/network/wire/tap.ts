@@ -15,6 +15,7 @@ import { nsPerMs } from '../../core/time.ts';
 import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
+import type { CallIdentity } from './call-identity.ts';
 import { Injector } from './injector.ts';
 import type { OpenExchange, Policy } from './policy.ts';
 import type { Listener, Reader, Result, Sent } from './reader.ts';
@@ -32,6 +33,7 @@ export interface TapOptions {
   /** Called once for each delivered request: with its result, or when none can come any more. */
   readonly ended?: (request: OpenExchange, result?: Result) => void;
   readonly unread?: (link: UnreadLink) => void;
+  readonly identifiesCalls?: () => boolean;
 }
 
 export interface TapObserver {
@@ -64,6 +66,7 @@ export class Tap {
   session: number | undefined;
   /** The delivered requests that have no result yet, the oldest first. */
   readonly open = new Set<OpenExchange>();
+  unreadReason: string | undefined;
   observer: TapObserver | undefined;
   /** What the sender gets in place of the receiver's last data. */
   editedReply: Uint8Array | undefined;
@@ -85,7 +88,8 @@ export class Tap {
     this.#injector = new Injector(options.link, options.connection, options.policies);
     const listener: Listener = {
       injector: this.#injector,
-      began: (sent, endOffset) => this.#began(sent, endOffset),
+      identifiesCalls: options.identifiesCalls,
+      began: (sent, endOffset, identity) => this.#began(sent, endOffset, identity),
       identified: (session) => (this.session = session),
       login: () => (this.#preamble = () => 'login'),
       prepared: (sql) => {
@@ -93,6 +97,7 @@ export class Tap {
         this.#preamble = () => `PREPARE ${briefOf(protocol, sql)}`;
       },
       unreadable: (reason) => {
+        this.unreadReason = reason;
         this.close();
         options.unread?.({ from, to, reason });
       },
@@ -113,6 +118,11 @@ export class Tap {
     // Some messages get no reply, such as the one that closes a prepared statement of MySQL.
     const chunk = this.#unanswered;
     return this.open.size > 0 || (this.protocol ? chunk?.brief : chunk) !== undefined;
+  }
+
+  /** Whether a step of a login or a `PREPARE` awaits its reply. */
+  get isPreparing(): boolean {
+    return this.protocol !== undefined && this.open.size === 0 && this.isWaiting;
   }
 
   get isInTransaction(): boolean {
@@ -217,7 +227,7 @@ export class Tap {
     this.#last = undefined;
   }
 
-  #began(sent: Sent, endOffset: number): (result: Result) => void {
+  #began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void {
     const { link, connection, ended } = this.#options;
     const protocol = this.#reader!.protocol!;
     const { from, to } = link;
@@ -231,6 +241,7 @@ export class Tap {
     };
     this.#settle(this.#last && transactionAfter(this.#last));
     const request = new Request(exchange, this.#isInTransaction, endOffset);
+    request.identity = identity;
     this.#last = request;
     this.#begun.push(request);
     this.#injector.began(request);
@@ -255,6 +266,7 @@ class Request implements OpenExchange {
   readonly exchange: OpenExchange['exchange'];
   readonly isInTransaction: boolean;
   readonly endOffset: number;
+  identity: CallIdentity | undefined;
 
   constructor(exchange: OpenExchange['exchange'], isInTransaction: boolean, endOffset: number) {
     this.exchange = exchange;

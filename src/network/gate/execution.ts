@@ -1,0 +1,144 @@
+/** The gate from `begin` to `end`: moves the data of all channels under one disturbance. */
+import type { Actor, Disturbance, Statement } from '../../core/model/explore.ts';
+import type { GatedRequest, GateTraffic } from '../../core/seams/gate.ts';
+import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
+import type { Chunk } from '../wire/tap.ts';
+import type { Channel, Parcel, Tracked } from './channel.ts';
+import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
+import type { Habits } from './habits.ts';
+import { Recording } from './recording.ts';
+import { Turns } from './turns.ts';
+
+export class Execution {
+  readonly recording: Recording;
+  turns: Turns | undefined;
+  readonly #channels: ReadonlyMap<number, Channel>;
+  readonly #habits: Habits;
+  readonly #disturbance: Disturbance | null;
+  readonly #armed: ArmedFailure | undefined;
+  readonly #unread = new Set<string>();
+
+  constructor(
+    channels: ReadonlyMap<number, Channel>,
+    habits: Habits,
+    disturbance: Disturbance | null,
+  ) {
+    [this.#channels, this.#habits, this.#disturbance] = [channels, habits, disturbance];
+    this.recording = new Recording(habits);
+    if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
+  }
+
+  announce(requests: readonly GatedRequest[]): Actor | null {
+    const [{ recording }, planned] = [this, this.#disturbance];
+    const race = planned?.kind === 'race' && requests.length === 2 && !this.turns && planned;
+    const owners = requests.map((request) => ({
+      ...request,
+      isSent: !race || request.actor === race.first,
+      isConcurrent: race && this.#habits.usual.get(request.actor)?.isConcurrent === true,
+      activeMs: performance.now(),
+    }));
+    recording.owners.push(...owners);
+    recording.turn = owners.find(({ isSent }) => isSent);
+    if (!race) return null;
+    const second = owners.find(({ isSent }) => !isSent)!;
+    this.turns = new Turns(recording, this.#channels, second, race.switches);
+    return race.first;
+  }
+
+  /** Called while the statement is read, and only if an error could replace it. */
+  errorFor(
+    channel: Channel,
+    request: OpenExchange,
+    conflicts: () => readonly string[],
+  ): ErrorDecision | undefined {
+    const tracked = this.recording.track(channel, request, this.#armed?.failure.statement);
+    if (tracked === undefined) return undefined;
+    tracked.facts.possibleErrors = [...conflicts(), ...outagesOf(request)];
+    return this.#armed?.errorFor(tracked);
+  }
+
+  forward(channel: Channel, { requests }: Chunk, pass: () => void): void {
+    const [{ recording }, { tap }] = [this, channel];
+    if (tap.unreadReason)
+      this.#unread.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
+    for (const each of requests) recording.track(channel, each, this.#armed?.failure.statement);
+    const statements = this.trackedOf(requests);
+    // The injector cannot roll back behind statements that have no result yet.
+    for (const { request, facts } of statements)
+      if (request.access.kind === 'commit' && (tap.open.size > 0 || request !== requests[0]))
+        facts.possibleErrors = [];
+    if (this.#armed?.cuts(statements)) return this.closed(channel);
+    channel.requests.push({ statements, pass });
+    this.pump();
+  }
+
+  /** `awaited` had no result before this data was read. */
+  backward(channel: Channel, awaited: readonly Tracked[], pass: () => void): void {
+    if (this.#armed?.loses(channel, awaited)) return;
+    const answered = awaited.filter((each, i) => i === 0 || !this.recording.pending.has(each));
+    channel.replies.push({ statements: answered, pass });
+    this.pump();
+  }
+
+  trackedOf(requests: Iterable<OpenExchange>): Tracked[] {
+    return [...requests].flatMap((request) => this.recording.tracked.get(request) ?? []);
+  }
+
+  ended(channel: Channel, request: OpenExchange): void {
+    this.recording.ended(channel, request);
+    for (const tracked of this.trackedOf([request])) this.turns?.ended(tracked);
+  }
+
+  closed(channel: Channel): void {
+    const { pending } = this.recording;
+    for (const each of pending) if (each.channel === channel) pending.delete(each);
+    for (const parcel of [...channel.replies.splice(0), ...channel.requests.splice(0)])
+      parcel.pass();
+  }
+
+  /** Passes on all that may move. */
+  pump(): void {
+    for (const { requests, replies } of this.#channels.values()) {
+      this.#drain(replies, true);
+      this.#drain(requests, false);
+    }
+  }
+
+  end(originNs: number): GateTraffic {
+    if (this.turns) this.turns.isOver = true;
+    this.pump();
+    const { tracked, owners, takenOver, openTransactions } = this.recording;
+    const open = openTransactions.filter(({ channel }) => channel.tap.isInTransaction);
+    for (const { channel } of open) channel.cut();
+    const [[first], all, leaked] = [owners, [...tracked.values()], takenOver ?? open[0]];
+    if (first && !this.#disturbance) {
+      const ids = new Set(all.filter(({ owner }) => owner === first).map(({ facts }) => facts.id));
+      this.#habits.usual.set(first.actor, { ids, isConcurrent: first.isConcurrent === true });
+    }
+    return {
+      statements: all
+        .map((each) => statementOf(each, originNs))
+        .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
+      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.turns?.switches.length === 0),
+      unread: [...this.#unread],
+      ...(leaked && { openTransaction: leaked.request.exchange.text }),
+    };
+  }
+
+  #drain(queue: Parcel[], isReply: boolean): void {
+    while (queue.length > 0 && this.turns?.admits(queue[0]!, isReply) !== false) {
+      const { statements, pass } = queue.shift()!;
+      for (const each of statements) {
+        each.isDelivered = true;
+        this.recording.touch(each.owner);
+      }
+      pass();
+    }
+  }
+}
+
+function statementOf({ request: { exchange }, facts }: Tracked, originNs: number): Statement {
+  const statement = { ...exchange, ...facts, arrivedNs: exchange.arrivedNs - originNs };
+  if (statement.endedNs !== undefined) statement.endedNs -= originNs;
+  return { ...statement, possibleErrors: injectableErrors(statement) };
+}

@@ -1,0 +1,71 @@
+/** The failures of single statements: which are possible, and the one that a trial injects. */
+import type { Failure, Statement } from '../../core/model/explore.ts';
+import { splitTags } from '../../core/wire/tags.ts';
+import type { ErrorCode } from '../wire/error-messages.ts';
+import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
+import type { Channel, Tracked } from './channel.ts';
+
+/** The errors that need no concurrent transaction. */
+export function outagesOf({ exchange: { protocol, text }, access }: OpenExchange): string[] {
+  if (protocol === 'http') return ['503', '500 after'];
+  if (access.transaction !== undefined) return [];
+  if (protocol === 'redis') return /^S?PUBLISH /.test(text) ? [] : ['LOADING'];
+  if (access.kind !== 'read' || !/^[\s(]*(SELECT|WITH)\b/i.test(splitTags(text)[1])) return [];
+  return [protocol === 'mysql' ? '1317' : '57014'];
+}
+
+/** An error cannot replace a reply that is already one. */
+export function injectableErrors(statement: Statement): readonly string[] {
+  const { protocol, result = '', isError, possibleErrors } = statement;
+  if (protocol !== 'http') return isError || result === 'ROLLBACK' ? [] : possibleErrors;
+  return possibleErrors.filter((error) => result.startsWith('2') || !error.endsWith('after'));
+}
+
+export class ArmedFailure {
+  readonly failure: Failure;
+  hasFired = false;
+  #target: Tracked | undefined;
+
+  constructor(failure: Failure) {
+    this.failure = failure;
+  }
+
+  errorFor(statement: Tracked): ErrorDecision | undefined {
+    if (this.failure.kind !== 'error' || !this.#aimsAt([statement])) return undefined;
+    const [code, moment] = this.failure.error!.split(' ') as [ErrorCode, string?];
+    return { by: 'explore', code, isAfter: moment === 'after', injected: () => this.#fire() };
+  }
+
+  /** Whether it has cut the connection before these statements. */
+  cuts(statements: readonly Tracked[]): boolean {
+    if (!this.#aimsAt(statements) || this.failure.kind !== 'cut') return false;
+    this.#target!.request.exchange.injectedBy = 'explore';
+    this.#target!.channel.cut();
+    this.#fire();
+    return true;
+  }
+
+  /** Whether the data just read is lost. The reset waits for the result, to be sure of it. */
+  loses(channel: Channel, awaited: readonly Tracked[]): boolean {
+    if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
+    const { endedNs, protocol } = this.#target.request.exchange;
+    // The head of an HTTP response would give the result away.
+    if (endedNs === undefined && protocol !== 'http') return false;
+    for (const { request } of awaited) request.exchange.isReplyLost = true;
+    if (endedNs !== undefined) channel.cut();
+    this.#fire();
+    return true;
+  }
+
+  #aimsAt(statements: readonly Tracked[]): boolean {
+    if (this.#target !== undefined) return false;
+    const id = this.failure.statement;
+    this.#target = statements.find(({ facts, beginId }) => facts.id === id || beginId === id);
+    return this.#target !== undefined;
+  }
+
+  #fire(): void {
+    this.hasFired = true;
+    this.#target!.facts.failure = this.failure.kind;
+  }
+}

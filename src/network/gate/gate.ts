@@ -1,0 +1,90 @@
+/** The gate in the relay. It decides locally, so a statement costs no call to the controller. */
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import type { Gate, RaceStep } from '../../core/seams/gate.ts';
+import type { OpenExchange, Policy } from '../wire/policy.ts';
+import type { Channel } from './channel.ts';
+import { Execution } from './execution.ts';
+import { Habits } from './habits.ts';
+
+const stepMsMax = 200;
+
+export class RelayGate {
+  /** By connection. Those of clients and probes are not among them. */
+  readonly channels = new Map<number, Channel>();
+  execution: Execution | undefined;
+  readonly #habits = new Habits();
+  #isLearning = false;
+  #originNs = 0;
+
+  readonly policy: Policy = {
+    mayFail: (_, connection) => this.execution !== undefined && this.channels.has(connection),
+    error: (_, request, conflicts) => {
+      const channel = this.channels.get(request.exchange.connection);
+      return channel && this.execution?.errorFor(channel, request, conflicts);
+    },
+  };
+
+  readonly api: Gate = {
+    learn: async (isOn) => {
+      this.#isLearning = isOn;
+      // A long poll may outlast the whole period.
+      for (const { tap } of isOn ? [] : this.channels.values())
+        for (const { exchange } of tap.open)
+          if (exchange.protocol === 'http') this.#habits.learnIdle(exchange);
+    },
+    begin: async (originNs, disturbance) => {
+      this.execution?.end(originNs);
+      this.#originNs = originNs;
+      this.execution = new Execution(this.channels, this.#habits, disturbance);
+    },
+    announce: async (requests) => this.execution?.announce(requests) ?? null,
+    responded: async (actor) => {
+      const owner = this.execution?.recording.owners.findLast((each) => each.actor === actor);
+      if (owner) owner.respondedMs = performance.now();
+      this.execution?.recording.touch(owner);
+    },
+    advance: async (blocked) => {
+      const { execution } = this;
+      let step: RaceStep = { isSecondDue: false, isOver: true, queries: [] };
+      if (execution?.turns === undefined) return step;
+      const { turns, recording } = execution;
+      const second = recording.owners.find(({ isSent }) => !isSent);
+      turns.noteBlocked(blocked);
+      await until(stepMsMax, () => {
+        if (!turns.isOver) turns.step();
+        execution.pump();
+        const { isOver } = turns;
+        step = { isSecondDue: second?.isSent === true, isOver, queries: turns.lockQueries() };
+        return step.isSecondDue || isOver || step.queries.length > 0;
+      });
+      return step;
+    },
+    awaitQuiet: (ms, msMax) =>
+      until(msMax, () => {
+        const { pending, activeMs = 0 } = this.execution?.recording ?? {};
+        return !pending?.size && performance.now() - activeMs >= ms;
+      }),
+    awaitTransactions: (msMax) =>
+      until(msMax, () => !this.execution?.recording.openTransactions.length),
+    end: async () => {
+      const traffic = this.execution?.end(this.#originNs);
+      this.execution = undefined;
+      return traffic ?? { statements: [], hasFired: false, unread: [] };
+    },
+  };
+
+  ended(channel: Channel, request: OpenExchange): void {
+    if (this.#isLearning) this.#habits.learnIdle(request.exchange);
+    this.execution?.ended(channel, request);
+  }
+}
+
+async function until(msMax: number, isDone: () => boolean): Promise<boolean> {
+  for (const endMs = performance.now() + msMax; !isDone();) {
+    if (performance.now() >= endMs) return false;
+    await setTimeout(1);
+    // After a stall of this process, data that has not been read yet would look like silence.
+    await setImmediate();
+  }
+  return true;
+}

@@ -1,0 +1,180 @@
+/**
+ * The statements of one execution: whose they are, and their ids.
+ *
+ * Requests, pollers and a pool's health checks all send the same BEGIN. So a transaction is
+ * recorded, and gets its owner, only with its first statement that touches data.
+ */
+import { isClaim } from '../wire/consumers.ts';
+import type { OpenExchange } from '../wire/policy.ts';
+import type { Channel, Owner, Tracked } from './channel.ts';
+import type { Habits } from './habits.ts';
+import { isHousekeeping, templateOf } from './templates.ts';
+
+/** A statement in autocommit mode counts as one. */
+interface Transaction {
+  begin?: OpenExchange;
+  first?: Tracked;
+}
+
+export class Recording {
+  readonly owners: Owner[] = [];
+  readonly tracked = new Map<OpenExchange, Tracked>();
+  /** Held or running. */
+  readonly pending = new Set<Tracked>();
+  /** The request that may move, or the one that was sent last. */
+  turn: Owner | undefined;
+  activeMs = performance.now();
+  /** The start of a transaction that its request left open, and another user continued. */
+  takenOver: Tracked | undefined;
+  readonly #habits: Habits;
+  readonly #transactions = new Map<Channel, Transaction>();
+  readonly #counts = new Map<string, number>();
+  readonly #seen = new WeakSet<OpenExchange>();
+  /** The nodes whose poll has found work. */
+  readonly #working = new Set<string>();
+
+  constructor(habits: Habits) {
+    this.#habits = habits;
+  }
+
+  /** The first statement of each SQL transaction that is open. */
+  get openTransactions(): Tracked[] {
+    return [...this.#transactions].flatMap(([{ tap }, { first }]) => {
+      const isLive = tap.protocol !== undefined && tap.session !== undefined && !tap.isBroken;
+      return first && isLive && (tap.isInTransaction || tap.open.size > 0) ? first : [];
+    });
+  }
+
+  /** Undefined for what is not recorded. `wantedId` is the statement that is to fail. */
+  track(channel: Channel, request: OpenExchange, wantedId?: string): Tracked | undefined {
+    if (this.#seen.has(request)) return this.tracked.get(request);
+    this.#seen.add(request);
+    const { exchange, access } = request;
+    const isEnd = access.kind === 'commit' || access.kind === 'rollback';
+    const isBegin = access.kind === 'begin' && access.reads.length === 0;
+    const continues = request.isInTransaction || exchange.text === 'COMMIT /* implicit */';
+    const transaction = (continues && this.#transactions.get(channel)) || {};
+    this.#transactions.set(channel, transaction);
+    if (isHousekeeping(exchange)) return undefined;
+    const [{ first }, isBackground] = [transaction, this.#habits.isBackground(exchange)];
+    if (first !== undefined) {
+      const isForeign = first.owner?.respondedMs !== undefined && (isBegin || isBackground);
+      if (isEnd || !isForeign) return this.#add(channel, request, first.owner);
+      if (exchange.protocol !== 'redis') this.takenOver ??= first;
+      return undefined;
+    }
+    if (isBegin) transaction.begin = request;
+    if (isEnd || isBackground) return undefined;
+    const owner = this.#ownerOf(request);
+    if (isBegin && this.#nextId(request, owner) !== wantedId) return undefined;
+    // A poller that is too slow to have been learned.
+    if (owner === undefined && isClaim(exchange)) return void this.#habits.learnIdle(exchange);
+    const begin = !isBegin && transaction.begin && this.#add(channel, transaction.begin, owner);
+    transaction.first = this.#add(channel, request, owner);
+    if (begin) transaction.first.beginId = begin.facts.id;
+    return transaction.first;
+  }
+
+  ended(channel: Channel, request: OpenExchange): void {
+    const { exchange, access } = request;
+    const tracked = this.tracked.get(request);
+    if (tracked === undefined) return this.#polled(channel, request);
+    this.pending.delete(tracked);
+    this.touch(tracked.owner);
+    if (exchange.protocol === 'mysql') {
+      // Only the reply shows an implicit BEGIN, and the error of a deadlock has no status.
+      tracked.facts.isInTransaction ||= channel.tap.isInTransaction && access.kind !== 'begin';
+      if (exchange.isError && exchange.result!.startsWith('1213'))
+        this.#transactions.delete(channel);
+    } else if (exchange.result?.startsWith('NOSCRIPT') && !tracked.facts.failure) {
+      // The EVAL that follows takes over the id.
+      this.tracked.delete(request);
+      this.#count(request, tracked.owner, -1);
+    }
+  }
+
+  touch(owner: Owner | undefined): void {
+    this.activeMs = performance.now();
+    if (owner) owner.activeMs = this.activeMs;
+  }
+
+  pendingOf(owner: Owner): Tracked[] {
+    return [...this.pending].filter((each) => each.owner === owner);
+  }
+
+  #polled(channel: Channel, request: OpenExchange): void {
+    if (isHousekeeping(request.exchange) || !this.#habits.hasFoundWork(request.exchange)) return;
+    this.#working.add(request.exchange.from);
+    // A plain read may only refresh a cache, and would then find the same rows forever.
+    if (request.access.kind === 'read' && !request.access.locks) return;
+    const poll = this.#add(channel, request, undefined);
+    poll.facts.isPoll = true;
+    this.#transactions.set(channel, { first: poll, ...this.#transactions.get(channel) });
+  }
+
+  #ownerOf(request: OpenExchange): Owner | undefined {
+    const { from } = request.exchange;
+    // A role that is being called works for its caller.
+    const callers = [...this.pending]
+      .filter((each) => each.isDelivered && each.request.exchange.to === from)
+      .map((each) => each.owner);
+    const here = this.owners.filter(
+      (each) => (each.isSent && each.node === from) || callers.includes(each),
+    );
+    const open = here.filter((each) => each.respondedMs === undefined);
+    const state = open.length > 0 ? 'open' : here.length > 0 ? 'ended' : 'none';
+    if (this.#habits.isWorkers(request.exchange, state, this.#working.has(from))) return undefined;
+    const likely = here.find((each) => each === this.turn) ?? here.at(-1)!;
+    // A request that waited inside the process, as for a mutex, resumes out of turn.
+    const waiting = open.find((each) => each !== likely && !this.#isStopped(each, from));
+    if (waiting === undefined || this.#isUsual(request, likely)) return likely;
+    return !open.includes(likely) || this.#isUsual(request, waiting) ? waiting : likely;
+  }
+
+  #isStopped(owner: Owner, node: string): boolean {
+    const replies = [...this.#transactions.keys()].flatMap((channel) => channel.replies);
+    return [...this.pending, ...replies.flatMap((parcel) => parcel.statements)].some(
+      (each) => each.owner === owner && each.request.exchange.from === node,
+    );
+  }
+
+  #isUsual(request: OpenExchange, owner: Owner): boolean {
+    return this.#habits.usual.get(owner.actor)?.ids.has(this.#nextId(request, owner)) === true;
+  }
+
+  #add(channel: Channel, request: OpenExchange, owner: Owner | undefined): Tracked {
+    const isLate = owner?.respondedMs !== undefined;
+    const facts = {
+      id: this.#nextId(request, owner),
+      isInTransaction: request.isInTransaction,
+      possibleErrors: [],
+      ...(owner && { actor: owner.actor }),
+      ...(isLate && { isLate }),
+      ...request.identity,
+    };
+    const hasEnded = request.exchange.endedNs !== undefined;
+    const isDelivered = hasEnded || channel.tap.open.has(request);
+    const tracked = { request, channel, owner, facts, isDelivered };
+    if (owner)
+      owner.isConcurrent ||=
+        isLate || this.pendingOf(owner).some((each) => each.channel !== channel);
+    this.#count(request, owner, 1);
+    this.tracked.set(request, tracked);
+    if (!hasEnded) this.pending.add(tracked);
+    this.touch(owner);
+    return tracked;
+  }
+
+  #nextId(request: OpenExchange, owner: Owner | undefined): string {
+    const stem = stemOf(request, owner);
+    return `${stem}#${(this.#counts.get(stem) ?? 0) + 1}`;
+  }
+
+  #count(request: OpenExchange, owner: Owner | undefined, change: number): void {
+    const stem = stemOf(request, owner);
+    this.#counts.set(stem, (this.#counts.get(stem) ?? 0) + change);
+  }
+}
+
+const stemOf = ({ exchange }: OpenExchange, owner: Owner | undefined): string =>
+  `${owner?.actor ?? 'worker'}:${templateOf(exchange)}`;

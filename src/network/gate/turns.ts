@@ -1,0 +1,164 @@
+/**
+ * Lets one of two racing requests move at a time. The turn changes at each planned switch, and
+ * whenever its holder cannot go on.
+ *
+ * Replies are held too. If B waits for a row that A's COMMIT releases, B would otherwise run beside
+ * the rest of A, and chance would decide the order.
+ */
+import type { LockQuery } from '../../core/seams/gate.ts';
+import type { Channel, Owner, Parcel, Tracked } from './channel.ts';
+import type { Recording } from './recording.ts';
+
+/** How long to wait for more statements from a request that has sent some in parallel, or late. */
+const concurrentMs = 25;
+/** Most statements end before it is worth asking about their locks. */
+const lockQueryMs = 2;
+/** Only requests on one instance can wait for each other without a statement. */
+const silenceMs = { sameNode: 250, otherNode: 1500 };
+/** Long enough for the short leases of locks to expire. */
+const turnMsMax = 3000;
+/** With a pool of one, each statement would cost a timeout, until the request itself times out. */
+const timeoutsMax = 2;
+
+export class Turns {
+  isOver = false;
+  /** Those that are still to be made. */
+  readonly switches: string[];
+  readonly #recording: Recording;
+  readonly #channels: ReadonlyMap<number, Channel>;
+  #other: Owner;
+  #sinceMs = performance.now();
+  #isSwitching = false;
+  #timeouts = 0;
+  /** Known to wait, since the last statement that could have released a lock. */
+  readonly #blocked = new Set<Tracked>();
+  #queried: Tracked[] = [];
+  #queriedMs = 0;
+
+  constructor(
+    recording: Recording,
+    channels: ReadonlyMap<number, Channel>,
+    second: Owner,
+    switches: readonly string[],
+  ) {
+    [this.#recording, this.#channels] = [recording, channels];
+    [this.#other, this.switches] = [second, [...switches]];
+  }
+
+  get #turn(): Owner {
+    return this.#recording.turn!;
+  }
+
+  /** A batch is held as a whole, since its sender does not wait between its statements. */
+  admits({ statements }: Parcel, isReply: boolean): boolean {
+    if (this.isOver || statements.every(({ owner }) => owner === undefined)) return true;
+    if (!statements.some(({ owner }) => owner === this.#turn)) return false;
+    if (isReply) return true;
+    if (this.#isSwitching || this.#unsettled(this.#other).length > 0) return false;
+    const [next] = this.switches;
+    if (!next || !statements.some(({ facts, beginId }) => facts.id === next || beginId === next))
+      return true;
+    this.switches.shift();
+    [this.#isSwitching, this.#sinceMs] = [true, performance.now()];
+    return false;
+  }
+
+  ended({ request: { access, exchange }, channel }: Tracked): void {
+    const mayRelease = access.locks || exchange.isError || access.kind === 'other';
+    if (!mayRelease && channel.tap.isInTransaction) return;
+    this.#blocked.clear();
+    this.#queried = [];
+  }
+
+  lockQueries(): LockQuery[] {
+    const [nowMs, { activeMs }] = [performance.now(), this.#recording];
+    const pauseMs = Math.max(lockQueryMs, (nowMs - activeMs) / 4);
+    const lastMs = Math.max(this.#queriedMs, this.#turn.activeMs);
+    if (!this.#other.isSent || nowMs - lastMs < pauseMs) return [];
+    this.#queried = [this.#turn, this.#other].flatMap((owner) => this.#unsettled(owner));
+    this.#queriedMs = nowMs;
+    return this.#queried.map(({ facts, channel: { tap } }) => ({
+      statement: facts.id,
+      node: tap.link.to,
+      session: tap.session!,
+    }));
+  }
+
+  noteBlocked(ids: readonly string[]): void {
+    for (const each of this.#queried.filter(({ facts }) => ids.includes(facts.id))) {
+      each.facts.wasBlocked = true;
+      this.#blocked.add(each);
+    }
+  }
+
+  /** Passes the turn on, if that is due. */
+  step(): void {
+    const [turn, other, nowMs] = [this.#turn, this.#other, performance.now()];
+    const isRunning = this.#isRunning(turn);
+    const isCalm = !isRunning && nowMs - turn.activeMs >= (turn.isConcurrent ? concurrentMs : 0);
+    const slackMs = 5 * turn.usualMs;
+    const patienceMs = silenceMs[turn.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
+    const turnMs = nowMs - this.#sinceMs;
+    if (this.#isSwitching) {
+      if (isCalm || turnMs > patienceMs) this.#pass();
+    } else if (this.#isBlocked(turn) || (isCalm && this.#isQueuedBehindOther())) {
+      // In a deadlock both wait, until the server fails one of them.
+      if (!this.#isBlocked(other)) this.#pass();
+      else this.isOver = turnMs > turnMsMax + slackMs;
+    } else if (turn.respondedMs !== undefined) {
+      const isOverdue = Math.min(turnMs, nowMs - turn.respondedMs) > patienceMs;
+      this.isOver = isOverdue || (isCalm && !this.#hasMoreToSend(turn));
+      if (this.isOver) this.#pass();
+    } else if (other.isSent) {
+      const isSilent = !isRunning && nowMs - turn.activeMs > patienceMs;
+      if (!isSilent && turnMs < turnMsMax + slackMs) return;
+      this.isOver = ++this.#timeouts >= timeoutsMax;
+      this.#pass();
+    }
+  }
+
+  #pass(): void {
+    [this.#recording.turn, this.#other] = [this.#other, this.#turn];
+    [this.#turn.isSent, this.#isSwitching] = [true, false];
+    this.#sinceMs = this.#turn.activeMs = performance.now();
+  }
+
+  #hasMoreToSend(owner: Owner): boolean {
+    const { openTransactions, pending } = this.#recording;
+    const isSwitchAhead = !this.#other.isSent && this.switches.length > 0;
+    return isSwitchAhead || [...openTransactions, ...pending].some((each) => each.owner === owner);
+  }
+
+  /** A login or a PREPARE counts, and a call whose receiver is held does not. */
+  #isRunning(owner: Owner): boolean {
+    const pending = this.#recording.pendingOf(owner);
+    const senders = new Set<string>(pending.map(({ channel }) => channel.tap.link.from));
+    return (
+      pending.some(
+        ({ isDelivered, channel }) => isDelivered && !senders.has(channel.tap.link.to),
+      ) ||
+      this.#channels.values().some(({ tap }) => tap.link.from === owner.node && tap.isPreparing)
+    );
+  }
+
+  #isBlocked(owner: Owner): boolean {
+    return this.#recording.pendingOf(owner).some((each) => this.#blocked.has(each));
+  }
+
+  /** The SQL statements that a server is executing, and that are not known to wait. */
+  #unsettled(owner: Owner): Tracked[] {
+    return this.#recording.pendingOf(owner).filter((each) => {
+      const { session, open } = each.channel.tap;
+      const isExecuting = session !== undefined && open.values().next().value === each.request;
+      return isExecuting && !this.#blocked.has(each);
+    });
+  }
+
+  /** As on a Redis connection that the requests share. */
+  #isQueuedBehindOther(): boolean {
+    const isOwn = ({ statements }: Parcel) => statements.some(({ owner }) => owner === this.#turn);
+    return this.#channels
+      .values()
+      .some(({ requests, replies }) => requests.findIndex(isOwn) > 0 || replies.some(isOwn));
+  }
+}
