@@ -1,0 +1,141 @@
+/** A subject's references in comparable form, and how far they can be trusted. */
+import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
+import { type Fact, FactReader, minus } from './facts.ts';
+import { anyValue, json, Masks, sorted } from './masks.ts';
+import { isBookkeepingColumn, isLabel, wordsOf } from './names.ts';
+
+/** An observation with masked rows and reads. */
+export interface Outcome extends Observation {
+  readonly facts: readonly Fact[];
+  readonly byLabel: ReadonlyMap<string, readonly Fact[]>;
+}
+
+export class Baseline {
+  readonly subject: Subject;
+  readonly references: References;
+  readonly nothing: Outcome;
+  readonly alone: readonly Outcome[];
+  readonly serial: readonly Outcome[];
+  /** What a user may really send. That excludes one request twice, which breaks any `once`. */
+  readonly expected: readonly Outcome[];
+  readonly instability: string | undefined;
+  /** They depend on state that is not restored. */
+  readonly leftOut: Readonly<Record<'reads' | 'checks', readonly string[]>>;
+  readonly #reader: FactReader;
+  readonly #readMasks: Masks;
+
+  constructor(subject: Subject, references: References) {
+    this.subject = subject;
+    this.references = references;
+    const { nothing, alone, serial } = references;
+    const observed = [nothing, ...alone, ...serial];
+    this.#reader = new FactReader(subject, references);
+    this.#readMasks = new Masks(
+      observed.map((group) => group.map(({ reads }) => Object.entries(reads))),
+    );
+    const groups = observed.map((group) => group.map((each) => this.outcomeOf(each)));
+    const firsts = groups.map(([first]) => first!);
+    const expectedEnd = alone.length === 1 ? 2 : undefined;
+    this.nothing = firsts[0]!;
+    this.alone = firsts.slice(1, 1 + alone.length);
+    this.serial = firsts.slice(1 + alone.length);
+    this.expected = firsts.slice(1, expectedEnd);
+    const required = groups.slice(0, expectedEnd);
+    this.instability = required.map((group) => this.#instabilityOf(group)).find(Boolean);
+    const checks = new Set(required.flat().flatMap(({ broken }) => Object.keys(broken)));
+    this.leftOut = {
+      reads: Object.keys(this.nothing.reads).filter(
+        (name) =>
+          varies(nothing, ({ reads }) =>
+            this.#view(new Masks([]).apply(name, withoutTokens(reads[name]))),
+          ) || required.some((group) => varies(group, ({ reads }) => reads[name])),
+      ),
+      checks: [...checks].filter(
+        (name) =>
+          name in this.nothing.broken ||
+          required.some((group) => varies(group, ({ broken }) => name in broken)),
+      ),
+    };
+  }
+
+  outcomeOf(observed: Observation): Outcome {
+    const facts = this.#reader.factsOf(observed.rows);
+    const reads = Object.entries(observed.reads).map(
+      ([name, value]) => [name, this.#view(this.#readMasks.apply(name, value))] as const,
+    );
+    const byLabel = Map.groupBy(facts, ({ label }) => label);
+    return { ...observed, facts, byLabel, reads: Object.fromEntries(reads) };
+  }
+
+  /** Drops bookkeeping fields, and the order of lists: a reset moves rows within their table. */
+  #view(value: unknown): unknown {
+    if (Array.isArray(value)) return sorted(value.map((item) => this.#view(item)));
+    if (typeof value !== 'object' || value === null) return value;
+    const ignored = new Set(this.references.ignore.map((name) => wordsOf(name.split('.').at(-1)!)));
+    return Object.fromEntries(
+      Object.entries(value)
+        .filter(([name]) => !ignored.has(wordsOf(name)) && !isBookkeepingColumn(name))
+        .map(([name, item]) => [name, this.#view(item)]),
+    );
+  }
+
+  #instabilityOf(group: readonly Outcome[]): string | undefined {
+    const { id } = this.subject;
+    const crash = group.find((each) => each.crash !== undefined)?.crash;
+    if (crash !== undefined) return `a node exited during an undisturbed run of ${id}: ${crash}`;
+    if (group.some(({ replies }) => replies.some((reply) => reply?.outcome === 'timeout')))
+      return `${id} timed out in an undisturbed run`;
+    if (group.some(({ isUnsettled }) => isUnsettled))
+      return `explore.settled did not come true after an undisturbed run of ${id}`;
+    const cause = 'the service may keep state that survives the reset, such as a cache';
+    if (varies(group, statusesOf))
+      return `two serial runs of ${id} got ${group.map(statusesOf).join(', then ')}; ${cause}`;
+    // A mask on a quantity would hide each lost update of it.
+    const drifting = group[0]!.facts.filter(
+      (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
+    );
+    const facts = [...drifting, ...group.flatMap((each) => differing(group[0]!, each))];
+    if (facts.length === 0) return undefined;
+    return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
+  }
+
+  isQuantity({ table, column }: Fact, value: unknown): boolean {
+    const shape = this.references.tables[table];
+    const isId = shape?.references[column] !== undefined || shape?.generated.includes(column);
+    return /^"?-?\d+(\.\d+)?"?$/.test(json(value)) && !isId && !isLabel(column);
+  }
+}
+
+export const varies = <T>(all: readonly T[], of: (each: T) => unknown): boolean =>
+  new Set(all.map((each) => json(of(each)))).size > 1;
+
+/** Request ids and CSRF tokens differ in each response, whatever the state. */
+const withoutTokens = (value: unknown): unknown =>
+  JSON.parse(json(value), (_, item: unknown) =>
+    typeof item === 'string' ? item.replace(/^([\w+/=.-]{16,}|\[secret-\d+\])$/, anyValue) : item,
+  );
+
+export const statusesOf = ({ replies }: Observation): string =>
+  replies.flatMap((reply) => reply?.status ?? []).join(' and ');
+
+export const differing = (a: Outcome, b: Outcome): Fact[] => [
+  ...minus(a.facts, b.facts),
+  ...minus(b.facts, a.facts),
+];
+
+export const hasSameRows = (a: Outcome, b: Outcome): boolean => differing(a, b).length === 0;
+
+/** What an outcome has for the same cell, or among the new or deleted rows of the same table. */
+export const factsAt = ({ byLabel }: Outcome, { label }: Fact): readonly Fact[] =>
+  byLabel.get(label) ?? [];
+
+/** One fact for each label. */
+export const distinct = (facts: readonly Fact[]): Fact[] => [
+  ...new Map(facts.map((fact) => [fact.label, fact])).values(),
+];
+
+export const namesOf = (facts: readonly Fact[]): string[] =>
+  [...new Set(facts.map(({ name }) => name))].sort();
+
+export const ignoreLineOf = (facts: readonly Fact[]): string =>
+  `explore: { ignore: ['${namesOf(facts).join("', '")}'] }`;

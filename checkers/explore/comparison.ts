@@ -1,0 +1,96 @@
+/** Shows a trial beside its references. */
+import { fields } from '../../src/core/data/fields.ts';
+import { type Comparison, plural } from '../../src/core/findings/explore.ts';
+import { shortened } from '../../src/core/text/visible-text.ts';
+import { type Baseline, distinct, factsAt, type Outcome, varies } from './baseline.ts';
+import { essential, type Fact } from './facts.ts';
+import { anyTime, anyValue, json } from './masks.ts';
+
+const rowsMax = 20;
+const cellLengthMax = 240;
+
+export function compare(
+  baseline: Baseline,
+  run: Outcome,
+  heading: string,
+  changed: readonly Fact[],
+): Comparison {
+  const ids = baseline.subject.requests.map(({ id }) => id);
+  const names = ids[0] === ids[1] ? ids.map((id, actor) => `${id} ${'AB'[actor]}`) : ids;
+  const isPair = ids.length > 1;
+  const outcomes = [run, ...(isPair ? baseline.serial : [baseline.nothing, ...baseline.alone])];
+  const row = (label: string, cellOf: (outcome: Outcome) => string) => ({
+    label,
+    cells: outcomes.map(cellOf),
+  });
+  const facts = distinct([
+    ...essential(changed),
+    ...changed,
+    ...outcomes.flatMap((each) => each.facts),
+  ]);
+  const differences = [
+    ...facts.map((fact) => row(fact.label, describer(fact, outcomes))),
+    ...Object.keys(run.reads)
+      .filter((name) => !baseline.leftOut.reads.includes(name))
+      .map((name) => row(`${name} afterwards`, ({ reads }) => json(reads[name]))),
+  ].filter(({ cells }) => new Set(cells).size > 1);
+  const rows = [
+    ...names.map((name, actor) =>
+      row(`reply to ${name}`, ({ replies }) => replies[actor]?.status ?? 'not sent'),
+    ),
+    ...differences.slice(0, rowsMax),
+  ];
+  const orders = [names, names.toReversed()].map((order) => order.join(', then '));
+  return {
+    columns: [heading, ...(isPair ? orders : ['nothing', 'once'])],
+    rows: rows.map(({ label, cells }) => ({
+      label,
+      cells: cells.map((cell) => shortened(cell, cellLengthMax)),
+    })),
+    omitted: Math.max(0, differences.length - rowsMax),
+  };
+}
+
+/** Of a new row, it shows the columns that differ, or else the first few with real values. */
+function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome) => string {
+  if (fact.kind === 'update') return (outcome) => cellIn(outcome, fact);
+  const all = outcomes.flatMap((each) => factsAt(each, fact));
+  const sample = fields(fact.value);
+  const varying = Object.keys(sample).filter((name) =>
+    varies(all, ({ value }) => fields(value)[name]),
+  );
+  const plain = Object.keys(sample).filter(
+    (name) => ![anyTime, anyValue, null, ''].includes(sample[name] as string),
+  );
+  const columns = varying.length > 0 ? varying : plain.slice(0, 4);
+  const describe = ({ value }: Fact): string =>
+    typeof value === 'string'
+      ? value
+      : columns.map((name) => `${name} = ${shown(fields(value)[name])}`).join(', ');
+  return (outcome) => {
+    const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
+    return rows.length === 0 ? 'none' : `${rows.length}: ${rows.sort().join(' ')}`;
+  };
+}
+
+const shown = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
+
+const cellIn = (outcome: Outcome, fact: Fact): string =>
+  shown((factsAt(outcome, fact)[0] ?? { value: fact.before }).value);
+
+/** `products.stock is 4 instead of 3, and orders has 2 new rows instead of 1`. */
+export function effectOf(run: Outcome, nearest: Outcome, changed: readonly Fact[]): string {
+  const clauses = distinct([...essential(changed), ...changed]).map((fact) => {
+    if (fact.kind === 'update') {
+      const values = [run, nearest].map((each) => shortened(cellIn(each, fact), 40));
+      return `${fact.name} is ${values.join(' instead of ')}`;
+    }
+    const noun = fact.kind === 'insert' ? 'new row' : 'deleted row';
+    const [found, usual] = [run, nearest].map((each) => factsAt(each, fact).length);
+    return found === usual
+      ? `the ${noun}s of ${fact.name} differ`
+      : `${fact.name} has ${plural(found!, noun)} instead of ${usual}`;
+  });
+  const more = clauses.length > 2 ? ` (${plural(clauses.length - 2, 'more difference')})` : '';
+  return clauses.slice(0, 2).join(', and ') + more;
+}

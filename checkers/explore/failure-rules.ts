@@ -1,0 +1,52 @@
+/** A request that meets a failure must take effect wholly or not at all, and only once. */
+import { distinct, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
+import { contentOf, essential, type Fact, minus } from './facts.ts';
+import { isDisposable } from './names.ts';
+import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+
+/** For a run whose rows differ from all that its reply allows. */
+export function judgeFailure(evidence: Evidence): Ruling {
+  const { baseline, run, again, changed, succeeded, isFinal, when } = evidence;
+  const once = baseline.alone[0]!;
+  const { id, line } = baseline.subject.requests[0]!;
+  const got = `${id} got ${statusesOf(run)} ${when}`;
+  const extra = minus(run.facts, once.facts);
+  const [doubled] = namesOf(distinct(essential(extra)).filter((fact) => isDoubled(evidence, fact)));
+  if (doubled !== undefined)
+    return ruling('violation', 'applied-twice', doubled, `${id} took effect twice ${when}`);
+  if (hasSameRows(run, once))
+    return ruling('warning', 'refused-but-applied', id, `${got}, but took effect`);
+  if (succeeded[0] && extra.length === 0 && essential(run.facts).length === 0) {
+    // What a GET stores, or what is skipped while another service is down, may be optional.
+    const mayBeFallback =
+      line.startsWith('GET ') ||
+      run.statements.some(({ failure, protocol }) => failure && protocol === 'http');
+    const grade = violationIf(isFinal && !mayBeFallback && !hasRedirect(run));
+    const [lost] = namesOf(essential(changed));
+    return ruling(grade, 'acknowledged-but-lost', lost!, `${got}, but its change is missing`);
+  }
+  if (succeeded[0]) {
+    const how = extra.length === 0 ? 'part of its change is missing' : 'made a different change';
+    return ruling('warning', 'acknowledged-but-partial', id, `${got}, but ${how}`);
+  }
+  const isRetried = again?.replies[0]?.outcome === 'accepted';
+  const grade = isRetried && hasSameRows(again, once) ? 'note' : 'warning';
+  const retry = again && !isRetried ? `; a retry gets ${statusesOf(again)}` : '';
+  return ruling(grade, 'partial', id, `${got}, and left part of its change${retry}`);
+}
+
+function isDoubled({ baseline, run }: Evidence, fact: Fact): boolean {
+  const once = factsAt(baseline.alone[0]!, fact);
+  const twice = baseline.serial.flatMap((each) => factsAt(each, fact));
+  const found = factsAt(run, fact);
+  if (once.length === 0 || isDisposable(fact.name)) return false;
+  if (fact.kind === 'delete') return found.length > once.length && minus(found, twice).length === 0;
+  if (fact.kind === 'insert') {
+    // A row that records a failed attempt, or compensates for it, is no second effect.
+    const usual = new Set([...once, ...twice].map(contentOf));
+    return found.length > once.length && found.every((row) => usual.has(contentOf(row)));
+  }
+  const step = ({ value, before }: Fact): number => Number(value) - Number(before);
+  if (baseline.isQuantity(fact, fact.value) && step(fact) === 2 * step(once[0]!)) return true;
+  return fact.text === twice[0]?.text && !fact.text.includes('"<new ');
+}

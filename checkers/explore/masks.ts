@@ -1,0 +1,96 @@
+/**
+ * Hides what differs between two executions of the same requests. A mask covers one path into a
+ * JSON value, and keeps nulls and lengths: `[{ at: '*' }]` still differs from a list of two.
+ */
+import { isAmount } from './names.ts';
+
+export const anyTime = '<time>';
+export const anyValue = '<varies>';
+
+/** A value, and its path such as `orders.total`. */
+export type Sample = readonly [path: string, value: unknown];
+
+export const json = (value: unknown): string => JSON.stringify(value ?? null);
+
+export class Masks {
+  readonly #paths = new Set<string>();
+
+  /** Each group has the samples of several repetitions of one execution. */
+  constructor(groups: readonly (readonly (readonly Sample[])[])[]) {
+    for (const group of groups) {
+      const [first, ...others] = group.map(leavesOf);
+      for (const [path, values] of first ?? [])
+        if (others.some((other) => json(other.get(path)?.sort()) !== json(values.sort())))
+          this.#paths.add(path);
+    }
+  }
+
+  has(path: string): boolean {
+    return this.#paths.has(path);
+  }
+
+  apply(path: string, value: unknown): unknown {
+    return mapLeaves(path, value, (at, leaf) => (this.has(at) ? anyValue : leaf));
+  }
+}
+
+function leavesOf(samples: readonly Sample[]): Map<string, string[]> {
+  const leaves = new Map<string, string[]>();
+  for (const [path, value] of samples)
+    mapLeaves(path, value, (at, leaf) => {
+      if (!leaves.has(at)) leaves.set(at, []);
+      return leaves.get(at)!.push(json(leaf));
+    });
+  return leaves;
+}
+
+function mapLeaves(
+  path: string,
+  given: unknown,
+  map: (path: string, leaf: unknown) => unknown,
+): unknown {
+  const value = parsed(given) ?? null;
+  if (value === null) return null;
+  if (typeof value !== 'object') return map(path, withoutTimes(path, value));
+  if (Array.isArray(value)) return value.map((item) => mapLeaves(`${path}[]`, item, map));
+  const entries = Object.entries(value).map(([name, item]) =>
+    looksLikeId.test(name)
+      ? ([String(map(`${path}{}`, name)), mapLeaves(`${path}.*`, item, map)] as const)
+      : ([name, mapLeaves(`${path}.${name}`, item, map)] as const),
+  );
+  // Masked names must stay distinct, or the object would lose entries.
+  return Object.fromEntries(
+    sorted(entries).map(([name, item], i) => [name.includes('<') ? name + i : name, item]),
+  );
+}
+
+const looksLikeId = /^\d|\d.*\d|[-_:]\d/;
+
+export const sorted = <T>(items: readonly T[]): T[] =>
+  items
+    .map((item) => ({ item, text: json(item) }))
+    .sort((a, b) => Number(a.text > b.text) - Number(a.text < b.text))
+    .map(({ item }) => item);
+
+/** ORMs often store JSON in a text column. */
+function parsed(value: unknown): unknown {
+  try {
+    return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : value;
+  } catch {
+    return value;
+  }
+}
+
+const timeAsText =
+  /(\d{4}[-/]\d\d[-/]\d\d[T ]|\w{3}, \d\d? \w{3} \d{4} )\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d(:?\d\d)?)?|\b\d\d:\d\d:\d\d(\.\d+)?/g;
+/** From 2023 to 2049, in seconds, milliseconds, microseconds or nanoseconds. */
+const timeAsNumber = /(?<![\da-z.])(1[7-9]|2[0-4])\d{8}(\d{3}){0,3}(\.\d+)?(?![\da-z])/gi;
+
+/** By their form, because two executions can share a second that a third one does not. */
+function withoutTimes(path: string, value: unknown): unknown {
+  const text = String(value);
+  const masked = text
+    .replaceAll(timeAsText, anyTime)
+    .replaceAll(timeAsNumber, (digits) => (isAmount(path.split('.').at(-1)!) ? digits : anyTime));
+  return masked === text ? value : masked;
+}

@@ -1,0 +1,178 @@
+/**
+ * Judges a trial by the undisturbed runs of the same requests. Strict equality fails every real
+ * application, so a difference is a violation only if it has the shape of a known kind of bug, and
+ * a warning otherwise. The exploration and its checker both use this class.
+ */
+import type { ExploreDetails } from '../../src/core/findings/explore.ts';
+import type { Observation, References, Subject, Trial } from '../../src/core/model/explore.ts';
+import { shortened } from '../../src/core/text/visible-text.ts';
+import { accessOf } from '../../src/core/wire/access.ts';
+import {
+  Baseline,
+  differing,
+  hasSameRows,
+  ignoreLineOf,
+  type Outcome,
+  statusesOf,
+} from './baseline.ts';
+import {
+  brokenChecks,
+  incidentalChange,
+  outage,
+  repeatedCalls,
+  wrongReads,
+} from './common-rules.ts';
+import { compare, effectOf } from './comparison.ts';
+import { essential, type Fact } from './facts.ts';
+import { judgeFailure } from './failure-rules.ts';
+import { bothAccepted, judgeRace, raceError } from './race-rules.ts';
+import { type Evidence, type Ruling, ruling } from './ruling.ts';
+
+export interface Difference
+  extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
+  /** One bug, one key: the same across trials, openings and runs. */
+  readonly key: string;
+}
+
+export class Oracle {
+  /** Why the references cannot serve, with the `ignore` line if one would help. */
+  readonly instability: string | undefined;
+  /** An invariant, `once` or assertion that fails in a serial run. */
+  readonly serialViolation: Difference | undefined;
+  readonly leftOut: Baseline['leftOut'];
+  readonly #baseline: Baseline;
+  readonly #brokenSerially: readonly Difference[];
+
+  constructor(subject: Subject, references: References) {
+    const baseline = new Baseline(subject, references);
+    this.#baseline = baseline;
+    this.instability = baseline.instability;
+    this.leftOut = baseline.leftOut;
+    this.#brokenSerially = baseline.expected.flatMap((run) => {
+      const isFinal = !references.isOpenEnded && !run.isUnsettled;
+      return brokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map(
+        (found) => ({
+          ...withKey(found),
+          effect: '',
+          comparison: compare(baseline, run, 'serial run', []),
+        }),
+      );
+    });
+    this.serialViolation = this.instability
+      ? undefined
+      : this.#brokenSerially.find(({ grade }) => grade === 'violation');
+  }
+
+  /** Whether one request alone, or a pair in the order 0, 1, ended like its reference. */
+  matches(observed: Observation): boolean {
+    const { alone, serial } = this.#baseline;
+    const reference = (alone.length === 1 ? alone : serial)[0]!;
+    const run = this.#baseline.outcomeOf(observed);
+    // Bookkeeping may depend on the clock, like a session that is extended once a minute.
+    return (
+      statusesOf(run) === statusesOf(reference) && essential(differing(run, reference)).length === 0
+    );
+  }
+
+  /** The worst difference; among equals, that of the first rule below. */
+  judge(trial: Trial): Difference | undefined {
+    const evidence = this.#evidenceOf(trial);
+    const { baseline, run, allowed, changed, isFinal, when } = evidence;
+    const isRace = trial.disturbance.kind === 'race';
+    const accepted = isRace ? bothAccepted(evidence) : undefined;
+    const judgeRows =
+      essential(changed).length === 0 ? incidentalChange : isRace ? judgeRace : judgeFailure;
+    const byRows = changed.length > 0 ? judgeRows(evidence) : undefined;
+    const rulings = [
+      outage(evidence, trial.unrecovered),
+      ...brokenChecks(baseline, run, when, isFinal)
+        .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
+        .map((each) => ({ ...each, title: `${each.title} (${isRace ? 'race' : 'failure'})` })),
+      ...repeatedCalls(evidence),
+      accepted,
+      byRows,
+      ...wrongReads(evidence),
+      isRace ? raceError(evidence) : undefined,
+      run.isUnsettled &&
+        ruling(
+          'warning',
+          'unsettled',
+          baseline.subject.id,
+          `explore.settled did not come true ${when}`,
+        ),
+    ];
+    const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
+    if (worst === undefined) return undefined;
+    const named = changed.filter(({ name }) => name === worst.title);
+    const isAboutRows = changed.length > 0 && (worst === byRows || worst === accepted);
+    return {
+      ...withKey(worst),
+      effect: effectOf(run, allowed[0]!, [...named, ...changed]),
+      comparison: compare(baseline, run, isRace ? 'race' : 'after the failure', [
+        ...named,
+        ...changed,
+      ]),
+      ...(isAboutRows && { ignoreLine: ignoreLineOf(changed) }),
+    };
+  }
+
+  #evidenceOf(trial: Trial): Evidence {
+    const baseline = this.#baseline;
+    const run = baseline.outcomeOf(trial.observed);
+    const succeeded = run.replies.map(
+      (reply, actor) =>
+        reply?.outcome === 'accepted' &&
+        baseline.expected.some(({ replies }) => replies[actor]?.status === reply.status),
+    );
+    // After an error a request may have taken effect or not; after a refusal it must not have.
+    const fits = ({ replies }: Outcome): boolean =>
+      run.replies.every((reply, actor) =>
+        succeeded[actor]
+          ? replies[actor]?.outcome === 'accepted'
+          : reply?.outcome !== 'refused' || replies[actor]?.outcome !== 'accepted',
+      );
+    const fitting = [...baseline.expected, baseline.nothing].filter(fits);
+    // Two deletes may both get 204, and an update of a row that is being deleted 200.
+    const isBoth = succeeded.length > 1 && !succeeded.includes(false);
+    const isPlausible = (each: Outcome): boolean =>
+      fitting.length === 0 || (isBoth && hasSameRows(run, each));
+    const ranked = [...fitting, ...baseline.serial.filter(isPlausible)]
+      .map((reference) => ({ reference, changed: differing(run, reference) }))
+      .sort((a, b) => byWeight(a.changed, b.changed));
+    return {
+      baseline,
+      run,
+      again: trial.again && baseline.outcomeOf(trial.again),
+      allowed: ranked.map(({ reference }) => reference),
+      changed: ranked[0]!.changed,
+      succeeded,
+      isFinal: !baseline.references.isOpenEnded && !run.isUnsettled,
+      when: circumstanceOf(baseline.subject, trial),
+    };
+  }
+}
+
+const grades = ['violation', 'warning', 'note'] as const;
+
+const withKey = (found: Ruling): Ruling & { key: string } => ({
+  ...found,
+  key: `${found.grade} ${found.type} ${found.title}`,
+});
+
+const byWeight = (a: readonly Fact[], b: readonly Fact[]): number =>
+  essential(a).length - essential(b).length || a.length - b.length;
+
+function circumstanceOf({ requests }: Subject, { disturbance, observed }: Trial): string {
+  if (disturbance.kind === 'race') return `when ${requests.map(({ id }) => id).join(' races ')}`;
+  const { protocol, text } =
+    observed.statements.find(({ id }) => id === disturbance.statement) ?? {};
+  let statement = 'a statement';
+  if (text !== undefined) {
+    const { writes, reads } = accessOf(protocol, text);
+    const verb = /\w+/.exec(text.replace(/^\s*\/\*.*?\*\//s, ''))?.[0].toUpperCase() ?? '';
+    statement = shortened(`${verb} ${writes[0] ?? reads[0] ?? ''}`.trim(), 40);
+  }
+  if (disturbance.kind === 'error')
+    return `after error ${disturbance.error?.split(' ')[0]} at ${statement}`;
+  return `after ${disturbance.kind === 'cut' ? 'a connection reset at' : 'a lost reply to'} ${statement}`;
+}

@@ -1,0 +1,182 @@
+/** Two requests at once must end like one after the other. */
+import { fields } from '../../src/core/data/fields.ts';
+import { accessOf } from '../../src/core/wire/access.ts';
+import { distinct, factsAt, hasSameRows, namesOf, type Outcome, varies } from './baseline.ts';
+import { contentOf, essential, type Fact } from './facts.ts';
+import { json } from './masks.ts';
+import { isAmount, isBookkeepingColumn, isDisposable, isMeantUnique, wordsOf } from './names.ts';
+import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+
+/** For a run whose rows differ from all that its replies allow. */
+export function judgeRace(evidence: Evidence): Ruling {
+  const { baseline, run, changed, succeeded, isFinal, when } = evidence;
+  const name = namesOf(essential(changed))[0]!;
+  const grade = violationIf(isFinal && !hasRedirect(run));
+  const lost = ruling(
+    grade,
+    'lost-write',
+    name,
+    `an acknowledged change of ${name} is missing ${when}`,
+  );
+  const loser = succeeded.indexOf(false);
+  if (loser !== -1) {
+    if (run.facts.length === 0) return lost;
+    const { id } = baseline.subject.requests[loser]!;
+    const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
+    return ruling('warning', 'loser-left-changes', id, summary);
+  }
+  const found = duplicates(evidence) ?? wrongCell(evidence);
+  if (found) return found;
+  const lacksRows = distinct(essential(changed)).some(
+    (fact) =>
+      fact.kind === 'insert' &&
+      baseline.alone.some((each) => factsAt(each, fact).length > 0) &&
+      baseline.serial.every((each) => factsAt(each, fact).length > factsAt(run, fact).length),
+  );
+  if (lacksRows && !areEdits(evidence) && baseline.alone.some((each) => hasSameRows(run, each)))
+    return lost;
+  const summary = `${both(evidence)}, but ${name} ends as in neither serial order`;
+  return ruling('warning', 'not-serializable', baseline.subject.id, summary);
+}
+
+/** Both succeeded, although each serial order refuses one. */
+export function bothAccepted(evidence: Evidence): Ruling | undefined {
+  const { baseline, changed, succeeded } = evidence;
+  const refusals = baseline.serial.map(({ replies }) =>
+    replies.find((reply) => reply?.outcome !== 'accepted'),
+  );
+  if (succeeded.includes(false) || refusals.includes(undefined)) return undefined;
+  const [first, second] = baseline.alone as [Outcome, Outcome];
+  const shared = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
+  // The rows can look serial: the last owner of a seat wins, or both spend the same balance.
+  const isContested = shared.some(
+    (fact) =>
+      fact.kind === 'update' &&
+      (fact.text !== factsAt(second, fact)[0]!.text ||
+        (isAmount(fact.column) && Number(fact.value) < Number(fact.before) && shared.length === 1)),
+  );
+  const isHarmful = isContested || essential(changed).length > 0;
+  if (!isHarmful && shared.every(({ kind }) => kind === 'delete')) return undefined;
+  return ruling(
+    violationIf(isHarmful),
+    'both-accepted',
+    namesOf(shared)[0] ?? namesOf(essential(changed))[0]!,
+    `${both(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
+  );
+}
+
+export function raceError({ baseline, run, again, changed, when }: Evidence): Ruling | undefined {
+  const failing = (outcome: Outcome | undefined, usual: readonly Outcome['replies'][]) =>
+    baseline.subject.requests
+      .map(({ id }, actor) => ({ id, actor, reply: outcome?.replies[actor] }))
+      .filter(({ reply }) => reply?.outcome === 'failed')
+      .find(({ actor }) => usual.every((replies) => replies[actor]?.outcome !== 'failed'));
+  const serial = baseline.serial.map(({ replies }) => replies);
+  const later = failing(again, [...serial, ...baseline.references.later]);
+  if (later && changed.length > 0) {
+    const summary = `${later.id} keeps getting ${later.reply?.status} afterwards ${when}`;
+    return ruling('violation', 'broken-afterwards', namesOf(changed)[0]!, summary);
+  }
+  const now = failing(run, serial);
+  return (
+    now && ruling('warning', 'race-error', now.id, `${now.id} gets ${now.reply?.status} ${when}`)
+  );
+}
+
+const both = ({ baseline }: Evidence): string =>
+  `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
+
+/** Many services accept that concurrent edits mix, or that the last one wins. */
+const areEdits = ({ baseline }: Evidence, actors: readonly number[] = [0, 1]): boolean =>
+  actors.every((actor) => /^(PUT|PATCH) /.test(baseline.subject.requests[actor]!.line));
+
+function duplicates(evidence: Evidence): Ruling | undefined {
+  const { baseline, run, changed } = evidence;
+  for (const fact of byName(changed)) {
+    if (fact.kind !== 'insert' || isDisposable(fact.name)) continue;
+    if (baseline.alone.some((each) => factsAt(each, fact).length === 0)) continue;
+    const exceeds = (count: (rows: readonly Fact[]) => number): boolean =>
+      baseline.serial.every((each) => count(factsAt(run, fact)) > count(factsAt(each, fact)));
+    const repeats = (of: (row: Fact) => string): boolean =>
+      exceeds((rows) => rows.length - new Set(rows.map(of)).size);
+    if (exceeds((rows) => rows.length)) {
+      const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
+      const summary = `${both(evidence)}, and left more rows in ${fact.name} than one after the other`;
+      return ruling(
+        violationIf(!isMerge || repeats(contentOf)),
+        'duplicate-rows',
+        fact.name,
+        summary,
+      );
+    }
+    const column = columnsOf(fact)
+      .filter(isMeantUnique)
+      .find((name) => repeats(({ value }) => json(fields(value)[name])));
+    if (column === undefined) continue;
+    const name = `${fact.table}.${column}`;
+    const summary = `${both(evidence)} with the same ${name}, which differs one after the other`;
+    return ruling('violation', 'duplicate-value', name, summary);
+  }
+  return undefined;
+}
+
+/** A cell with a value that neither order gives. */
+function wrongCell(evidence: Evidence): Ruling | undefined {
+  const { baseline, run, changed, isFinal } = evidence;
+  const rulings = byName(changed)
+    .flatMap((fact) => cellsOf(evidence, fact))
+    .flatMap((cell) => {
+      const { name } = cell;
+      const value = valueIn(run, cell);
+      const isAsIn = (other: Outcome): boolean => json(valueIn(other, cell)) === json(value);
+      if (baseline.serial.some(isAsIn) || json(value).startsWith('"<')) return [];
+      const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
+      const isQuantity = baseline.isQuantity(cell, value);
+      const isSure = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
+      if (!baseline.alone.some(isAsIn)) {
+        const isCommutative = !varies(baseline.serial, (each) => valueIn(each, cell));
+        const summary = `${both(evidence)}, but ${name} has a value that neither order gives`;
+        const isWrong = isSure && isQuantity && (isCommutative || isAmount(cell.column));
+        return isWrong ? [ruling('violation', 'wrong-value', name, summary)] : [];
+      }
+      const isEdit = areEdits(evidence, writers);
+      const accumulates =
+        writers.length === 2
+          ? isQuantity || Array.isArray(value) || (!isEdit && typeof value !== 'boolean')
+          : isQuantity && !isEdit && isAmount(cell.column);
+      const summary = `${both(evidence)}, but one update of ${name} was lost`;
+      return [ruling(violationIf(isSure && accumulates), 'lost-update', name, summary)];
+    });
+  return rulings.find(({ grade }) => grade === 'violation') ?? rulings[0];
+}
+
+/** Includes the cells of a row that the first request inserts and the second one updates. */
+function cellsOf({ baseline, run }: Evidence, fact: Fact): Fact[] {
+  if (fact.kind === 'update') return [fact];
+  if ([run, ...baseline.expected].some((each) => factsAt(each, fact).length !== 1)) return [];
+  return columnsOf(fact).map((column) => ({ ...fact, column, name: `${fact.table}.${column}` }));
+}
+
+function valueIn(outcome: Outcome, cell: Fact): unknown {
+  const [fact] = factsAt(outcome, cell);
+  if (fact === undefined) return cell.before;
+  return fact.kind === 'insert' ? fields(fact.value)[cell.column] : fact.value;
+}
+
+const columnsOf = ({ value }: Fact): string[] =>
+  Object.keys(fields(value)).filter((column) => !isBookkeepingColumn(column));
+
+/** In a fixed order, because the first match names the finding. */
+const byName = (facts: readonly Fact[]): Fact[] =>
+  distinct(essential(facts)).sort((a, b) => (a.name < b.name ? -1 : 1));
+
+/** Then an update was overwritten, and is not merely waiting for a worker. */
+const haveBothWritten = ({ statements }: Outcome, table: string): boolean =>
+  [0, 1].every((writer) =>
+    statements.some(
+      ({ actor, protocol, text, isLate }) =>
+        actor === writer &&
+        !isLate &&
+        accessOf(protocol, text).writes.some((name) => wordsOf(name) === wordsOf(table)),
+    ),
+  );
