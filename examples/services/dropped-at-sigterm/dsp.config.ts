@@ -8,6 +8,7 @@ const invoices = defineWorkload({
   actions: {
     invoice: ({ http, key, id }) => http.post('/invoices', { id, customer: key }),
   },
+  explore: { settled: 'SELECT invoice FROM tasks' },
   once: { invoice: 'SELECT id FROM invoices' },
 });
 

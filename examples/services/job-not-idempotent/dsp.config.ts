@@ -1,4 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { isDrained } from '../shared/queue-state.ts';
 import { environment, options, settings } from '../shared/settings.ts';
 
 const shop = defineSystem({ compose: 'compose.yaml', options, roles: { worker: { environment } } });
@@ -8,6 +9,7 @@ const refunds = defineWorkload({
   actions: {
     refund: ({ http, key, id }) => http.post(`/customers/${key}/refunds`, { id }),
   },
+  explore: { settled: ({ nodes }) => isDrained(nodes.redis.url, 'refunds') },
   once: { refund: 'SELECT refund FROM credits' },
 });
 

@@ -1,4 +1,5 @@
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { isDrained } from '../shared/queue-state.ts';
 import { environment, options, settings } from '../shared/settings.ts';
 
 const shop = defineSystem({
@@ -11,6 +12,10 @@ const orders = defineWorkload({
   system: shop,
   actions: {
     order: ({ http, key, id }) => http.post('/orders', { id, product: key }),
+  },
+  explore: {
+    settled: async ({ sql, nodes }) =>
+      (await sql('SELECT 1 FROM outbox')).length === 0 && isDrained(nodes.redis.url, 'shipping'),
   },
   once: { order: 'SELECT id FROM orders' },
   invariants: {

@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest';
+import type { ExploreSettings, Observation, Statement } from '../core/model/explore.ts';
+import { Agenda } from './agenda.ts';
+import { blindSpotsOf } from './blind-spots.ts';
+import { selected, subjectsOf } from './subjects.ts';
+import type { Surveyed } from './survey.ts';
+
+const shape = { key: ['id'], times: [], generated: [], references: {} };
+const orders = { ...shape, references: { customer: 'users' } };
+const schema = { tables: { stock: shape, users: shape, notes: shape, orders }, ignore: [] };
+const [read, write] = ['SELECT n FROM stock', 'UPDATE stock SET n = 1'];
+
+const statementsOf = (actor: number, texts: readonly string[]): Statement[] =>
+  texts.map((text, at) => ({
+    protocol: 'postgresql',
+    from: 'api',
+    to: 'db',
+    connection: 1,
+    arrivedNs: at,
+    text,
+    parameters: [],
+    id: text,
+    actor,
+    isInTransaction: texts.slice(0, at).includes('BEGIN'),
+    possibleErrors: text === write ? ['40P01'] : [],
+  }));
+
+const observationOf = (statements: readonly Statement[]): Observation => ({
+  replies: [{ outcome: 'accepted', status: '200' }],
+  rows: [],
+  reads: {},
+  broken: {},
+  statements,
+});
+
+const request = (id: string, ...texts: string[]): Surveyed => ({
+  id,
+  action: id.split('.')[0]!,
+  after: [],
+  index: 0,
+  line: 'POST /',
+  isRead: false,
+  observed: observationOf(statementsOf(0, texts)),
+  changesRows: true,
+  writes: true,
+  isOpenEnded: false,
+  quietMs: 0,
+  unread: [],
+});
+
+function trialsOf(requests: readonly Surveyed[], preemptions = 1): string[] {
+  const agenda = new Agenda({ id: '', requests, isDuplicate: true }, schema, preemptions);
+  const raced = observationOf([...statementsOf(0, [read]), ...statementsOf(1, [read, write])]);
+  const made: string[] = [];
+  for (let next; (next = agenda.next(false)); agenda.tick(raced))
+    made.push(next.kind === 'race' ? next.switches.join(' | ') : `${next.kind} ${next.statement}`);
+  expect(agenda.coverage).toMatchObject({ tried: made.length, planned: made.length });
+  return made;
+}
+
+test('switches only at conflicts, and between a check and its write first', () => {
+  const [insert, view] = ['INSERT INTO notes VALUES (1)', 'SELECT * FROM some_view'];
+  const buy = request('buy', 'BEGIN', read, 'SELECT 1 FROM users', view, insert, write, 'COMMIT');
+  expect(trialsOf([buy, buy])).toEqual([write, insert, 'COMMIT', view]);
+});
+
+test('a second preemption stops the other request too', () => {
+  const buy = request('buy', read, write);
+  expect(trialsOf([buy, buy], 2)).toEqual([write, `${write} | ${write}`]);
+});
+
+test('fails each statement, and loses only the replies that confirm a change', () => {
+  expect(trialsOf([request('buy', "SET timezone = 'UTC'", 'BEGIN', write, 'COMMIT')])).toEqual([
+    'lost-reply COMMIT',
+    `error ${write}`,
+    `cut ${write}`,
+    'cut COMMIT',
+    'cut BEGIN',
+  ]);
+});
+
+test('a trial that did not fire is not counted as tried', () => {
+  const subject = { id: 'buy', requests: [request('buy', read)], isDuplicate: false };
+  const agenda = new Agenda(subject, schema, 1);
+  agenda.tick(undefined);
+  expect(agenda.coverage).toMatchObject({ tried: 0, planned: 1 });
+});
+
+const all = subjectsOf(
+  [
+    request('buy.1', write),
+    request('buy.2', 'INSERT INTO orders VALUES (1)'),
+    request('leave', 'DELETE FROM users'),
+  ],
+  ['leave'],
+  schema,
+);
+const idsWith = (settings: Partial<ExploreSettings>): string[] =>
+  selected(all, { preemptions: 1, ...settings }, false).map(({ id }) => id);
+
+test.each([
+  ['buy', ['buy.1', 'buy.2']],
+  ['buy+buy', ['buy.1+buy.1', 'buy.2+buy.2']],
+  ['leave+buy', ['buy.2+leave']],
+  ['leave+duplicate', ['leave+duplicate']],
+])('--only %s selects %j', (pattern, ids) => {
+  expect(idsWith({ only: [pattern] })).toEqual(ids);
+});
+
+test('--only refuses a pair without a common table', () => {
+  expect(() => idsWith({ only: ['buy.1+leave'] })).toThrow('nor a pair that can conflict');
+});
+
+test('shards have each subject once', () => {
+  const shards = [1, 2, 3].flatMap((index) => idsWith({ shard: { index, count: 3 } }));
+  expect(shards.toSorted()).toEqual(idsWith({}).toSorted());
+});
+
+test.each([
+  ['stock', ['not-compared']],
+  ['stock.n', ['not-compared']],
+  ['stock.polls', []],
+  ['notes', []],
+])('if a timer changes %s, a write of stock.n has the doubts %j', (place, types) => {
+  expect(blindSpotsOf(request('buy', write), [place], false).map(([type]) => type)).toEqual(types);
+});
