@@ -13,7 +13,7 @@ import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
 import { isAnswer, isTimeout } from '../../checkers/availability/answers.ts';
 
 export interface Outline {
-  /** The entries that are not a client's. */
+  /** The entries that are not a client's, without those of trials. */
   readonly marks: readonly Entry[];
   /** The number of clients' entries of each type. */
   readonly clients: Readonly<Record<EntryType, number>>;
@@ -37,7 +37,7 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
   for (const entry of entries) {
     if (entry.key !== undefined) keys.add(entry.key);
     if (isClient(entry.process)) clients[entry.type] += 1;
-    else marks.push(entry);
+    else if (!isTrialMark(entry)) marks.push(entry);
     lastNs = entry.timeNs;
     if (step !== undefined && isClient(entry.process)) count(step, entry);
     if (entry.process !== phaseProcess) continue;
@@ -47,6 +47,10 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
   }
   return { marks, clients, keys: keys.size, lastNs, steps };
 }
+
+/** These are most of an exploration's history, and only its checker needs them. */
+export const isTrialMark = ({ f }: Entry): boolean =>
+  f === 'explore-trial' || f === 'explore-subject';
 
 function count(step: StepCounts, entry: Entry): void {
   const { type: outcome, requests = [] } = entry;

@@ -12,6 +12,7 @@ import { withStories } from './stories/stories.ts';
 import type { StoryInput } from './stories/story-input.ts';
 import { withWireNotes } from './stories/actions/wire/notes.ts';
 import { withSteps } from './finding-steps.ts';
+import { withTrialPictures } from './stories/trial-picture.ts';
 
 /**
  * Calls `onResult` with each result and awaits it before the next check. Calls `onFound` with each
@@ -53,6 +54,10 @@ async function checkWithin(
     const result = await Promise.race([checked, late.promise]);
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
+    if (result.checker === 'explore') {
+      if (result.verdict.verdict === 'invalid') onFound((soFar = result));
+      return { result: withTrialPictures(result, input) };
+    }
     const worded = inRunTime(withSteps(result, input), input.history.header.startedAt);
     // A violation stands even if reading the wire log exhausts the budget.
     if (input.wire && worded.verdict.verdict === 'invalid') onFound((soFar = worded));

@@ -25,6 +25,7 @@ import type { StoryMoment } from './node-model.ts';
 import type { ShownOperations } from './shown-operations.ts';
 import { type Evidence, spaceTimeOf, type SpaceTimeSources } from './space-time/make-space-time.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
+import { shownTrial } from './exploration.ts';
 
 export const findingsMax = 200;
 /** Only the most severe findings have a diagram, so that a report stays at a few megabytes. */
@@ -94,7 +95,9 @@ function toReportFinding(
       .map((entry) => context.operations.placeOf(entry))
       .filter((place) => place !== undefined),
   );
-  const evidence = evidenceOf(finding, context);
+  const trial = shownTrial(finding);
+  const evidence: FindingEvidence =
+    checker === 'explore' ? { shape: 'none' } : evidenceOf(finding, context);
   const moments = momentsOf(finding, evidence, [...places], context);
   const faults = context.faults.flatMap((fault, i) => (entries.includes(fault.entry) ? [i] : []));
   return {
@@ -119,6 +122,7 @@ function toReportFinding(
     evidence,
     sequence: drawnSequence(finding, context.logs),
     interleaving: drawnInterleaving(finding),
+    ...(trial && { trial }),
     spaceTime: context.spaceTime && spaceTimeOf(moments, context.spaceTime),
   };
 }

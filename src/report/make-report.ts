@@ -4,7 +4,7 @@
 import { binFlagOf } from '../core/text/bin-flag.ts';
 import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
-import type { Plan } from '../core/model/plan.ts';
+import { faultNamesOf, type Plan } from '../core/model/plan.ts';
 import { isFault, type Schedule } from '../core/model/schedule.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -24,13 +24,16 @@ import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
+import { shownExploration } from './exploration.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
   const range = rangeOf(verdict);
   const phases = phasesOf(run, range);
   const expected = { range, operations: verdict.counts.operations };
-  const survey = surveyOf(history?.entries ?? [], expected, namedEntries(verdict));
+  // All that the page shows of an exploration is in its verdict.
+  const entries = plan.explore ? [] : (history?.entries ?? []);
+  const survey = surveyOf(entries, expected, namedEntries(verdict));
   const { operations } = survey;
   const roles = rolesOf(plan);
   const roleNodes = roles?.flatMap(({ nodes }) => nodes);
@@ -58,6 +61,7 @@ export function makeReport(run: RunOnDisk): Report {
     shrink: shrinkOf(verdict, plan),
     counts: verdict.counts,
     ...(verdict.sweep && { sweep: verdict.sweep.map(reportStep) }),
+    ...(verdict.exploration && { exploration: shownExploration(verdict) }),
     range,
     phases,
     faults,
@@ -102,7 +106,7 @@ const rolesOf = (plan: Plan): Report['roles'] =>
 /** Names the folder as the recorded command does, wherever the report is rendered. */
 function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undefined {
   const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
-  return verdict === 'invalid' && shrink !== recheck
+  return verdict === 'invalid' && shrink !== recheck && !plan.explore
     ? textOfLine(shrink + binFlagOf(plan))
     : undefined;
 }
@@ -135,12 +139,12 @@ function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
     names: [
       textOfLine(plan.system, 80),
       textOfLine(plan.workload, 80),
-      textOfLine(plan.nemeses.join(' + ') || 'no nemesis', 120),
+      textOfLine(faultNamesOf(plan).join(' + ') || 'no nemesis', 120),
     ],
     particulars: [
-      `seed ${textOfLine(verdict.seed, 120)}`,
+      ...(plan.explore ? [] : [`seed ${textOfLine(verdict.seed, 120)}`]),
       textOfLine(describeCluster(plan), 200),
-      describeClients(plan),
+      ...(plan.explore ? [] : [describeClients(plan)]),
       `${Math.round(seconds)} s`,
       ...(startedAt === undefined ? [] : [`started ${stamp(startedAt)}`]),
     ],
@@ -175,10 +179,14 @@ function phasesOf({ verdict }: RunOnDisk, range: TimeRange): ReportPhase[] {
  * shows it.
  */
 const planFacts = ({ schedule, roles, ...plan }: Plan): Fact[] => [
-  ...settingFacts(plan),
+  ...settingFacts(plan).filter(({ name }) => !plan.explore || exploreSettings.test(name)),
   ...(roles === undefined ? [] : [fact('roles', describeCluster({ ...plan, roles }))]),
   ...(schedule === undefined ? [] : [fact('schedule', scheduleText(schedule))]),
 ];
+
+/** The settings of load and faults do not apply to an exploration. */
+const exploreSettings =
+  /^(system|workload|runtime|seed|recoveryBound|options\.|explore\.(?!overrides))/;
 
 const settingFacts = (settings: object): Fact[] =>
   Object.entries(settings)

@@ -37,6 +37,7 @@ export interface Report {
   readonly shrink: string | undefined;
   readonly counts: RunCounts;
   readonly sweep?: readonly StepResult[];
+  readonly exploration?: ShownExploration | undefined;
   /**
    * The range of the time axes: from just before the first operation or fault to the last entry.
    */
@@ -216,8 +217,28 @@ export interface ReportFinding {
   /** Only for a finding about actions. */
   readonly sequence?: DrawnSequence | undefined;
   readonly interleaving?: Interleaving | undefined;
+  readonly trial?: ShownTrial | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;
+}
+
+/** The details of a finding of `dsp explore`. */
+export interface ShownTrial {
+  readonly subjects: readonly string[];
+  /** The trial beside its references, with the headings first. May be empty. */
+  readonly table: readonly (readonly string[])[];
+  readonly omitted: number;
+  readonly ignoreLine: string | undefined;
+  readonly replay: string | undefined;
+}
+
+export interface ShownExploration {
+  /** `tried 41 of 41 interleavings …`. */
+  readonly tried: string | undefined;
+  /** The worst first. */
+  readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
+  /** What is unknown, left or ignored. */
+  readonly remarks: readonly Fact[];
 }
 
 export interface Fact {

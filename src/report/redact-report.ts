@@ -7,9 +7,13 @@ import { redactStored } from '../core/redaction/records.ts';
 import type { Report } from './model.ts';
 
 export function redactReport(report: Report): Report {
-  const { verdict, checks, findings, faults, marks, operations, sweep } = report;
+  const { verdict, checks, findings, faults, marks, operations, sweep, exploration } = report;
   const quoting = { verdict, checks, findings, faults, marks, texts: operations.texts };
-  const { texts, ...redacted } = redactStored({ ...quoting, ...(sweep && { sweep }) });
+  const { texts, ...redacted } = redactStored({
+    ...quoting,
+    ...(sweep && { sweep }),
+    ...(exploration && { exploration }),
+  });
   const plan = report.plan.map(({ name, value }) => ({
     name,
     value: name.startsWith('options.')

@@ -5,6 +5,7 @@
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
+import type { Coverage } from '../core/model/explore.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -36,6 +37,8 @@ export interface VerdictFile {
   readonly counts: RunCounts;
   /** The steps of `--nemesis sweep`, in their order; absent for other runs. */
   readonly sweep?: readonly StepResult[];
+  /** The coverage of `dsp explore`; absent for other runs. */
+  readonly exploration?: Exploration;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */
   readonly goals?: readonly Goal[];
   /** The start of each phase, in true time from the origin. */
@@ -46,6 +49,17 @@ export interface VerdictFile {
     readonly run: number;
     readonly check: number;
   };
+}
+
+/** What `dsp explore` has tried. */
+export interface Exploration {
+  /** By subject. Empty if the exploration did not reach its end. */
+  readonly coverage: readonly Coverage[];
+  readonly seconds: number;
+  /** Tables that were not compared, because they change while the service is idle. */
+  readonly restless: readonly string[];
+  /** The subjects that could not be judged. Notes among the findings give the causes. */
+  readonly unknown: readonly string[];
 }
 
 export interface RunCounts {

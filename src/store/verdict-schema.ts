@@ -101,6 +101,21 @@ const sweepStep = object({
   replay: text.exactOptional(),
 });
 
+const coverage = object({
+  subject: text,
+  kind: oneOf('races', 'failures'),
+  tried: count,
+  planned: amount,
+  statements: count,
+});
+
+export const explorationSchema = object({
+  coverage: z.array(coverage, 'a list of subjects'),
+  seconds: amount,
+  restless: texts,
+  unknown: texts,
+});
+
 export const assertionFields = {
   kind: oneOf('always', 'sometimes', 'reachable', 'unreachable'),
   message: text,
@@ -143,6 +158,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   findings,
   counts: countsSchema,
   sweep: z.array(sweepStep, 'a list of steps').exactOptional(),
+  exploration: explorationSchema.exactOptional(),
   goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),
   versions: object({ dsp: text, node: text, toxiproxy: text }),

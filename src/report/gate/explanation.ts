@@ -9,8 +9,14 @@ export function explanationOf({
   summary,
   findings,
   checks,
+  exploration,
 }: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
+  // Each cause that an exploration names comes with its remedy.
+  if (exploration && reason !== 'torn' && reason !== 'check-failed')
+    return reason === 'budget' && summary.includes('the check')
+      ? ['Next: raise --check-budget-seconds or --check-memory-megabytes.']
+      : [];
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
     return [

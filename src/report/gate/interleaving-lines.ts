@@ -5,18 +5,21 @@ import { visibleLine } from '../../core/text/visible-text.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
 import { cutToWidth, widthOf } from './wrap.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
 
 const linesMax = 12;
 const letters = ['A', 'B', 'C'];
 
-/** Control characters are escaped here, because their escapes take room. */
-export function interleavingLines(
+export const interleavingLines = (
   { verdict, findings }: Pick<VerdictFile, 'verdict' | 'findings'>,
   columns: number,
-): string[] {
-  const { columns: names = [], rows = [] } = findings[0]?.interleaving ?? {};
+): string[] => (verdict === 'invalid' ? statementLines(findings[0], columns) : []);
+
+/** Control characters are escaped here, because their escapes take room. */
+export function statementLines(finding: Finding | undefined, columns: number): string[] {
+  const { columns: names = [], rows = [] } = finding?.interleaving ?? {};
   const shown = mainRows(rows, linesMax - 1);
-  if (verdict !== 'invalid' || shown.length === 0) return [];
+  if (shown.length === 0) return [];
   const width = Number.isFinite(columns) ? columns : lineLengthMax;
   const lanes = letters.slice(0, names.length);
   const more = rowCount(rows) - shown.length;

@@ -1,6 +1,6 @@
 /** A judged run, the input of every gate. Its text may come from a node, so it must be escaped. */
 import { describeVerdict, type UnknownReason } from '../../core/findings/verdict.ts';
-import type { Plan } from '../../core/model/plan.ts';
+import { faultNamesOf, type Plan } from '../../core/model/plan.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 
 export interface JudgedRun {
@@ -30,5 +30,5 @@ export function verdictWords({
 }
 
 /** `replicated-log-register-partition+kill`, as the results folder names it. */
-export const runName = ({ system, workload, nemeses }: Plan): string =>
-  [system, workload, nemeses.join('+') || 'none'].join('-');
+export const runName = (plan: Plan): string =>
+  [plan.system, plan.workload, faultNamesOf(plan).join('+') || 'none'].join('-');

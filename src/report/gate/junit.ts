@@ -12,6 +12,8 @@ import { type CheckResult, describeVerdict, severityOf } from '../../core/findin
 import { isIgnored } from './ignored-check.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
+import { shownExploration } from '../exploration.ts';
+import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
 
 /** What `--known` and `--fail-on` change in the file. */
 export interface JunitGate {
@@ -26,6 +28,7 @@ export const junitXml = (runs: readonly JudgedRun[], gate?: JunitGate): string =
 function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
   const { verdict, plan, folder } = run;
   const { setUp, run: load, check } = verdict.durationSeconds;
+  const coverage = shownExploration(verdict)?.tried;
   return {
     name: `${runName(plan)} seed ${plan.seed}`,
     // GitLab keeps one case of each class and name, so the seed belongs to it.
@@ -37,6 +40,7 @@ function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
       folder,
       replay: verdict.replay,
       recheck: verdict.recheck,
+      ...(coverage && { coverage }),
       ...verdict.versions,
     },
     cases: [
@@ -90,8 +94,10 @@ function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGat
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${severityOf(finding)}): ${visibleLine(finding.summary)}`].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
+      severityOf(finding) === 'note' ? [] : trialLines(finding).concat(adviceLines(finding)),
     ),
   );
+  if (check.checker === 'explore') findings.push(...tableLines(coverageRows(verdict), Infinity));
   return {
     name: excused ? `excused: ${check.checker}` : check.checker,
     seconds: 0,

@@ -14,18 +14,29 @@ import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { sweepMarkdown } from './sweep-lines.ts';
+import { explorationMarkdown } from './explore-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
 
-export function summaryMarkdown({ folder, plan, verdict }: JudgedRun): string {
+export function summaryMarkdown(run: JudgedRun): string {
+  const { plan, verdict } = run;
   const title = `${signs[verdict.verdict]} ${verdictWords(verdict)}: ${runName(plan)}`;
-  const statements = interleavingLines(verdict, Infinity);
   return [
     `## ${markdownText(title)}`,
     ...headlineLines(verdict.summary, verdict).map(markdownText),
     ...failure(verdict),
     ...explanationOf(verdict).flatMap(linesOf).map(line),
+    ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),
+    'Repeat the run, or judge it again:',
+    codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
+    '',
+  ].join('\n\n');
+}
+
+function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
+  const statements = interleavingLines(verdict, Infinity);
+  return [
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...findings(verdict),
     ...sweepMarkdown(verdict.sweep ?? []),
@@ -41,10 +52,7 @@ export function summaryMarkdown({ folder, plan, verdict }: JudgedRun): string {
       ],
     ),
     checks(verdict),
-    'Repeat the run, or judge it again:',
-    codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
-    '',
-  ].join('\n\n');
+  ];
 }
 
 const failure = ({ error, errorHint, interrupted }: VerdictFile): string[] => [

@@ -24,6 +24,8 @@ import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
 import { sweepLines } from './sweep-lines.ts';
+import { shownTrial } from '../exploration.ts';
+import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -51,6 +53,12 @@ export function closingText(
   // Any sentence may be needed to read the statements.
   const hasStatements = verdict.findings[0]?.interleaving !== undefined;
   const opening = openingLines(run, paint, columns, hasStatements ? story : briefly(story));
+  if (verdict.exploration !== undefined) {
+    const leading = verdict.verdict === 'invalid' ? verdict.findings[0] : undefined;
+    const repeat = (leading && shownTrial(leading)?.replay) ?? verdict.replay;
+    const fields = { ...(verdict.verdict !== 'valid' && { repeat }), ...more, report };
+    return [...opening, ...fieldLines(fields, paint)];
+  }
   if (verdict.verdict === 'valid')
     return [
       ...opening,
@@ -112,12 +120,16 @@ function openingLines(
     verdict.verdict === 'error' ? [verdict.summary] : headlineLines(verdict.summary, verdict);
   const indented = (line: string): string[] => wrapAtWords(`  ${line}`, columns);
   const [first = '', ...rest] = wrapAtWords(`${words}: ${headline}`, columns);
-  return [
+  const head = [
     first.replace(words, () => paint(['bold', colours[verdict.verdict]], words)),
     ...rest,
     ...details.flatMap(indented),
     ...failureLines(verdict, paint),
     ...sentences.flatMap(linesOf).flatMap(indented),
+  ];
+  if (verdict.exploration) return [...head, ...explorationLines(verdict, paint, columns)];
+  return [
+    ...head,
     ...interleavingLines(verdict, columns),
     ...sweepLines(verdict.sweep ?? [], paint, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
@@ -180,6 +192,11 @@ const fieldLines = (fields: Fields, paint: Paint): string[] =>
  */
 export function showText(run: JudgedRun, paint: Paint, columns = Infinity): string[] {
   const { plan, verdict } = run;
+  const checks = verdict.checks.flatMap((check) => checkLines(check, paint));
+  if (verdict.exploration !== undefined) {
+    const closing = closingText(run, paint, { 're-check': verdict.recheck }, columns);
+    return [...closing, '', ...tableLines(coverageRows(verdict), columns), '', ...checks];
+  }
   const { counts } = verdict;
   const nemeses = plan.nemeses.join(', ') || 'none';
   return [
@@ -214,7 +231,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
       paint,
     ),
     '',
-    ...verdict.checks.flatMap((check) => checkLines(check, paint)),
+    ...checks,
   ];
 }
 

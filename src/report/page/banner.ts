@@ -14,6 +14,7 @@ import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import { sweepTable } from './sweep.ts';
+import { explorationRemarks } from './exploration.ts';
 
 export function banner(context: Context): HTMLElement {
   const { report } = context;
@@ -41,15 +42,17 @@ export function banner(context: Context): HTMLElement {
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
-    ...(leading === undefined ? [] : story(context, leading, asides(context, leading))),
-    ...warnings(report),
+    ...(leading === undefined
+      ? []
+      : story(context, leading, leading.trial ? undefined : asides(context, leading))),
+    ...(report.exploration ? [explorationRemarks(report, leading)] : warnings(report)),
     sweepTable(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',
       { class: 'commands' },
       command('This step', stepCommand(report.sweep, leading)),
-      command('Repeat', report.replay),
+      command(leading?.trial ? 'Repeat all' : 'Repeat', report.replay),
       command('Shrink', report.shrink),
       command('Re-check', report.recheck),
     ),

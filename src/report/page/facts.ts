@@ -79,7 +79,9 @@ export function runFacts(report: Report): HTMLElement {
       {},
       el('h2', {}, 'Versions'),
       factList(versions),
-      ...(phases.length > 0 ? [el('h2', {}, 'Phases'), factList(phaseFacts(report))] : []),
+      ...(phases.length > 0 && !report.exploration
+        ? [el('h2', {}, 'Phases'), factList(phaseFacts(report))]
+        : []),
     ),
     source === 'run'
       ? el('section', {}, el('h2', {}, 'Files of this run'), fileList(files))
@@ -119,10 +121,10 @@ const fileList = (files: Report['files']): HTMLElement =>
     ),
   );
 
-const row = (...cells: readonly (readonly string[])[]): HTMLElement =>
+export const row = (...cells: readonly (readonly string[])[]): HTMLElement =>
   el('tr', {}, ...cells.flat().map((cell) => el('td', {}, cell)));
 
-const tableOf = (
+export const tableOf = (
   names: readonly string[],
   rows: readonly HTMLElement[],
   kind: string,

@@ -6,10 +6,14 @@ import { duration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
-const [rowsMin, rowsMax] = [4, 24];
+const [rowsMin, rowsMax, trialRowsMax] = [4, 24, 12];
 const screenPx = 900;
 
-export function interleavingTable(interleaving: Interleaving): HTMLElement {
+/** In a trial, times say only how long dsp waited, and each statement's request is known. */
+export function interleavingTable(
+  interleaving: Interleaving,
+  source: 'load' | 'trial' = 'load',
+): HTMLElement {
   const { columns, rows, guesses = [] } = interleaving;
   const heads = columns.map((name, i) => {
     const guess = guesses[i]
@@ -20,17 +24,20 @@ export function interleavingTable(interleaving: Interleaving): HTMLElement {
   const body = el('tbody');
   const table = el(
     'table',
-    { class: 'interleaving', 'aria-label': `The statements of ${columns.join(' and ')}` },
-    rows.some(({ place }) => place !== undefined) ? undefined : sourceHint(),
+    {
+      class: `interleaving of-${source}`,
+      'aria-label': `The statements of ${columns.join(' and ')}`,
+    },
+    source === 'trial' || rows.some(({ place }) => place !== undefined) ? undefined : sourceHint(),
     el('thead', {}, el('tr', {}, el('td'), ...heads)),
     body,
   );
   const show = (count: number): void =>
     fill(body, ...withFolds(interleaving, withRequests(mainRows(rows, count), rows)));
   const isRanked = rows.some(({ relevance }) => relevance !== undefined);
-  show(isRanked ? rowsMax : Infinity);
+  show(source === 'trial' ? trialRowsMax : isRanked ? rowsMax : Infinity);
   // Heights are known only once the table is in the page. A narrow window scrolls anyway.
-  if (isRanked && innerWidth > 760)
+  if (source === 'load' && isRanked && innerWidth > 760)
     queueMicrotask(() => {
       for (let count = rowsMax; count > rowsMin && leavesFirstScreen(table);) show(--count);
     });

@@ -16,6 +16,7 @@ import { noFilter, stateStore } from './state.ts';
 import { table } from './table.ts';
 import { timeline } from './timeline.ts';
 import { tooltip } from './tooltip.ts';
+import { coverageTable } from './exploration.ts';
 import './styles/base.css';
 import './styles/banner.css';
 import './styles/findings.css';
@@ -43,11 +44,27 @@ function showPage(report: Report): void {
     }),
     tooltip: tooltip(),
   };
-  const hasOperations = report.operations.count > 0;
   const parts = [
     withSmallPicture(context, banner(context)),
     ...report.notices.map((notice) => el('p', { class: 'notice' }, notice)),
     section('Checks', findings(context)),
+    ...(report.exploration ? [section('Coverage', coverageTable(report))] : loadParts(context)),
+    runFacts(report),
+  ];
+  // An invalid run opens with its most severe finding selected and the whole run in view.
+  if (report.findings[0] !== undefined && report.findings[0].kind !== 'note') {
+    chooseFinding(context, 0);
+    context.store.set({ window: report.range });
+  }
+  document.body.prepend(el('main', {}, ...parts), inspector(context));
+  openLinkedFinding(context);
+  addEventListener('hashchange', () => openLinkedFinding(context));
+}
+
+function loadParts(context: Context): (HTMLElement | undefined)[] {
+  const { report } = context;
+  const hasOperations = report.operations.count > 0;
+  return [
     figures(report),
     section(
       'Over time',
@@ -59,16 +76,7 @@ function showPage(report: Report): void {
     report.source === 'run' || report.faults.length > 0
       ? section('Faults', faultTable(context))
       : undefined,
-    runFacts(report),
   ];
-  // An invalid run opens with its most severe finding selected and the whole run in view.
-  if (report.findings[0] !== undefined && report.findings[0].kind !== 'note') {
-    chooseFinding(context, 0);
-    context.store.set({ window: report.range });
-  }
-  document.body.prepend(el('main', {}, ...parts), inspector(context));
-  openLinkedFinding(context);
-  addEventListener('hashchange', () => openLinkedFinding(context));
 }
 
 const timelineIfAny = (context: Context): HTMLElement | undefined =>

@@ -9,6 +9,7 @@ import { anomalyMeaning } from './glossary.ts';
 import { interleavingTable } from './interleaving.ts';
 import { scene } from './scene.ts';
 import { sequenceFigure } from './sequence.ts';
+import { trialParts } from './exploration.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
@@ -26,6 +27,7 @@ export function story(
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
+    ...trialParts(finding),
   ];
 }
 
@@ -34,6 +36,7 @@ function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | un
   const { sequence, interleaving } = finding;
   const overview = sequence === undefined ? scene(context, finding) : sequenceFigure(sequence);
   if (interleaving === undefined) return [overview];
+  if (finding.trial) return [interleavingTable(interleaving, 'trial')];
   const summary = el('summary', {}, 'Requests, replies and logs');
   return [interleavingTable(interleaving), overview && el('details', {}, summary, overview)];
 }

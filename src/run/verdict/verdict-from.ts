@@ -31,6 +31,7 @@ import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts'
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
 import { leftoversCheck, withSweep } from './sweep-check.ts';
+import { explorationOf } from '../../judge/exploration.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -77,6 +78,7 @@ export function verdictFrom(
     findings,
     counts,
     ...(sweep && { sweep }),
+    ...(plan.explore && { exploration: explorationOf(marks) }),
     ...(Array.isArray(goals) && goals.length > 0 && { goals }),
     phases: phases.map(({ f, timeNs }) => ({ name: f, startNs: timeNs })),
     versions: versionsOf(phases),

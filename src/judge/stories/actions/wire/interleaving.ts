@@ -99,14 +99,14 @@ const holderOf = (waiter: Statement, { all }: Traffic): Statement | undefined =>
   );
 
 /** In one instant, a waiter resumes after the statement or the error that has released its lock. */
-function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
+export function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
   const rank = ({ kind, connection, trouble }: InterleavingRow): number =>
     kind === 'reply' ? 3 : connection === undefined ? (trouble ? 1 : 2) : 0;
   return rows.toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b));
 }
 
 /** Keeps the most relevant rows, and among equals those nearest to the best. */
-function limited(rows: readonly InterleavingRow[], rowsMax: number): InterleavingRow[] {
+export function limited(rows: readonly InterleavingRow[], rowsMax: number): InterleavingRow[] {
   const byRelevance = (a: number, b: number): number => rows[b]!.relevance! - rows[a]!.relevance!;
   const best = [...rows.keys()].toSorted(byRelevance).slice(0, 4);
   const distance = (at: number): number => Math.min(...best.map((each) => Math.abs(each - at)));

@@ -1,0 +1,139 @@
+/** Gives each finding of an exploration the statements of its trial, ranked by relevance. */
+import { type ExploreDetails, exploreDetailsOf } from '../../core/findings/explore.ts';
+import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
+import type { CheckResult } from '../../core/findings/verdict.ts';
+import { eachEntry } from '../../core/history/entry-columns.ts';
+import type { Failure, Statement as Recorded, Trial } from '../../core/model/explore.ts';
+import type { CheckInput } from '../../core/seams/checker.ts';
+import { accessOf } from '../../core/wire/access.ts';
+import { inOrder, limited } from './actions/wire/interleaving.ts';
+import { leadingMisses, rankStatements, ranks } from './actions/wire/relevance.ts';
+import { statementRows } from './actions/wire/rows.ts';
+import {
+  brief,
+  endNs,
+  type Statement,
+  statementsOf,
+  tookEffect,
+} from './actions/wire/statement.ts';
+import { isOnTables, type Subject } from './actions/wire/subject.ts';
+
+/** Its `action` is its column. */
+type Placed = Statement & Recorded & { readonly action: number };
+
+/** Later findings keep fewer rows, so that the verdict stays small. */
+const rowsMaxAt = (position: number): number => (position < 5 ? 200 : 24);
+
+export function withTrialPictures(result: CheckResult, { history }: CheckInput): CheckResult {
+  const findings = result.findings.map((finding, position) => {
+    const details = exploreDetailsOf(finding);
+    if (details?.trialIndex === undefined) return finding;
+    const trial = eachEntry(history, details.trialIndex).next().value?.value as Trial;
+    // A trial with a harmless difference may have kept only its HTTP calls.
+    if (finding.kind === 'note' && !finding.warning) return finding;
+    return { ...finding, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };
+  });
+  return { ...result, findings };
+}
+
+const injections: Record<Failure['kind'], string> = {
+  cut: 'dsp cut the connection first',
+  'lost-reply': 'dsp dropped the reply',
+  error: 'dsp caused',
+};
+
+export function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
+  const { requests } = details.subject;
+  const all = placed(trial.observed.statements, requests.length);
+  const columns = requests.map(({ id, line, node }) => `${id}, ${line} (${node})`);
+  if (all.some(({ actor }) => actor === undefined)) columns.push('in the background');
+  const byColumn = columns.map((_, column) => all.filter(({ action }) => action === column));
+  const subject = differingData(details, all);
+  const ranked = rankTrial(trial, byColumn, subject);
+  const rowsOf = (statement: Placed): InterleavingRow[] => {
+    const { action: column, failure, isError, result = '' } = statement;
+    const position = { column, relevance: ranked.get(statement)! };
+    const rows = statementRows(statement, position, 'the other request', subject.columns);
+    if (failure === undefined) return rows;
+    const error = failure === 'error' && isError ? ` error ${result}` : '';
+    const trouble = injections[failure] + (failure === 'error' ? error || ' this error' : '');
+    return rows.with(-1, { ...rows.at(-1)!, trouble });
+  };
+  const replies = trial.observed.replies.flatMap((reply, column): InterleavingRow[] => {
+    const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? all.at(-1);
+    if (reply === null || last === undefined) return [];
+    const row = { column, timeNs: endNs(last), text: reply.status, relevance: ranks.central };
+    return [{ ...row, kind: 'reply', ...(reply.assertion && { trouble: reply.assertion }) }];
+  });
+  return { columns, rows: limited(inOrder([...all.flatMap(rowsOf), ...replies]), rowsMax) };
+}
+
+function placed(recorded: readonly Recorded[], workerColumn: number): Placed[] {
+  const exchanges = recorded.map(({ heldNs: _, injectedBy: __, ...each }) => {
+    const holder =
+      each.wasBlocked &&
+      recorded.findLast(
+        ({ actor, to, arrivedNs }) =>
+          actor !== each.actor && to === each.to && arrivedNs <= endNs(each),
+      );
+    const waitedFor = holder && { connection: holder.connection, until: brief(holder) };
+    return { ...(waitedFor && { waitedFor }), ...each, action: each.actor ?? workerColumn };
+  });
+  const all = statementsOf(exchanges) as Placed[];
+  // Statements that only set up a session are left out, unless one was made to fail.
+  for (const each of exchanges)
+    if (each.failure && !all.some(({ id }) => id === each.id)) {
+      const transaction: Placed[] = [];
+      transaction.push({ ...each, access: accessOf(each.protocol, each.text), transaction });
+      all.push(...transaction);
+    }
+  return all;
+}
+
+/** The tables and columns that the comparison names. */
+function differingData({ comparison }: ExploreDetails, all: readonly Placed[]): Subject {
+  const labels = comparison.rows.map(({ label }) => label.replace(/ \(.*/s, '').toLowerCase());
+  const words = new Set(labels.flatMap((label) => label.split(/[ .:]/)));
+  const used = new Set(all.flatMap(({ access }) => access.writes.concat(access.reads)));
+  const tables = [...used].filter((table) => words.has(table.toLowerCase()));
+  return { tables, columns: labels.flatMap((label) => label.split('.').slice(1)), values: [] };
+}
+
+function rankTrial(
+  { disturbance }: Trial,
+  columns: readonly (readonly Placed[])[],
+  subject: Subject,
+): Map<Statement, number> {
+  const all = columns.flat();
+  const isRace = disturbance.kind === 'race';
+  const aimed = all.filter(({ id, failure }) =>
+    isRace ? disturbance.switches.includes(id) : failure,
+  );
+  const misses = isRace ? leadingMisses(columns, subject) : [];
+  const retries = isRace
+    ? []
+    : aimed.flatMap(
+        (failed) =>
+          all.find(
+            (each) =>
+              each.arrivedNs > failed.arrivedNs &&
+              each.text === failed.text &&
+              String(each.parameters) === String(failed.parameters),
+          ) ?? [],
+      );
+  const central = [...aimed, ...retries, ...misses.flatMap(({ read, write }) => [read, write])];
+  const ranked = rankStatements(columns, central, subject);
+  for (const own of columns) {
+    // What was kept of a request shows in where its transactions end.
+    const write = own.find((each) => tookEffect(each) && isOnTables(each, subject));
+    const read = own.findLast(
+      (each) =>
+        each.access.kind === 'read' &&
+        isOnTables(each, subject) &&
+        each.arrivedNs < (write?.arrivedNs ?? Infinity),
+    );
+    for (const each of [write?.transaction.at(-1), misses.length === 0 ? read : undefined])
+      if (each) ranked.set(each, Math.max(ranks.frame, ranked.get(each) ?? 0));
+  }
+  return ranked;
+}

@@ -1,0 +1,109 @@
+/** An exploration as text: for the terminal, `summary.md` and `junit.xml`. */
+import type { Finding } from '../../core/findings/verdict.ts';
+import { lineLengthMax } from '../../core/text/sentences.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { gradeOf, shownExploration, shownTrial } from '../exploration.ts';
+import { statementLines } from './interleaving-lines.ts';
+import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
+
+const [rowsMax, findingsMax, subjectsMax] = [8, 30, 100];
+
+/** The statements of a finding's trial, and what it left beside the undisturbed runs. */
+export function trialLines(finding: Finding, columns = Infinity): string[] {
+  const trial = shownTrial(finding);
+  if (trial === undefined) return [];
+  const table = tableLines(trial.table.slice(0, rowsMax + 1), columns);
+  const more = trial.table.length - table.length + trial.omitted;
+  if (more > 0) table.push(`  and ${more} more`);
+  return [statementLines(finding, columns), table].flatMap((lines) =>
+    lines.length === 0 ? [] : [''].concat(lines),
+  );
+}
+
+/** Narrows the widest column until the table fits. */
+export function tableLines(rows: readonly (readonly string[])[], columns: number): string[] {
+  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => widthOf(row[i]!))));
+  const room = Math.max(40, Number.isFinite(columns) ? columns : lineLengthMax);
+  for (let over = widths.reduce((sum, width) => sum + width + 3, -1) - room; over > 0; over--)
+    widths[widths.indexOf(Math.max(...widths))]!--;
+  const padded = (text: string, i: number): string => {
+    const cut = cutToWidth(text, widths[i]!);
+    return cut + ' '.repeat(Math.max(0, widths[i]! - widthOf(cut)));
+  };
+  return rows.map((row) => `  ${row.map(padded).join('   ')}`.trimEnd());
+}
+
+/** Never wrapped, so that they can be copied. */
+export function adviceLines(finding: Finding): string[] {
+  const { replay, ignoreLine } = shownTrial(finding) ?? {};
+  return [replay ?? [], ignoreLine === undefined ? [] : `if harmless: ${ignoreLine}`].flat();
+}
+
+const reported = ({ findings }: VerdictFile): Finding[] =>
+  findings.filter((finding) => gradeOf(finding) !== 'note');
+
+const colours = { violation: 'red', warning: 'yellow', unknown: 'yellow' } as const;
+
+/** All that follows the headline and its story. */
+export function explorationLines(
+  verdict: VerdictFile,
+  paint: (style: 'dim' | 'red' | 'yellow', text: string) => string,
+  columns: number,
+): string[] {
+  const { tried, remarks } = shownExploration(verdict)!;
+  const labelled = (name: string, text: string): string[] => {
+    const [first = '', ...rest] = wrapAtWords(`  ${name.padEnd(10)} ${text}`, columns);
+    return [first.replace(name, paint(colours[name as 'warning'] ?? 'dim', name)), ...rest];
+  };
+  const others = reported(verdict);
+  const leading = verdict.verdict === 'invalid' ? others.shift() : undefined;
+  const ignoreLine = leading && shownTrial(leading)?.ignoreLine;
+  const more = others.splice(findingsMax).length;
+  return [
+    ...(leading ? trialLines(leading, columns) : []),
+    ...(ignoreLine ? [`  ${paint('dim', `if harmless: ${ignoreLine}`)}`] : []),
+    ...(leading ? [''] : []),
+    ...others.flatMap((finding) =>
+      labelled(gradeOf(finding), finding.summary).concat(
+        (finding.story ?? []).slice(0, 1).flatMap((text) => wrapAtWords(`    ${text}`, columns)),
+        adviceLines(finding).map((text) => `    ${paint('dim', text)}`),
+      ),
+    ),
+    ...(more > 0 ? [`  and ${more} more in the report`] : []),
+    ...remarks.flatMap(({ name, value }) =>
+      verdict.summary.includes(value) ? [] : labelled(name, value),
+    ),
+    ...(tried === undefined || verdict.summary.includes(tried)
+      ? []
+      : wrapAtWords(`  ${tried}`, columns)),
+  ];
+}
+
+export const coverageRows = (verdict: VerdictFile): string[][] =>
+  (shownExploration(verdict)?.subjects ?? []).map(({ id, tried, result }) => [id, tried, result]);
+
+export function explorationMarkdown(verdict: VerdictFile): string[] {
+  const { tried, remarks } = shownExploration(verdict)!;
+  const [findings, subjects] = [reported(verdict), coverageRows(verdict)];
+  const more = findings.splice(findingsMax).length + subjects.splice(subjectsMax).length;
+  const paragraphsOf = (finding: Finding, i: number): string[] => {
+    const lines = [...trialLines(finding), '', ...adviceLines(finding)]
+      .join('\n')
+      .replace(/^\n+/, '');
+    const heading = `**${gradeOf(finding)}**: ${markdownText(finding.summary)}`;
+    const isLeading = i === 0 && verdict.verdict === 'invalid';
+    return [
+      ...(isLeading ? [] : [heading, ...(finding.story ?? []).map(markdownText)]),
+      ...(lines === '' ? [] : [codeBlock(lines, 'text')]),
+    ];
+  };
+  return [
+    ...findings.flatMap(paragraphsOf),
+    ...remarks.map(({ name, value }) => `**${name}**: ${markdownText(value)}`),
+    ...(tried === undefined
+      ? []
+      : [`**coverage**: ${tried}`, markdownTable(['subject', 'tried', 'result'], subjects)]),
+    ...(more > 0 ? [`The report has ${more} more findings and subjects.`] : []),
+  ];
+}

@@ -1,0 +1,67 @@
+/** The parts of an exploration: a trial beside its references, further findings, and coverage. */
+import type { Report, ReportFinding } from '../model.ts';
+import { command } from './copy.ts';
+import { el } from './dom.ts';
+import { row, tableOf } from './facts.ts';
+import './styles/exploration.css';
+
+export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[] {
+  if (trial === undefined) return [];
+  const [head, ...rows] = trial.table;
+  const hints = [
+    trial.omitted > 0 ? `${trial.omitted} more rows differ.` : [],
+    trial.subjects.length > 1 ? `Found in ${trial.subjects.join(', ')}.` : [],
+  ].flat();
+  return [
+    head &&
+      tableOf(
+        head,
+        rows.map((cells) => row(cells)),
+        'comparison',
+      ),
+    hints.length === 0 ? undefined : el('p', { class: 'hint' }, hints.join(' ')),
+    el(
+      'div',
+      { class: 'commands' },
+      command('Repeat', trial.replay),
+      command('If harmless', trial.ignoreLine),
+    ),
+  ];
+}
+
+export function explorationRemarks(
+  { exploration, findings, verdict }: Report,
+  leading: ReportFinding | undefined,
+): HTMLElement {
+  const { remarks, tried } = exploration!;
+  const item = (label: HTMLElement | string, text: string, grade: string): HTMLElement[] => [
+    el('dt', { 'data-result': grade }, label),
+    el('dd', {}, text),
+  ];
+  return el(
+    'dl',
+    { class: 'remarks' },
+    ...findings.flatMap((finding, i) => {
+      if (finding === leading || (finding.kind === 'note' && !finding.warning)) return [];
+      const grade = finding.warning ? 'warning' : 'violation';
+      return item(el('a', { href: `#finding-${i + 1}` }, grade), finding.summary, grade);
+    }),
+    ...[...remarks, { name: 'coverage', value: tried ?? '' }]
+      .filter(({ value }) => !verdict.summary.includes(value))
+      .flatMap(({ name, value }) => item(name, value, name)),
+  );
+}
+
+export function coverageTable({ exploration, findings }: Report): HTMLElement {
+  const rows = exploration!.subjects.map(({ id, tried, result }) => {
+    const at = findings.findIndex(({ trial }) => trial?.subjects.includes(id));
+    const hasLink = at >= 0 && (result === 'violation' || result === 'warning');
+    const line = row([id, tried]);
+    const label = hasLink ? el('a', { href: `#finding-${at + 1}` }, result) : result;
+    line.append(el('td', { 'data-result': result }, label));
+    return line;
+  });
+  return rows.length === 0
+    ? el('p', { class: 'empty' }, 'No coverage was recorded.')
+    : tableOf(['subject', 'tried', 'result'], rows, 'coverage');
+}
