@@ -3,6 +3,7 @@
  * JSON value, and keeps nulls and lengths: `[{ at: '*' }]` still differs from a list of two.
  */
 import { isAmount } from './names.ts';
+import { timeAsNumber, timeAsText } from '../../src/core/text/time-forms.ts';
 
 export const anyTime = '<time>';
 export const anyValue = '<varies>';
@@ -80,11 +81,6 @@ function parsed(value: unknown): unknown {
     return value;
   }
 }
-
-const timeAsText =
-  /(\d{4}[-/]\d\d[-/]\d\d[T ]|\w{3}, \d\d? \w{3} \d{4} )\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d(:?\d\d)?)?|\b\d\d:\d\d:\d\d(\.\d+)?/g;
-/** From 2023 to 2049, in seconds, milliseconds, microseconds or nanoseconds. */
-const timeAsNumber = /(?<![\da-z.])(1[7-9]|2[0-4])\d{8}(\d{3}){0,3}(\.\d+)?(?![\da-z])/gi;
 
 /** By their form, because two executions can share a second that a third one does not. */
 function withoutTimes(path: string, value: unknown): unknown {

@@ -1,15 +1,31 @@
-/** What a verdict says about an exploration besides its findings. */
+/** What a verdict says about an exploration besides the results of its checker. */
+import { fields } from '../core/data/fields.ts';
+import { exploreDetailsOf } from '../core/findings/explore.ts';
+import type { Finding } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
-import type { ExploreMarks } from '../core/model/explore.ts';
-import type { Exploration } from '../store/verdict-file.ts';
+import type { Exploration, VerdictFile } from '../store/verdict-file.ts';
 import { explorationSchema } from '../store/verdict-schema.ts';
 
-/** Without coverage if it did not reach its end. */
 export function explorationOf(marks: readonly Entry[]): Exploration {
-  const valuesOf = <Name extends keyof ExploreMarks>(name: Name): ExploreMarks[Name][] =>
-    marks.filter(({ f }) => f === name).map(({ value }) => value as ExploreMarks[Name]);
-  const empty = { coverage: [], seconds: 0, restless: [], unknown: [] };
-  const { coverage, seconds, restless } = valuesOf('explore-ended')[0] ?? empty;
-  const unknown = [...new Set(valuesOf('explore-doubt').flatMap((doubt) => doubt?.subject ?? []))];
-  return explorationSchema.safeParse({ coverage, seconds, restless, unknown }).data ?? empty;
+  const { coverage, seconds } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
+  return explorationSchema.safeParse({ coverage, seconds }).data ?? { coverage: [], seconds: 0 };
+}
+
+type Judged = Pick<VerdictFile, 'checks' | 'findings'>;
+
+/** Gives each finding the command that explores only its subject. */
+export function withSubjectCommands(
+  { checks, findings }: Judged,
+  commandOf: (subject: string) => string,
+): Judged {
+  const withCommand = (finding: Finding): Finding => {
+    const details = exploreDetailsOf(finding);
+    return details
+      ? { ...finding, details: { ...details, replay: commandOf(details.subject.id) } }
+      : finding;
+  };
+  return {
+    checks: checks.map((check) => ({ ...check, findings: check.findings.map(withCommand) })),
+    findings: findings.map(withCommand),
+  };
 }

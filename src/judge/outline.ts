@@ -49,8 +49,7 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
 }
 
 /** These are most of an exploration's history, and only its checker needs them. */
-export const isTrialMark = ({ f }: Entry): boolean =>
-  f === 'explore-trial' || f === 'explore-subject';
+const isTrialMark = ({ f }: Entry): boolean => f === 'explore-trial' || f === 'explore-subject';
 
 function count(step: StepCounts, entry: Entry): void {
   const { type: outcome, requests = [] } = entry;

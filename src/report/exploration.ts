@@ -5,6 +5,8 @@ import { type Finding, isWarning } from '../core/findings/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import type { ShownExploration, ShownTrial } from './model.ts';
 import { textOfLine } from './text-table.ts';
+import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
+import { isPlainCommand } from '../core/text/shell-quoting.ts';
 
 const line = z.string().transform((text) => textOfLine(text, 2000));
 const detailsSchema = z.object({
@@ -16,7 +18,11 @@ const detailsSchema = z.object({
     omitted: z.number(),
   }),
   ignoreLine: line.optional(),
-  repeat: line.optional(),
+  // The folder may be a stranger's, and users paste this into a shell.
+  replay: line
+    .refine((text) => text.startsWith('npx dsp explore ') && isPlainCommand(text))
+    .optional()
+    .catch(undefined),
 });
 
 /** Undefined for other findings, also if their file is damaged. */
@@ -32,7 +38,7 @@ export function shownTrial({ details }: Pick<Finding, 'details'>): ShownTrial | 
     table: rows.length === 0 ? [] : [['', ...columns], ...body],
     omitted,
     ignoreLine: data.ignoreLine,
-    replay: data.repeat,
+    replay: data.replay,
   };
 }
 
@@ -43,13 +49,16 @@ const results = ['violation', 'unknown', 'warning', 'not finished', 'not begun',
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
-  const { coverage, seconds, restless, unknown } = verdict.exploration;
+  const { coverage, seconds } = verdict.exploration;
   const findings = verdict.checks.find(({ checker }) => checker === 'explore')?.findings ?? [];
+  const notes = findings.filter(
+    (each) => gradeOf(each) === 'note' && each.type !== unfinishedCheck,
+  );
   const found = new Set([
     ...findings.flatMap((each) =>
       (shownTrial(each)?.subjects ?? []).map((id) => `${gradeOf(each)} ${id}`),
     ),
-    ...unknown.map((id) => `unknown ${id}`),
+    ...notes.map((note) => `${labelOf(note)} ${note.title}`),
   ]);
   const subjects = coverage.map(({ subject, kind, tried, planned }) => ({
     id: textOfLine(subject),
@@ -58,35 +67,13 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
       results.find((result) => found.has(`${result} ${subject}`)) ??
       (tried >= planned ? 'passed' : tried > 0 ? 'not finished' : 'not begun'),
   }));
-  const left = coverage.filter(
-    ({ subject, tried, planned }) => tried < planned && !unknown.includes(subject),
-  );
-  const remarks = {
-    unknown: findings
-      .filter((each) => gradeOf(each) === 'note' && !shownTrial(each))
-      .map(({ summary }) => summary),
-    left: listed(
-      left.map(
-        ({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`,
-      ),
-    ),
-    ignored: listed(restless).map(
-      (list) => `tables that change while the service is idle: ${list}`,
-    ),
-  };
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),
     subjects: subjects.toSorted((a, b) => results.indexOf(a.result) - results.indexOf(b.result)),
-    remarks: Object.entries(remarks).flatMap(([name, values]) =>
-      values.map((value) => ({ name, value: textOfLine(value, 2000) })),
-    ),
+    remarks: notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary, 2000) })),
   };
 }
 
-const listedMax = 8;
-
-/** One string, or none for an empty list. */
-function listed(items: readonly string[]): string[] {
-  const more = items.length > listedMax ? `, and ${items.length - listedMax} others` : '';
-  return items.length === 0 ? [] : [items.slice(0, listedMax).join(', ') + more];
-}
+/** Any other note of the checker is the cause of an unknown result. */
+const labelOf = ({ type }: Finding): string =>
+  type === 'trials-left' ? 'left' : type.endsWith('-left-out') ? 'note' : 'unknown';

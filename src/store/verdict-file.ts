@@ -56,10 +56,6 @@ export interface Exploration {
   /** By subject. Empty if the exploration did not reach its end. */
   readonly coverage: readonly Coverage[];
   readonly seconds: number;
-  /** Tables that were not compared, because they change while the service is idle. */
-  readonly restless: readonly string[];
-  /** The subjects that could not be judged. Notes among the findings give the causes. */
-  readonly unknown: readonly string[];
 }
 
 export interface RunCounts {

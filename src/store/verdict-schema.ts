@@ -112,8 +112,6 @@ const coverage = object({
 export const explorationSchema = object({
   coverage: z.array(coverage, 'a list of subjects'),
   seconds: amount,
-  restless: texts,
-  unknown: texts,
 });
 
 export const assertionFields = {

@@ -11,6 +11,8 @@ import { protocolOf } from '../wire/access.ts';
 import { redactor } from './current.ts';
 import { contentColumn, redactExchange, settingSecrecy } from './exchange.ts';
 import { type Secrecy, strictest } from './names.ts';
+import { isSecret } from './values.ts';
+import { timeAsNumber, timeAsText } from '../text/time-forms.ts';
 
 type Redact = <Name extends keyof ExploreMarks>(
   name: Name,
@@ -86,7 +88,8 @@ export function exploreRedactor(): Redact {
 
 /** Remembers what each value became, and numbers those that would become the same. */
 class Values {
-  readonly #shown = new Map<string, string>();
+  readonly #plain = new Map<string, string>();
+  readonly #hidden = new Map<string, string>();
   readonly #uses = new Map<string, number>();
 
   /** Keeps the names, which are those of columns, actions or invariants. */
@@ -97,6 +100,11 @@ class Values {
   }
 
   #data(data: unknown, secrecy: Secrecy): unknown {
+    const stored = jsonIn(data);
+    if (stored !== undefined) {
+      const shown = JSON.stringify(this.#data(stored, secrecy));
+      return shown === JSON.stringify(stored) ? data : shown;
+    }
     if (typeof data === 'string' || (typeof data === 'number' && secrecy === 'always'))
       return this.#scalar(data, secrecy);
     if (typeof data !== 'object' || data === null) return data;
@@ -112,25 +120,25 @@ class Values {
 
   #scalar(value: string | number, secrecy: Secrecy): string {
     const text = String(value);
-    const brief = text.length > lengthMax ? hash('sha256', text) : text;
     // A serialised session has spaces, so it does not look random.
-    const hidden = redactor().hide(
-      brief,
+    const isHidden = isSecret(
+      text,
       secrecy && text.length >= sessionLengthMin ? 'always' : secrecy,
     );
+    const isLong = text.length > lengthMax;
+    // Times are not compared, and the checker cannot mask those that it does not see.
+    const core = isHidden || isLong ? withoutTimes(text) : text;
+    const key = `${typeof value} ${isLong ? hash('sha256', core) : core}`;
     // The PIN 1234 is hidden in its column, and an amount of 1234 elsewhere is not.
-    const key = `${typeof value} ${hidden === brief ? 'plain' : 'secret'} ${brief}`;
-    if (!this.#shown.has(key)) {
-      const shown =
-        hidden === brief
-          ? shortened(inText(shortened(text, searchedLengthMax)), lengthMax)
-          : hidden;
-      const twin = this.#shown.get(
-        `${typeof value} ${hidden === brief ? 'secret' : 'plain'} ${brief}`,
-      );
-      this.#shown.set(key, twin?.startsWith(shown) === true ? twin : this.#unique(shown));
+    const [own, other] = isHidden ? [this.#hidden, this.#plain] : [this.#plain, this.#hidden];
+    if (!own.has(key)) {
+      const start = shortened(text, searchedLengthMax);
+      const shown = isHidden
+        ? redactor().hide(isLong ? key : text, 'always')
+        : shortened(inText(start), lengthMax);
+      own.set(key, other.get(key)?.startsWith(shown) ? other.get(key)! : this.#unique(shown));
     }
-    return this.#shown.get(key)!;
+    return own.get(key)!;
   }
 
   #unique(shown: string): string {
@@ -139,6 +147,21 @@ class Values {
     return uses === 1 ? shown : this.#unique(`${shown} (variant ${uses})`);
   }
 }
+
+/** ORMs store JSON in text columns, and the checker compares its parts. */
+function jsonIn(value: unknown): unknown {
+  try {
+    return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A number alone may be an amount. */
+const withoutTimes = (text: string): string =>
+  Number.isNaN(Number(text))
+    ? text.replaceAll(timeAsText, '\0').replaceAll(timeAsNumber, '\0')
+    : text;
 
 function secrecyIn(table: string, column: string): Secrecy {
   const { names } = redactor();
@@ -154,7 +177,10 @@ function learn({ rows, reads }: Observation): void {
     for (const [name, value] of Object.entries(row)) {
       if (typeof value === 'string' && value.length > searchedLengthMax) continue;
       const isSetting = ofSetting && contentColumn.test(name) && !settingSecrecy([String(value)]);
-      redactor().learn(value, secrecyIn(table, name) ?? (isSetting ? ofSetting : undefined));
+      redactor().learn(
+        jsonIn(value) ?? value,
+        secrecyIn(table, name) ?? (isSetting ? ofSetting : undefined),
+      );
     }
   };
   for (const { table, before, after } of rows) for (const row of [before, after]) inRow(table, row);

@@ -27,11 +27,11 @@ const rowsMaxAt = (position: number): number => (position < 5 ? 200 : 24);
 export function withTrialPictures(result: CheckResult, { history }: CheckInput): CheckResult {
   const findings = result.findings.map((finding, position) => {
     const details = exploreDetailsOf(finding);
-    if (details?.trialIndex === undefined) return finding;
+    if (details === undefined) return finding;
+    const told = details.effect === '' ? finding : { ...finding, story: [details.effect] };
+    if (details.trialIndex === undefined) return told;
     const trial = eachEntry(history, details.trialIndex).next().value?.value as Trial;
-    // A trial with a harmless difference may have kept only its HTTP calls.
-    if (finding.kind === 'note' && !finding.warning) return finding;
-    return { ...finding, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };
+    return { ...told, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };
   });
   return { ...result, findings };
 }
@@ -42,7 +42,7 @@ const injections: Record<Failure['kind'], string> = {
   error: 'dsp caused',
 };
 
-export function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
+function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
   const { requests } = details.subject;
   const all = placed(trial.observed.statements, requests.length);
   const columns = requests.map(({ id, line, node }) => `${id}, ${line} (${node})`);

@@ -14,7 +14,7 @@ export function explanationOf({
   if (verdict === 'invalid') return findings[0]?.story ?? [];
   // Each cause that an exploration names comes with its remedy.
   if (exploration && reason !== 'torn' && reason !== 'check-failed')
-    return reason === 'budget' && summary.includes('the check')
+    return reason === 'budget' && summary.includes('the check was not finished')
       ? ['Next: raise --check-budget-seconds or --check-memory-megabytes.']
       : [];
   const actions = checks.find(({ checker }) => checker === 'actions');

@@ -15,8 +15,9 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { recheckCommand, replayFolderCommand, withStepCommands } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
-import { canRepeatByFlags } from '../plan/replay.ts';
+import { canRepeatByFlags, replayCommand, withOnlySubject } from '../plan/replay.ts';
 import { verdictFrom } from './verdict-from.ts';
+import { withSubjectCommands } from '../../judge/exploration.ts';
 
 /** The limits of each checker. */
 export type PlannedBudget = Pick<Plan, 'checkBudgetSeconds' | 'checkMemoryMegabytes'>;
@@ -57,6 +58,9 @@ export async function judgeRun(
     ...redacted,
     ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
     ...withStepCommands(redacted, hasFlags),
+    ...(plan.explore &&
+      hasFlags &&
+      withSubjectCommands(redacted, (id) => replayCommand(withOnlySubject(plan, id)))),
     recheck: recheckCommand(folder),
   };
 }

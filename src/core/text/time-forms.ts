@@ -1,0 +1,6 @@
+/** The forms of times in a service's data, which an exploration does not compare. */
+
+export const timeAsText =
+  /(\d{4}[-/]\d\d[-/]\d\d[T ]|\w{3}, \d\d? \w{3} \d{4} )\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d(:?\d\d)?)?|\b\d\d:\d\d:\d\d(\.\d+)?/g;
+/** From 2023 to 2049, in seconds, milliseconds, microseconds or nanoseconds. */
+export const timeAsNumber = /(?<![\da-z.])(1[7-9]|2[0-4])\d{8}(\d{3}){0,3}(\.\d+)?(?![\da-z])/gi;
