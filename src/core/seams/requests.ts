@@ -34,7 +34,9 @@ export interface Requests {
   readonly ignore: readonly string[];
   /** The nth key to use: a new one if keys are fresh, and if possible none of `used`. */
   key(n: number, used: readonly Key[]): Key;
-  /** Logs in and prepares the key where needed, and runs the action up to its first request. */
+  /** Logs in and prepares the key where needed. */
+  ready(call: ActionCall): Promise<void>;
+  /** Calls `ready`, and runs the action up to its first request. */
   begin(call: ActionCall): Promise<PausedAction>;
   /** Runs a whole action, and resolves to the statuses and bodies of its responses. */
   read(call: ActionCall, timeoutMs: number): Promise<unknown>;

@@ -21,6 +21,9 @@ test.each([
   [{ keys: 0 }, "keys must be a count, a list of numbers or strings, or 'fresh'"],
   [{ invariants: { a: true } }, 'invariants.a must be a function with assertions'],
   [{ invariants: { a: { during: true } } }, 'invariants.a.check must be a function'],
+  [{ explore: { ignore: 'log' } }, 'explore.ignore must be a list of tables and columns'],
+  [{ explore: { settled: true } }, 'explore.settled must be a function that returns a boolean'],
+  [{ explore: { setled: 'q' } }, 'explore.setled is not a field'],
   [{ invariant: {} }, 'invariant is not a field of a workload with actions'],
   [{ checks: [{ checker: 'sett' }] }, 'checks.0: sett is not known'],
 ])('%j is refused by its field', (fields, words) => {

@@ -21,25 +21,31 @@ import { within } from './within.ts';
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
 const clockReads = /\b(Date|performance)\.now\b|\bnew Date\(\)|\bhrtime\b/;
 
+export interface Replays {
+  /** The requests whose response has been given to two executions. */
+  readonly tested: Set<string>;
+  /** The actions that then behaved differently. */
+  readonly stateful: Set<string>;
+}
+
 export class HttpAction implements PausedAction {
   line: string | undefined;
   isRead = false;
   readonly #scope: ActionScope;
   readonly #start: ActionScope;
   readonly #source: string;
-  readonly #repeatable: Map<string, boolean>;
+  readonly #replays: Replays;
   readonly #original: Execution;
   readonly #responses: Received[] = [];
   readonly #queries: Promise<unknown[]>[] = [];
   readonly #performed = new WeakMap<Reply, PerformedAction>();
   #wasSent = false;
 
-  /** `repeatable` collects, by action, whether the same responses lead to the same end. */
-  constructor(scope: ActionScope, repeatable: Map<string, boolean>) {
+  constructor(scope: ActionScope, replays: Replays) {
     this.#scope = scope;
     this.#start = isolated(scope);
     this.#source = String(scope.state.definition.actions[scope.call.action]);
-    this.#repeatable = repeatable;
+    this.#replays = replays;
     this.#original = new Execution(scope, async (query) => {
       this.#queries.push(query());
       return copyOf(await this.#queries.at(-1)!);
@@ -62,7 +68,8 @@ export class HttpAction implements PausedAction {
     using replay = await this.#replay(index);
     const received = await this.#transmit(timeoutMs, node);
     const isFaithful = replay !== undefined && (await this.#feed(replay, index, received));
-    const isTrusted = isFaithful && this.#repeatable.get(this.#scope.call.action) !== false;
+    if (isFaithful) await this.#testReplay(replay, index, received);
+    const isTrusted = isFaithful && !this.#replays.stateful.has(this.#scope.call.action);
     if (isTrusted) replay.throwIfBuggy();
     const assertion = isTrusted && !clockReads.test(this.#source) ? replay.assertion : undefined;
     const reply = { ...replyOf(this.line!, received, index, replay), ...present({ assertion }) };
@@ -85,8 +92,8 @@ export class HttpAction implements PausedAction {
       await this.pause();
       const [last, next] = original.requests.slice(index).map(({ bytes }) => String(bytes));
       if (this.isRead && this.line === line && last === next) continue;
-      await this.#testReplay(index);
-      const { assertion } = original;
+      await this.#testReplay(original, index, received);
+      const assertion = this.#replays.stateful.has(call.action) ? undefined : original.assertion;
       return { ...replyOf(line, received, index, original), ...present({ assertion }) };
     } while (state.surroundings.now() < deadlineMs);
     this.line = undefined;
@@ -135,11 +142,13 @@ export class HttpAction implements PausedAction {
   }
 
   /** `assert(!seen.has(seat)); seen.add(seat)` fails in a replay, whatever the service does. */
-  async #testReplay(last: number): Promise<void> {
-    const { action, outcome } = this.#original.performed();
-    if (outcome !== 'ok' || this.#repeatable.has(action)) return;
-    using replay = await this.#replay(last);
-    if (replay !== undefined) await this.#feed(replay, last, this.#responses[last]!);
-    this.#repeatable.set(action, replay !== undefined && replay.ending?.error === undefined);
+  async #testReplay(first: Execution, index: number, received: Received): Promise<void> {
+    const { action } = this.#scope.call;
+    const name = `${action}.${index}`;
+    if (first.ending?.error !== undefined || this.#replays.tested.has(name)) return;
+    this.#replays.tested.add(name);
+    using replay = await this.#replay(index);
+    if (replay !== undefined) await this.#feed(replay, index, received);
+    if (replay === undefined || replay.ending?.error) this.#replays.stateful.add(action);
   }
 }

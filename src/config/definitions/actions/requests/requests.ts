@@ -10,7 +10,7 @@ import { unusedKey, weightedActions } from '../load.ts';
 import { hasCheckFunctions, ownClient, type RunState } from '../run-state.ts';
 import { problemsOf, settledCheck } from './checks.ts';
 import { type ActionScope, isolated } from './execution.ts';
-import { HttpAction } from './http-action.ts';
+import { HttpAction, type Replays } from './http-action.ts';
 import { replyOfWhole } from './reply.ts';
 import { SystemSessions } from './system-sessions.ts';
 import { runWhole, wholeAction } from './whole-action.ts';
@@ -27,7 +27,7 @@ export class ActionRequests implements Requests {
   readonly #run: WorkloadRunContext;
   readonly #inspections: readonly Inspection[];
   readonly #sessions: SystemSessions;
-  readonly #repeatable = new Map<string, boolean>();
+  readonly #replays: Replays = { tested: new Set(), stateful: new Set() };
   #logOuts = 0;
 
   constructor(state: RunState, run: WorkloadRunContext, inspections: readonly Inspection[]) {
@@ -44,17 +44,23 @@ export class ActionRequests implements Requests {
     return unusedKey(this.#state.definition, n, used);
   }
 
-  async begin(call: ActionCall): Promise<PausedAction> {
-    const { definition, httpActions } = this.#state;
+  async ready(call: ActionCall): Promise<void> {
+    const { definition } = this.#state;
     const { clientNodes } = this.#run;
     // Not left to the checks: the reset after each trial would undo their login.
     if (hasCheckFunctions(definition) || typeof definition.explore?.settled === 'function')
       for (const node of clientNodes) await this.#state.logIn(ownClient, node);
     else if (definition.prepare) await this.#state.logIn(ownClient, clientNodes[0]!);
     await this.#state.logIn(call.client, call.node);
+    await this.#state.prepare(call.key, clientNodes[0]!);
+  }
+
+  async begin(call: ActionCall): Promise<PausedAction> {
+    const { definition, httpActions } = this.#state;
+    await this.ready(call);
     const scope = await this.#scopeOf(call);
     return httpActions.has(call.action) || httpCalls.test(String(definition.actions[call.action]))
-      ? new HttpAction(scope, this.#repeatable).pause()
+      ? new HttpAction(scope, this.#replays).pause()
       : wholeAction(scope);
   }
 
