@@ -16,7 +16,7 @@ export function checkLines(api: Api | undefined, databases: readonly Database[])
   const forms = hasSql ? queries : functions;
   const once = api && api.actions.length > 0 ? onceExample(api, hasSql) : forms.once;
   return [
-    `  ${fillIn('`once`, `invariants`, or both. While both are empty, no run is valid')}`,
+    `  ${fillIn('`once` or `invariants`, for `dsp test`. `dsp explore` needs neither')}`,
     '  // For an action: a query or a function that returns the `id`s that took effect, with repeats.',
     '  once: {',
     ...once.map((line) => `    // ${line}`),

@@ -78,12 +78,7 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
         ]
       : []),
     ...(prepared.size > 0 ? prepareLines(prepared) : []),
-    ...([...actions, ...prepared.values()].some(({ variables }) => variables.includes('key'))
-      ? [
-          `  ${fillIn('what `key` names must exist, from `prepare` or a seed script')}`,
-          '  keys: [1, 2, 3, 4, 5],',
-        ]
-      : []),
+    ...keyLines([...actions, ...prepared.values()]),
     `  // From ${commentText(file)}. \`id\` is unique in the run. Delete what you do not need.`,
     '  actions: {',
     ...actions.flatMap(({ name, code, operation: { method, path, summary } }) => [
@@ -96,20 +91,48 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
   ];
 }
 
-function prepareLines(prepared: ReadonlyMap<string, Action>): string[] {
-  const used = new Set([...prepared.values()].flatMap(({ variables }) => variables));
+function keyLines(requests: readonly Action[]): string[] {
+  if (requests.some(({ needsSeed }) => needsSeed))
+    return [
+      `  ${fillIn('what `key` names must exist, from `prepare` or a seed script')}`,
+      '  keys: [1, 2, 3, 4, 5],',
+    ];
+  return requests.some(({ takesKey }) => takesKey)
+    ? ['  // The clients of one key compete for the same unique values.', "  keys: 'fresh',"]
+    : [];
+}
+
+function prepareLines(prepared: Api['prepared']): string[] {
+  const requests = [...prepared.values()];
+  const used = new Set(requests.flatMap(({ variables }) => variables));
+  const needsNewId = ({ operation, variables }: Action, at: number): boolean =>
+    variables.includes('id') && requests.findIndex((each) => each.operation === operation) < at;
+  const keyword = requests.some(needsNewId) ? 'let' : 'const';
   return [
     '  // Creates the objects that the clients of one key share.',
     `  prepare: async ({ http${used.has('id') || used.has('key') ? ', key' : ''} }) => {`,
     ...(used.has('id')
-      ? [`    const id = ${preparedIdBase} + key; // No action has this id.`]
+      ? [`    ${keyword} id = ${preparedIdBase} + key; // No action has this id.`]
       : []),
+    ...(requests.some(({ isUndescribed }) => isUndescribed) ? createLines : []),
     '    const prepared: any = {};',
-    ...Array.from(
-      prepared,
-      ([field, { call }]) => `    ${accessor('prepared', [field])} = await ${call};`,
-    ),
+    ...[...prepared].flatMap(([field, request], at) => {
+      const call = request.isUndescribed
+        ? request.call.replace('http.post', 'create')
+        : request.call;
+      const line = `    ${accessor('prepared', [field])} = await ${call};`;
+      return needsNewId(request, at) ? ['    id += 1000000;', line] : [line];
+    }),
     '    return prepared;',
     '  },',
   ];
 }
+
+const createLines = [
+  '    // The OpenAPI file does not say where the id of the new object is.',
+  '    const create = async (path: string, sent?: any, options = {}) => {',
+  "      const { headers, body } = await http.send('POST', path, { body: sent, ...options });",
+  "      const found = headers['location']?.match(/([^/]+)\\/?$/)?.[1] ?? body?._id ?? body;",
+  '      return { id: found, ...sent, ...body?.data, ...body };',
+  '    };',
+];

@@ -8,7 +8,7 @@ import { isReference, plainestText, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
 import { headerName } from './security.ts';
 import { carriesKey, wordsOf } from './selection.ts';
-import { fromVariable, VariableCode } from './variables.ts';
+import { ContestedCode, fromVariable, VariableCode } from './variables.ts';
 
 /** Text, or an expression. */
 type Scalar = string | Code;
@@ -24,6 +24,10 @@ export interface Action extends Pick<SampleBody, 'marked'> {
   readonly call: string;
   /** Which of `key`, `id` and `prepared` the action reads. */
   readonly variables: readonly string[];
+  /** It sends `key` as a unique value, so it succeeds once for each key. */
+  readonly takesKey: boolean;
+  /** It sends `key` as the id of an object that must exist. */
+  readonly needsSeed: boolean;
   readonly usesUuid: boolean;
   /** The file says that it takes an idempotency key. */
   readonly isIdempotent: boolean;
@@ -36,13 +40,14 @@ export function actionOf(
   taken: readonly string[],
   credentials: ReadonlyMap<string, string>,
   linked: Linked,
+  collides = false,
 ): Action {
-  const { method, parameters, body } = operation;
+  const { method, parameters, body, mayConflict } = operation;
   const valuesAt = (place: string): [string, Scalar][] =>
     parameters
       .filter((each) => each.place === place && (each.isRequired || carriesKey(each)))
       .map((each) => [each.name, valueOf(document, each, linked)]);
-  const sample = body && sampleBody(document, body, linked);
+  const sample = body && sampleBody(document, body, linked, { collides, mayConflict });
   const parts = [
     ...pathParts(document, operation, linked),
     ...[...valuesAt('query'), ...credentials].flatMap(([name, value], at) => [
@@ -72,6 +77,8 @@ export function actionOf(
     call: callCode(method, target, values, '    '),
     target,
     variables,
+    takesKey: used.some((each) => each instanceof ContestedCode),
+    needsSeed: used.some((each) => each.variable === 'key' && !(each instanceof ContestedCode)),
     usesUuid: used.some(({ form }) => form === 'uuid'),
     isIdempotent:
       method !== 'get' && (sample?.hasIdempotencyKey === true || parameters.some(carriesKey)),

@@ -51,7 +51,7 @@ describe('a body', () => {
     ['name', { type: 'string', maxLength: 3 }, 'tes'],
     ['amount', { type: 'number', multipleOf: 0.3 }, 1.2],
     ['amount', { type: 'number', multipleOf: 0.01 }, 17],
-    ['email', { type: 'string' }, 'user17@example.com'],
+    ['email', { type: 'string' }, 'user3@example.com'],
     ['id', { type: 'string', format: 'uuid' }, uuid('17')],
     ['walletId', { type: 'integer' }, 3],
     ['to_wallet_id', { type: 'integer' }, 4],
@@ -156,7 +156,45 @@ const json = (properties: object) => ({
   content: { 'application/json': { schema: object(properties) } },
 });
 
+test.each([
+  ['post', { 409: {} }, { name: '3', note: '17' }, 'fresh'],
+  ['post', { 400: { description: 'Already exists' } }, { name: '3', note: '17' }, 'fresh'],
+  ['post', {}, { name: '17', note: 'test' }, undefined],
+  ['put', { 409: {} }, { name: '17', note: 'test' }, undefined],
+])('a %s with the responses %j sends %j', (method, responses, body, keys) => {
+  const operation = { operationId: 'a', requestBody: json({ name: {}, note: {} }), responses };
+  const written = evaluated(described({ paths: { '/a': { [method]: operation } } }));
+  expect([written.requests['a']![2], written.keys]).toEqual([body, keys]);
+});
+
 describe('prepare', () => {
+  test.each([
+    ['/users/{id}', { headers: { location: 'http://localhost/users/u7/' } }, '/users/u7'],
+    ['/users/:userId', { headers: {}, body: { data: { id: 8 } } }, '/users/8'],
+    ['/users/{id}', { headers: {}, body: 9 }, '/users/9'],
+    ['/users/{username}', { headers: {} }, '/users/90000003'],
+  ])('fills %s after the undescribed response %j', async (path, response, expected) => {
+    const post = { requestBody: json({ username: {} }) };
+    const paths = { '/users': { post }, [path]: { get: {} } };
+    const { sent } = await performed(described({ paths }), response);
+    expect(sent.at(-1)).toEqual(['get', expected]);
+  });
+
+  test('creates both ends of a transfer', async () => {
+    const post = { requestBody: json({ slug: {} }), responses: { 201: json({ id: {} }) } };
+    const transfer = { requestBody: json({ toWalletId: {}, from_wallet_id: {} }) };
+    const paths = { '/transfers': { post: transfer }, '/wallets': { post } };
+    const surveyed = described({ paths });
+    const { sent } = await performed(surveyed, { id: 1 });
+    expect(sent.slice(0, 2).map((each) => each[2])).toEqual([
+      { slug: '90000003' },
+      { slug: '91000003' },
+    ]);
+    expect(surveyed.api!.actions[0]!.code).toMatch(
+      /prepared\.wallet\.id[^]*prepared\.wallet_1\.id/,
+    );
+  });
+
   test.each([{ operationId: 'pay' }, { operationRef: '#/paths/~1pay~1%7Bcart%7D/post' }])(
     'follows a link with %j',
     async (target) => {

@@ -6,7 +6,7 @@ import type { Sourced } from '../findings.ts';
 import { type Action, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';
-import { type Linked, linksOf } from './links.ts';
+import { type Linked, linksOf, type Use } from './links.ts';
 import { type Login, loginOf } from './login.ts';
 import { type Operation, operationsOf } from './operations.ts';
 import { type Credential, credentialOf } from './security.ts';
@@ -18,7 +18,7 @@ export interface Api extends Pick<Selection, 'leftOut'> {
   /** May be empty. */
   readonly actions: readonly Action[];
   /** The requests of `prepare` in their order, by their field in `prepared`. */
-  readonly prepared: ReadonlyMap<string, Action>;
+  readonly prepared: ReadonlyMap<string, Action & Use>;
   readonly login: Login | undefined;
   /** Those that its actions need. */
   readonly credentials: readonly Credential[];
@@ -65,17 +65,18 @@ export function readApi(path: string, folder: string): Api {
   const { chosen, suitable, leftOut } = select(operations);
   const schemes = new Set<string>();
   const actions: Action[] = [];
-  const written = (operation: Operation, linked: Linked): Action => {
+  const written = (operation: Operation, linked: Linked, collides = false): Action => {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
       .map((scheme) => credentialOf(document, scheme))
       .filter(({ place }) => place === 'query')
       .map(({ name, value }) => [name, value] as const);
     const taken = actions.map(({ name }) => name);
-    return actionOf(document, operation, taken, new Map(inQuery), linked);
+    return actionOf(document, operation, taken, new Map(inQuery), linked, collides);
   };
   const { of, prepared } = linksOf(document, suitable, written);
-  for (const operation of chosen) actions.push(written(operation, of(operation)));
+  for (const operation of chosen)
+    actions.push(written(operation, of(operation), operation.method === 'post'));
   const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
   const login = loginOf(document, operations, credentials);
   const unresolved = [...document.unresolved];

@@ -1,12 +1,12 @@
 /** The body of an action's request, with the action's `id` in a field where `once` can find it. */
 import type { Literal } from '../typescript.ts';
-import type { ApiDocument } from './document.ts';
+import { type ApiDocument, textOf } from './document.ts';
 import type { Linked } from './links.ts';
 import type { Body } from './operations.ts';
 import { isReference, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
 import { isIdempotencyKey } from './selection.ts';
-import { fromVariable, type VariableCode } from './variables.ts';
+import { ContestedCode, fromVariable, type VariableCode } from './variables.ts';
 
 export interface SampleBody {
   readonly value: Literal;
@@ -17,6 +17,7 @@ export interface SampleBody {
 
 /** A second request with the same value would be refused. */
 const mustBeUnique = /^(e-?mail|user_?name|login|slug|sku)$/i;
+const mayBeUnique = /^(name|title|code|key|handle)$/i;
 
 /** Fields that are stored as they come, the likeliest first. */
 const markers = [
@@ -27,7 +28,13 @@ const markers = [
   /name$/i,
 ];
 
-export function sampleBody(document: ApiDocument, body: Body, linked: Linked): SampleBody {
+/** If it `collides`, its unique fields depend only on the key. */
+export function sampleBody(
+  document: ApiDocument,
+  body: Body,
+  linked: Linked,
+  { collides, mayConflict }: Readonly<Record<'collides' | 'mayConflict', boolean>>,
+): SampleBody {
   const schema = flattened(document, body.schema);
   const isEmpty = schema.type === undefined && body.example === undefined;
   const sample = isEmpty
@@ -35,13 +42,19 @@ export function sampleBody(document: ApiDocument, body: Body, linked: Linked): S
     : new Sampler(document, linked).value(schema, '', body.example);
   if (!(sample instanceof Map)) return { value: sample, hasIdempotencyKey: false };
   const value = new Map<string, Literal>(sample as ReadonlyMap<string, Literal>);
-  const candidates = [...schema.properties].flatMap(([name, written]) => {
+  const fillable = [...schema.properties].flatMap(([name, written]) => {
     if (value.has(name) && linked(name) !== undefined) return [];
     const field = flattened(document, written);
     const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
+    const isDeclared = mayConflict || /\bunique\b/i.test(textOf(field.fields['description']) ?? '');
+    const isUnique = mustBeUnique.test(name) || (isDeclared && mayBeUnique.test(name));
     // The server assigns an `id` that is optional.
-    return code === undefined || (name === 'id' && !value.has(name)) ? [] : [{ name, code }];
+    return code === undefined || (name === 'id' && !value.has(name))
+      ? []
+      : [{ name, code, isUnique }];
   });
+  const unique = fillable.filter(({ name, isUnique }) => isUnique && value.has(name));
+  const candidates = fillable.filter((each) => !collides || !unique.includes(each));
   const sent = candidates.filter(({ name }) => value.has(name));
   const firstOf = (fields: typeof candidates, patterns: readonly RegExp[]) =>
     patterns.map((pattern) => fields.find(({ name }) => pattern.test(name))).find(Boolean);
@@ -54,8 +67,8 @@ export function sampleBody(document: ApiDocument, body: Body, linked: Linked): S
     ) ??
     key ??
     sent.find(({ name, code }) => code.form !== 'number' && !isReference(name) && isFreeText(name));
-  const unique = sent.filter(({ name }) => mustBeUnique.test(name));
-  for (const field of [key, marked, ...unique]) if (field) value.set(field.name, field.code);
+  for (const { name, code } of unique) value.set(name, collides ? new ContestedCode(code) : code);
+  for (const field of [key, marked]) if (field) value.set(field.name, field.code);
   return { value, ...(marked && { marked }), hasIdempotencyKey: key !== undefined };
 }
 

@@ -8,15 +8,20 @@ import { type ApiDocument, decoded, type Fields, textOf } from './document.ts';
 import type { Operation } from './operations.ts';
 import { flattened } from './schema.ts';
 import { wordsOf } from './selection.ts';
-import { VariableCode } from './variables.ts';
+import { isReceiver, VariableCode } from './variables.ts';
 
 /** The value for a parameter or a field of the body, if it comes from a prepared object. */
 export type Linked = (name: string) => Code | undefined;
 
+export interface Use {
+  /** A value is needed that the file does not promise in the body of the response. */
+  isUndescribed: boolean;
+}
+
 export interface Links<Request> {
   readonly of: (operation: Operation) => Linked;
   /** The requests whose results were used so far, each after those that it needs. */
-  readonly prepared: ReadonlyMap<string, Request>;
+  readonly prepared: ReadonlyMap<string, Request & Use>;
 }
 
 const creatorsMax = 8;
@@ -27,28 +32,35 @@ export function linksOf<Request>(
   requestOf: (creator: Operation, linked: Linked) => Request,
 ): Links<Request> {
   const posts = operations.filter(({ method }) => method === 'post');
-  const prepared = new Map<string, Request>();
-  const fields = new Map<Operation, string | undefined>();
-  const fieldFor = (creator: Operation): string | undefined => {
-    if (fields.has(creator) || fields.size >= creatorsMax) return fields.get(creator);
+  const prepared = new Map<string, Request & Use>();
+  const fields = new Map<string, string | undefined>();
+  const fieldFor = (creator: Operation, isSecond: boolean): string | undefined => {
+    const id = `${isSecond} ${creator.path}`;
+    if (fields.has(id) || fields.size >= creatorsMax) return fields.get(id);
     // This ends a cycle of creators.
-    fields.set(creator, undefined);
+    fields.set(id, undefined);
     const request = requestOf(creator, of(creator));
     const noun = nounOf(creator);
     const field = prepared.has(noun) ? `${noun}_${prepared.size}` : noun;
-    prepared.set(field, request);
-    fields.set(creator, field);
+    prepared.set(field, { ...request, isUndescribed: false });
+    fields.set(id, field);
     return field;
   };
   const of =
     (operation: Operation): Linked =>
     (name) => {
-      for (const find of [declared, byPath, byName])
-        for (const creator of posts.filter((each) => each !== operation)) {
+      const others = posts.filter((each) => each !== operation);
+      const likely = [
+        ...others.filter((each) => isParent(each, operation, name)),
+        ...others.filter((each) => isIdOf(wordsOf(name), each) || hasRole(name, each)),
+      ];
+      for (const find of [declared, described, undescribed])
+        for (const creator of find === declared ? others : likely) {
           const steps = find(document, creator, operation, name);
-          const field = steps && fieldFor(creator);
-          if (steps && field !== undefined)
-            return new VariableCode('prepared', 'string', accessor('prepared', [field, ...steps]));
+          const field = steps && fieldFor(creator, hasRole(name, creator) && isReceiver.test(name));
+          if (!steps || field === undefined) continue;
+          prepared.get(field)!.isUndescribed ||= find === undescribed;
+          return new VariableCode('prepared', 'string', accessor('prepared', [field, ...steps]));
         }
       return undefined;
     };
@@ -83,18 +95,38 @@ const leadsTo = ({ operationId, operationRef }: Fields, { id, path, method }: Op
   (id !== undefined && operationId === id) ||
   unescaped(decoded(textOf(operationRef) ?? '')).endsWith(`#/paths/${path}/${method}`);
 
-const shapeOf = (path: string): string => path.replaceAll(/\{[^{}]*\}/g, '{}').replace(/\/$/, '');
+const withBraces = (path: string): string => path.replaceAll(/(?<=\/):(\w+)/g, '{$1}');
 
-const byPath: Find = (document, creator, { path }, name) => {
-  const end = path.indexOf(`/{${name}}`);
-  if (end < 0 || shapeOf(path.slice(0, end)) !== shapeOf(creator.path)) return undefined;
-  return fieldIn(document, creator, [name, wordsOf(name).at(-1) ?? '', 'id', '_id']);
+const shapeOf = (path: string): string =>
+  withBraces(path)
+    .replaceAll(/\{[^{}]*\}/g, '{}')
+    .replace(/\/$/, '');
+
+function isParent(creator: Operation, user: Operation, name: string): boolean {
+  const [before, after] = withBraces(user.path).split(`/{${name}}`);
+  return after !== undefined && shapeOf(before!) === shapeOf(creator.path);
+}
+
+const isIdOf = (words: readonly string[], creator: Operation): boolean =>
+  words.join('') === `${nounOf(creator)}id`;
+
+/** `fromWalletId`, `to_wallet_id`. */
+const hasRole = (name: string, creator: Operation): boolean =>
+  (isReceiver.test(name) || /^(from|source|sender|payer)/.test(name)) &&
+  isIdOf(wordsOf(name).slice(1), creator);
+
+const spellingsOf = (name: string): string[] => [name, wordsOf(name).at(-1) ?? '', 'id', '_id'];
+
+const described: Find = (document, creator, _, name) =>
+  fieldIn(document, creator, spellingsOf(name));
+
+/** The client has chosen the value, or the file does not describe the response. */
+const undescribed: Find = (document, { body, response }, _, name) => {
+  const { required } = flattened(document, body?.kind === 'json' ? body.schema : undefined);
+  const chosen = spellingsOf(name).find((each) => required.has(each));
+  if (chosen !== undefined) return [chosen];
+  return flattened(document, response.schema).properties.size === 0 ? ['id'] : undefined;
 };
-
-const byName: Find = (document, creator, _, name) =>
-  wordsOf(name).join('') === `${nounOf(creator)}id`
-    ? fieldIn(document, creator, [name, 'id', '_id'])
-    : undefined;
 
 /** The first of `names` in the response, also in an envelope such as `{ data: { id } }`. */
 export function fieldIn(

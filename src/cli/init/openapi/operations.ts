@@ -18,6 +18,8 @@ export interface Operation {
   readonly response: { readonly schema: unknown; readonly links: unknown };
   /** The names of the security schemes that it needs. */
   readonly security: readonly string[];
+  /** It may respond that something exists already. */
+  readonly mayConflict: boolean;
   readonly isDeprecated: boolean;
   /** Its response does not end. */
   readonly isStream: boolean;
@@ -89,6 +91,11 @@ function operationOf(
     response: { schema: bodyOf(document, success)?.schema ?? schema, links: links ?? swaggerLinks },
     // The requirements are alternatives, and an empty one allows every client.
     security: requirements.some(({ length }) => length === 0) ? [] : (requirements[0] ?? []),
+    mayConflict: Object.entries(resolved(own['responses'])).some(
+      ([code, response]) =>
+        code === '409' ||
+        /already|duplicate/i.test(textOf(resolved(response)['description']) ?? ''),
+    ),
     isDeprecated: own['deprecated'] === true,
     isStream: responseTypes.includes('text/event-stream'),
   };

@@ -42,8 +42,9 @@ export const isIdempotencyKey = (name: string): boolean =>
 export const carriesKey = ({ name, place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
-const rankOf = ({ method, parameters }: Operation): number =>
-  Number(method === 'post') + 2 * Number(parameters.some(carriesKey));
+/** Writes to one object are those that race. */
+const rankOf = ({ method, path, parameters }: Operation): number =>
+  Number(method === 'post') + Number(/\/[{:]/.test(path)) + 3 * Number(parameters.some(carriesKey));
 
 /** The steps of the path, without parameters and without `/api/v1`. */
 const stepsOf = ({ path }: Operation): string[] =>

@@ -18,6 +18,13 @@ export class VariableCode extends Code {
   }
 }
 
+/** A unique value that all clients of a key try to take. */
+export class ContestedCode extends VariableCode {
+  constructor({ form, text }: VariableCode) {
+    super('key', form, text.replace(/\bid\b/, 'key'));
+  }
+}
+
 /** The definition of `uuid`, for a configuration that uses it. */
 export const uuidLine =
   "const uuid = (n: number) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`;";
@@ -56,7 +63,7 @@ export function fromVariable(
 }
 
 /** The other end of a transfer, which must differ from the first. */
-const isReceiver = /^(to(?![a-z])|dest|target|receiver|recipient|payee)/;
+export const isReceiver = /^(to(?![a-z])|dest|target|receiver|recipient|payee)/;
 
 function formatByName(name: string, example: unknown): string | undefined {
   if (/e-?mail(_?address)?$/i.test(name)) return 'email';

@@ -9,6 +9,7 @@ interface Workload {
   readonly actions: Readonly<Record<string, Step>>;
   readonly login?: Step;
   readonly prepare?: Step;
+  readonly keys?: unknown;
   readonly headers?: object;
   readonly idempotent?: readonly string[];
 }
@@ -19,6 +20,7 @@ function loaded(surveyed: Survey) {
   const script = serviceLines(surveyed, [])
     .replace(/^const uuid = \(n: number\)/, 'const uuid = (n)')
     .replace(/^ +const prepared: any/m, 'const prepared')
+    .replace(/^( +const create = async )\(path: string, sent\?: any/m, '$1(path, sent')
     .replace(/^export default /m, '');
   const scope = { server: {}, defineWorkload: same, defineConfig: same, URLSearchParams };
   const { workloads, nemesis } = runInNewContext(script, scope) as {
@@ -30,7 +32,7 @@ function loaded(surveyed: Survey) {
 
 const httpWith = (send: (request: unknown[]) => unknown): object =>
   Object.fromEntries(
-    ['get', 'post', 'put', 'patch'].map((method) => [
+    ['get', 'post', 'put', 'patch', 'send'].map((method) => [
       method,
       (...given: unknown[]) => send([method, ...given]),
     ]),
@@ -38,12 +40,12 @@ const httpWith = (send: (request: unknown[]) => unknown): object =>
 
 /** Each request is its method and arguments, for the key 3 and the id 17. */
 export function evaluated(surveyed: Survey) {
-  const { actions, headers, idempotent, nemesis } = loaded(surveyed);
+  const { actions, headers, idempotent, keys, nemesis } = loaded(surveyed);
   const context = { http: httpWith(same), key: 3, id: 17 };
   const requests = Object.fromEntries(
     Object.entries(actions).map(([name, act]) => [name, act(context) as unknown[]]),
   );
-  return { requests, headers, idempotent, nemesis };
+  return { requests, headers, idempotent, keys, nemesis };
 }
 
 /** The requests of `login`, `prepare` and each action, which all get `response`. */
