@@ -56,7 +56,7 @@ export class Stage {
     // database.
     await this.#settled(async () => {
       for (const [actor, { action }] of routes.entries())
-        await requests.begin(callOf(action, actor));
+        await requests.ready(callOf(action, actor));
     });
     return this.#undoing(async () => {
       const earlier: PerformedAction[] = [...warmUp];
