@@ -39,8 +39,8 @@ export interface Statement extends Exchange {
   readonly possibleErrors: readonly string[];
   /** It was sent after the response. */
   readonly isLate?: true;
-  /** A worker's poll that found work. Only its result shows that, so no failure can aim at it. */
-  readonly isPoll?: true;
+  /** No failure may aim at it: a poll that found work, or a call to a role without faults. */
+  readonly isSpared?: true;
   /** It waited for a lock of the other request. */
   readonly wasBlocked?: true;
   readonly failure?: Failure['kind'];

@@ -2,6 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { environmentError } from '../../core/errors.ts';
 import type { Reply } from '../../core/model/explore.ts';
+import type { Topology } from '../../core/model/topology.ts';
 import type { Links } from '../../core/seams/runtime.ts';
 import type { Scheduler, Sender, State } from '../seams.ts';
 
@@ -9,13 +10,16 @@ import type { Scheduler, Sender, State } from '../seams.ts';
 const callMsMax = 200;
 
 export function openScheduler(
-  cluster: { readonly links: Pick<Links, 'gate'> },
+  cluster: { readonly links: Pick<Links, 'gate'>; readonly topology: Pick<Topology, 'roles'> },
   state: Pick<State, 'isBlocked' | 'nodes'>,
   { originNs, signal }: { readonly originNs: number; readonly signal: AbortSignal },
 ): Scheduler {
   if (cluster.links.gate === undefined)
     throw environmentError('cannot explore: the relay on the links did not start');
   const { gate } = cluster.links;
+  const spared = new Set<string>(
+    cluster.topology.roles.flatMap((role) => (role.faults || role.linkFaults ? [] : role.nodes)),
+  );
 
   async function wait(msMax: number, call: (ms: number) => Promise<boolean>): Promise<void> {
     for (let leftMs = msMax; leftMs > 0; leftMs -= callMsMax) {
@@ -60,7 +64,10 @@ export function openScheduler(
     quiet: (ms, msMax) => wait(msMax, (callMs) => gate.awaitQuiet(ms, callMs)),
     async end(patienceMs) {
       await wait(patienceMs, (callMs) => gate.awaitTransactions(callMs));
-      return gate.end();
+      const traffic = await gate.end();
+      for (const each of traffic.statements)
+        if (spared.has(each.from) || spared.has(each.to)) Object.assign(each, { isSpared: true });
+      return traffic;
     },
   };
 }

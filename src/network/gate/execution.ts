@@ -41,7 +41,12 @@ export class Execution {
     recording.turn = owners.find(({ isSent }) => isSent);
     if (!race) return null;
     const second = owners.find(({ isSent }) => !isSent)!;
-    this.turns = new Turns(recording, this.#channels, second, race.switches);
+    const sharing = second.node === recording.turn!.node ? [...this.#habits.usual.values()] : [];
+    const switches = race.switches.map((before) => ({
+      before,
+      atReplyTo: sharing.map(({ predecessors }) => predecessors.get(before)).find(Boolean),
+    }));
+    this.turns = new Turns(recording, this.#channels, second, switches);
     return race.first;
   }
 
@@ -57,11 +62,14 @@ export class Execution {
     return this.#armed?.errorFor(tracked);
   }
 
-  forward(channel: Channel, { requests }: Chunk, pass: () => void): void {
+  forward(channel: Channel, { requests, brief }: Chunk, pass: () => void): void {
     const [{ recording }, { tap }] = [this, channel];
     if (tap.unreadReason)
       this.#unread.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
     for (const each of requests) recording.track(channel, each, this.#armed?.failure.statement);
+    // A request that opens a connection is not silent.
+    if (brief && requests.length === 0 && tap.link.from === recording.turn?.node)
+      recording.turn.activeMs = performance.now();
     const statements = this.trackedOf(requests);
     // The injector cannot roll back behind statements that have no result yet.
     for (const { request, facts } of statements)
@@ -111,10 +119,11 @@ export class Execution {
     const open = openTransactions.filter(({ channel }) => channel.tap.isInTransaction);
     for (const { channel } of open) channel.cut();
     const [[first], all, leaked] = [owners, [...tracked.values()], takenOver ?? open[0]];
-    if (first && !this.#disturbance) {
-      const ids = new Set(all.filter(({ owner }) => owner === first).map(({ facts }) => facts.id));
-      this.#habits.usual.set(first.actor, { ids, isConcurrent: first.isConcurrent === true });
-    }
+    if (first && !this.#disturbance)
+      this.#habits.learnRequest(
+        first,
+        all.filter(({ owner }) => owner === first),
+      );
     return {
       statements: all
         .map((each) => statementOf(each, originNs))

@@ -1,27 +1,58 @@
 /** What the gate learns about a service across trials: its polls, its workers and its requests. */
 import type { Actor } from '../../core/model/explore.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
-import { isBlockingPop, isEmptyResult } from '../wire/consumers.ts';
+import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/consumers.ts';
+import type { Owner, Tracked } from './channel.ts';
 import { templateOf } from './templates.ts';
 
+/** The latest undisturbed execution of a request. */
+interface Usual {
+  readonly ids: ReadonlySet<string>;
+  readonly isConcurrent: boolean;
+  /** By the id of a Redis command, the last one on its connection that had ended before it. */
+  readonly predecessors: ReadonlyMap<string, string | undefined>;
+}
+
 export class Habits {
-  /** The latest undisturbed execution of each actor's request. */
-  readonly usual = new Map<Actor, { ids: ReadonlySet<string>; isConcurrent: boolean }>();
-  /** What the idle service sends, and whether it has come back empty, as a poll does. */
-  readonly #idle = new Map<string, boolean>();
+  readonly usual = new Map<Actor, Usual>();
+  /** What the idle service sends, with its values unless they vary. A poll has come back empty. */
+  readonly #idle = new Map<string, { isPoll: boolean; values: string | undefined }>();
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
 
   learnIdle(exchange: Exchange): void {
-    const key = keyOf(exchange);
-    this.#idle.set(key, this.#idle.get(key) === true || isEmpty(exchange));
+    const [key, values] = [keyOf(exchange), withoutTimes(exchange)];
+    const known = this.#idle.get(key) ?? { isPoll: false, values };
+    known.isPoll ||= isEmpty(exchange);
+    if (known.values !== values || isClaim(exchange)) known.values = undefined;
+    this.#idle.set(key, known);
   }
 
-  isBackground(exchange: Exchange): boolean {
-    return isBlockingPop(exchange) || this.#idle.has(keyOf(exchange));
+  learnRequest({ actor, isConcurrent = false }: Owner, statements: readonly Tracked[]): void {
+    const [ids, before] = [new Set(statements.map(({ facts }) => facts.id)), this.usual.get(actor)];
+    const predecessors = new Map<string, string | undefined>();
+    for (const [at, { request, facts, channel }] of statements.entries()) {
+      const previous = statements[at - 1];
+      if (request.exchange.protocol !== 'redis' || previous?.channel !== channel) continue;
+      const isBatch = request.exchange.arrivedNs < (previous.request.exchange.endedNs ?? Infinity);
+      predecessors.set(facts.id, isBatch ? predecessors.get(previous.facts.id) : previous.facts.id);
+    }
+    // Parallel statements do not overlap in every execution.
+    const wasConcurrent = before?.isConcurrent === true && ids.isSupersetOf(before.ids);
+    this.usual.set(actor, { ids, predecessors, isConcurrent: isConcurrent || wasConcurrent });
+  }
+
+  /** A request may share its query with a health check, but for another row. */
+  isBackground(exchange: Exchange, mayBeRequest: boolean): boolean {
+    if (isBlockingPop(exchange)) return true;
+    const known = this.#idle.get(keyOf(exchange));
+    if (known?.values === undefined || known.values === withoutTimes(exchange))
+      return known !== undefined;
+    if (!mayBeRequest) known.values = undefined;
+    return !mayBeRequest;
   }
 
   hasFoundWork(exchange: Exchange): boolean {
-    const isPoll = isBlockingPop(exchange) || this.#idle.get(keyOf(exchange)) === true;
+    const isPoll = isBlockingPop(exchange) || this.#idle.get(keyOf(exchange))?.isPoll === true;
     return isPoll && !exchange.isError && !isEmpty(exchange);
   }
 

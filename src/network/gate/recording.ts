@@ -45,6 +45,11 @@ export class Recording {
     });
   }
 
+  /** The requests that lead up to a subject are not announced. */
+  get #mayBeServing(): boolean {
+    return this.owners.length === 0 || this.owners.some((each) => each.respondedMs === undefined);
+  }
+
   /** Undefined for what is not recorded. `wantedId` is the statement that is to fail. */
   track(channel: Channel, request: OpenExchange, wantedId?: string): Tracked | undefined {
     if (this.#seen.has(request)) return this.tracked.get(request);
@@ -56,7 +61,8 @@ export class Recording {
     const transaction = (continues && this.#transactions.get(channel)) || {};
     this.#transactions.set(channel, transaction);
     if (isHousekeeping(exchange)) return undefined;
-    const [{ first }, isBackground] = [transaction, this.#habits.isBackground(exchange)];
+    const { first } = transaction;
+    const isBackground = this.#habits.isBackground(exchange, this.#mayBeServing);
     if (first !== undefined) {
       const isForeign = first.owner?.respondedMs !== undefined && (isBegin || isBackground);
       if (isEnd || !isForeign) return this.#add(channel, request, first.owner);
@@ -68,7 +74,8 @@ export class Recording {
     const owner = this.#ownerOf(request);
     if (isBegin && this.#nextId(request, owner) !== wantedId) return undefined;
     // A poller that is too slow to have been learned.
-    if (owner === undefined && isClaim(exchange)) return void this.#habits.learnIdle(exchange);
+    if (!owner && !this.#mayBeServing && isClaim(exchange))
+      return void this.#habits.learnIdle(exchange);
     const begin = !isBegin && transaction.begin && this.#add(channel, transaction.begin, owner);
     transaction.first = this.#add(channel, request, owner);
     if (begin) transaction.first.beginId = begin.facts.id;
@@ -108,11 +115,12 @@ export class Recording {
     // A plain read may only refresh a cache, and would then find the same rows forever.
     if (request.access.kind === 'read' && !request.access.locks) return;
     const poll = this.#add(channel, request, undefined);
-    poll.facts.isPoll = true;
+    poll.facts.isSpared = true;
     this.#transactions.set(channel, { first: poll, ...this.#transactions.get(channel) });
   }
 
   #ownerOf(request: OpenExchange): Owner | undefined {
+    if (this.owners.length === 0) return undefined;
     const { from } = request.exchange;
     // A role that is being called works for its caller.
     const callers = [...this.pending]
@@ -157,7 +165,8 @@ export class Recording {
     const tracked = { request, channel, owner, facts, isDelivered };
     if (owner)
       owner.isConcurrent ||=
-        isLate || this.pendingOf(owner).some((each) => each.channel !== channel);
+        isLate ||
+        this.pendingOf(owner).some((each) => each.channel !== channel || each.isDelivered);
     this.#count(request, owner, 1);
     this.tracked.set(request, tracked);
     if (!hasEnded) this.pending.add(tracked);

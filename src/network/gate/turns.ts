@@ -20,15 +20,25 @@ const turnMsMax = 3000;
 /** With a pool of one, each statement would cost a timeout, until the request itself times out. */
 const timeoutsMax = 2;
 
+interface Switch {
+  readonly before: string;
+  /**
+   * On a shared connection B's GET cannot overtake A's held SET, and the lost update would never
+   * show. So A stops earlier, at the reply to its own GET.
+   */
+  readonly atReplyTo: string | undefined;
+}
+
 export class Turns {
   isOver = false;
   /** Those that are still to be made. */
-  readonly switches: string[];
+  readonly switches: Switch[];
   readonly #recording: Recording;
   readonly #channels: ReadonlyMap<number, Channel>;
   #other: Owner;
   #sinceMs = performance.now();
-  #isSwitching = false;
+  /** Where the turn has ended. It passes on once the parallel statements have arrived. */
+  #stop: Parcel | undefined;
   #timeouts = 0;
   /** Known to wait, since the last statement that could have released a lock. */
   readonly #blocked = new Set<Tracked>();
@@ -39,7 +49,7 @@ export class Turns {
     recording: Recording,
     channels: ReadonlyMap<number, Channel>,
     second: Owner,
-    switches: readonly string[],
+    switches: readonly Switch[],
   ) {
     [this.#recording, this.#channels] = [recording, channels];
     [this.#other, this.switches] = [second, [...switches]];
@@ -50,16 +60,17 @@ export class Turns {
   }
 
   /** A batch is held as a whole, since its sender does not wait between its statements. */
-  admits({ statements }: Parcel, isReply: boolean): boolean {
+  admits(parcel: Parcel, isReply: boolean): boolean {
+    const { statements } = parcel;
     if (this.isOver || statements.every(({ owner }) => owner === undefined)) return true;
     if (!statements.some(({ owner }) => owner === this.#turn)) return false;
-    if (isReply) return true;
-    if (this.#isSwitching || this.#unsettled(this.#other).length > 0) return false;
-    const [next] = this.switches;
+    if (this.#stop) return isReply && parcel !== this.#stop;
+    if (!isReply && this.#unsettled(this.#other).length > 0) return false;
+    const next = this.switches[0]?.[isReply ? 'atReplyTo' : 'before'];
     if (!next || !statements.some(({ facts, beginId }) => facts.id === next || beginId === next))
       return true;
     this.switches.shift();
-    [this.#isSwitching, this.#sinceMs] = [true, performance.now()];
+    [this.#stop, this.#sinceMs] = [parcel, performance.now()];
     return false;
   }
 
@@ -99,7 +110,7 @@ export class Turns {
     const slackMs = 5 * turn.usualMs;
     const patienceMs = silenceMs[turn.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
     const turnMs = nowMs - this.#sinceMs;
-    if (this.#isSwitching) {
+    if (this.#stop) {
       if (isCalm || turnMs > patienceMs) this.#pass();
     } else if (this.#isBlocked(turn) || (isCalm && this.#isQueuedBehindOther())) {
       // In a deadlock both wait, until the server fails one of them.
@@ -119,7 +130,7 @@ export class Turns {
 
   #pass(): void {
     [this.#recording.turn, this.#other] = [this.#other, this.#turn];
-    [this.#turn.isSent, this.#isSwitching] = [true, false];
+    [this.#turn.isSent, this.#stop] = [true, undefined];
     this.#sinceMs = this.#turn.activeMs = performance.now();
   }
 
