@@ -15,7 +15,7 @@ export const recheckCommand = (folder: string): string => `npx dsp check ${quote
  */
 export function withPlainCommands(verdict: VerdictFile, folder: string): VerdictFile {
   const { replay, recheck } = verdict;
-  const isReplay = /^(npx )?dsp (test|explore|replay) /.test(replay) && isPlainCommand(replay);
+  const isReplay = /^(npx )?dsp (test|explore|replay)( |$)/.test(replay) && isPlainCommand(replay);
   const isRecheck = /^(npx )?dsp check /.test(recheck) && isPlainCommand(recheck);
   return {
     ...verdict,
