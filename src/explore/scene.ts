@@ -104,7 +104,7 @@ export class Scene {
       for (const call of readers) reads[call.action] = await requests.read(call, boundMs);
       return { rows, reads, broken };
     } finally {
-      if (readers.length > 0) await sleep(1).then(() => state.rollBack());
+      if (readers.length > 0) await state.rollBack();
     }
   }
 

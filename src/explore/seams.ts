@@ -19,7 +19,7 @@ export interface State extends AsyncDisposable {
   /** Returns to the newest checkpoint. Rejects with an `Unexplorable` if it cannot. */
   reset(): Promise<void>;
   checkpoint(): Promise<void>;
-  /** Drops the newest checkpoint, and returns to the one before it. */
+  /** Returns to the newest checkpoint, and drops it. */
   rollBack(): Promise<void>;
   /** Whether this session of a SQL server waits for a lock. */
   isBlocked(node: NodeId, session: number): Promise<boolean>;

@@ -9,6 +9,7 @@ import type {
   Subject,
   Trial,
 } from '../core/model/explore.ts';
+import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import { changedPlaces, type Schema } from './footprint.ts';
 import type { Manner, Scene } from './scene.ts';
@@ -103,6 +104,14 @@ export class Trials {
     const kept = difference && isRepetition ? trial.observed : withOnlyCalls(trial.observed);
     this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition });
     return { trial, difference };
+  }
+
+  /** The statement at which the disturbance acts, without its values. */
+  aimOf(disturbance: Disturbance): string {
+    const aim = disturbance.kind === 'race' ? disturbance.switches.at(-1) : disturbance.statement;
+    const all = this.references.alone.flat().flatMap(({ statements }) => statements);
+    const { protocol, text } = all.find(({ id }) => id === aim) ?? {};
+    return text === undefined ? 'one of its statements' : briefOf(protocol, text);
   }
 
   /** Throws unless the requests still end as their references do. */

@@ -110,13 +110,7 @@ export class Visit {
     this.#agenda.tick(outcome?.trial.observed);
     onTrial(id);
     if (outcome === undefined) {
-      const statement =
-        disturbance.kind === 'race' ? disturbance.switches.at(-1)! : disturbance.statement;
-      doubt(
-        id,
-        'not-fired',
-        `a trial did not take effect at the statement ${statement.slice(0, 120)}`,
-      );
+      doubt(id, 'not-fired', `a trial did not take effect at ${trials.aimOf(disturbance)}`);
       return false;
     }
     const { trial, difference } = outcome;

@@ -49,8 +49,8 @@ export async function openState(servers: readonly { node: NodeId; url: string }[
     },
     async rollBack() {
       assert(depth-- > 0, 'the first checkpoint cannot be dropped');
-      await each((store) => store.dropCheckpoint());
       await each((store) => store.reset());
+      await each((store) => store.dropCheckpoint());
     },
     async isBlocked(node, session) {
       const store = all.find((located) => located.node === node)?.store;
