@@ -292,6 +292,7 @@ describe('help', () => {
     'campaign',
     'selftest',
     'replay',
+    'explore',
     'shrink',
     'show',
     'list',

@@ -39,6 +39,7 @@ test.each([
   [['test', '--concurrency', 'two'], /--concurrency is "two"; it must be a whole number/],
   [['test', '--option', 'partition.shpe=one'], /partition\.shpe/],
   [['test', '--config', 'nowhere.ts'], /--config: no file nowhere\.ts/],
+  [['explore'], /has no dsp\.config\.ts\n.*dsp init/],
   [['list', 'bogs'], /bogs is not known\n.*did you mean bugs\?/],
   [['init', '/nowhere'], /there is no folder \/nowhere/],
   [['show', 'no-such-run', '--out', '/nowhere'], /unknown run no-such-run/],
@@ -105,6 +106,27 @@ test.each([
   const out = join(folder.path, 'results');
   await expectRejected([...args, '--out', out], sentence);
   expect(existsSync(out)).toBe(false);
+});
+
+test.each([
+  ['--runtime sim', /cannot use --runtime sim/],
+  ['--workload register', /needs a workload of actions/],
+  ['--option wire.read=false', /must read the statements/],
+  ['--only book+boook', /"boook" is not an action\n.*did you mean book\?/],
+  ['--only book,', /"" is not an action/],
+  ['--shard 3/2', /--shard is 3\/2/],
+  ['--preemptions 0', /--preemptions is 0/],
+  ['--time-limit soon', /--time-limit is soon/],
+  ['--nemesis kill', /unknown flag --nemesis/],
+  ['--system running', /nodes that dsp did not start/],
+  ['--system outside', /localhost:3306, a database that dsp did not start/],
+  ['--system spared', /db, which has faults: false/],
+  ['--system no-url', /cannot restore the database db/],
+  ['--system fixed-url', /cannot restore the database db/],
+  ['--system no-store', /no-store has none/],
+])('dsp explore %s is refused', async (flags, sentence) => {
+  const command = `explore --dry-run --config test/fixtures/seats/dsp.config.ts ${flags}`;
+  await expectRejected(command.split(' '), sentence);
 });
 
 /** `sentence` must match the message, which is one line, with its hint on the next. */
