@@ -15,7 +15,7 @@ export function outage(
   const { id, requests } = baseline.subject;
   if (run.crash !== undefined)
     return ruling(
-      'violation',
+      violationIf(!run.crash.endsWith(coveredByPolicy)),
       'crash',
       messageTitle(run.crash),
       `${id} crashed a node ${when}: ${run.crash}`,

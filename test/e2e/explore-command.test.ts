@@ -18,7 +18,10 @@ import { ownProject, type OwnProject } from '../support/own-project.ts';
 import { processesIn } from '../support/processes-in.ts';
 
 const docker = await dockerForTests();
-const hasPostgres = isAvailable('postgresql', installedPaths('initdb').length > 0 ? undefined : 'initdb is missing');
+const hasPostgres = isAvailable(
+  'postgresql',
+  installedPaths('initdb').length > 0 ? undefined : 'initdb is missing',
+);
 const full = { tags: 'full' };
 
 let project: OwnProject;
@@ -78,27 +81,33 @@ describe.runIf(hasPostgres)('as processes', () => {
     expect(readVerdict(latest()).counts.faultsInstalled).toBe(0);
   });
 
-  test('the regression test fails with the bug or without a verdict, and passes with the fix', full, async () => {
-    await expectStatus(1, 'explore');
-    await expectStatus(1, 'shrink');
-    const text = read('regression.test.ts');
-    await expectStatus(1, 'replay');
-    expect(coverage().map(({ subject }) => subject)).toEqual(['book+book']);
-    const vitest = async (from = '', to = '') => {
-      project.write('seats.test.ts', text.replace(from, to));
-      const args = ['node_modules/vitest/vitest.mjs', 'run', 'seats.test.ts'];
-      return execa(process.execPath, args, { cwd: project.folder, reject: false, all: true });
-    };
-    expect((await vitest()).all).toMatch(/AssertionError.*book and book/s);
-    const cutShort = await vitest('"preemptions"', '"timeLimitSeconds": 0, "preemptions"');
-    expect(cutShort.all).toContain('could not be judged');
-    const fixed = await vitest('"options": {}', '"options": { "mode": "fixed" }');
-    expect(fixed.exitCode, fixed.all).toBe(0);
-  });
+  test(
+    'the regression test fails with the bug or without a verdict, and passes with the fix',
+    full,
+    async () => {
+      await expectStatus(1, 'explore');
+      await expectStatus(1, 'shrink');
+      const text = read('regression.test.ts');
+      await expectStatus(1, 'replay');
+      expect(coverage().map(({ subject }) => subject)).toEqual(['book+book']);
+      const vitest = async (from = '', to = '') => {
+        project.write('seats.test.ts', text.replace(from, to));
+        const args = ['node_modules/vitest/vitest.mjs', 'run', 'seats.test.ts'];
+        return execa(process.execPath, args, { cwd: project.folder, reject: false, all: true });
+      };
+      expect((await vitest()).all).toMatch(/AssertionError.*book and book/s);
+      const cutShort = await vitest('"preemptions"', '"timeLimitSeconds": 0, "preemptions"');
+      expect(cutShort.all).toContain('could not be judged');
+      const fixed = await vitest('"options": {}', '"options": { "mode": "fixed" }');
+      expect(fixed.exitCode, fixed.all).toBe(0);
+    },
+  );
 
   test.each(['SIGINT', 'SIGKILL'] as const)('%s leaves nothing running', full, async (signal) => {
     // The first failure makes the service hang, so the exploration cannot end by itself.
-    const running = project.dsp(...'explore --option mode=hang --recovery-bound-seconds 3000'.split(' '));
+    const running = project.dsp(
+      ...'explore --option mode=hang --recovery-bound-seconds 3000'.split(' '),
+    );
     onTestFinished(() => void running.kill());
     let output = '';
     running.stderr.on('data', (chunk) => (output += String(chunk)));
@@ -121,7 +130,12 @@ describe.runIf(hasPostgres)('as processes', () => {
     const PATH = [bin, dirname(process.execPath), '/usr/bin', '/bin'].join(delimiter);
     const env = { PATH, TMPDIR: tmp, XDG_CACHE_HOME: join(project.elsewhere, 'cache') };
     const args = [...asUser.slice(1), process.execPath, launcher, 'explore'];
-    const { exitCode, all } = await execa(asUser[0]!, args, { cwd: project.folder, env, reject: false, all: true });
+    const { exitCode, all } = await execa(asUser[0]!, args, {
+      cwd: project.folder,
+      env,
+      reject: false,
+      all: true,
+    });
     expect(exitCode, all).toBe(1);
     expect(all).toContain('book and book');
   });
@@ -135,7 +149,11 @@ test.runIf(docker)('in containers, it finds the race and passes the fix', full, 
   const input = `FROM ${serviceImage}\nWORKDIR /app\nCOPY . .\n`;
   await execa('docker', ['build', '--tag', api, '--file', '-', context.folder], { input });
   onTestFinished(async () => void (await execa('docker', ['rmi', api])));
-  const images = Object.entries({ ...imagesForTests, api, db: process.env['DSP_TEST_POSTGRES_IMAGE'] })
+  const images = Object.entries({
+    ...imagesForTests,
+    api,
+    db: process.env['DSP_TEST_POSTGRES_IMAGE'],
+  })
     .map(([name, image]) => (image ? ` --image ${name}=${image}` : ''))
     .join('');
   expect(await expectStatus(1, `explore --runtime docker${images}`)).toContain('book and book');

@@ -176,3 +176,6 @@ export interface ExploreMarks {
     readonly restless: readonly string[];
   };
 }
+
+/** Ends the description of a crash that the role's restart policy allows. */
+export const coveredByPolicy = '; its restart policy covers this';

@@ -66,6 +66,8 @@ export async function runExploration(run: ActiveRun, setUp: SetUp): Promise<void
     await noteStrayCrash();
   } catch (thrown) {
     if (signal.aborted) return;
+    // An error in the workload's code is in the history already.
+    if (interpreter.progress().phase === 'load' && run.actions!.hasProblem()) return;
     if (!(thrown instanceof Unexplorable)) throw thrown;
     note('explore-doubt', { type: thrown.type, why: thrown.message });
   }

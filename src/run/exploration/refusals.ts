@@ -78,7 +78,15 @@ function validateStores(plan: Plan, system: System): void {
       `dsp explore holds and fails the statements sent to ${spared.name}, which has faults: false`,
       "faults: 'links' allows that, and still leaves its nodes alone",
     );
-  if (stores.length === 0)
+  // Without any database, the calls to another role can still be explored.
+  const hasCalls = services.some(
+    ({ listens, servesClients, faults, linkFaults }) =>
+      listens && !servesClients && (faults || linkFaults),
+  );
+  const hasOtherDatabase = services.some(({ name }) =>
+    isDatabasePort(system.roles[name]!.ports?.client ?? 0),
+  );
+  if (stores.length === 0 && (hasOtherDatabase || !hasCalls))
     throw usageError(
       `dsp explore needs a PostgreSQL, MySQL, MariaDB or Redis that dsp starts, and ${system.name} has none`,
       `add a role such as postgres(), or give its database's role ${urlHint}`,

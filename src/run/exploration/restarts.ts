@@ -1,4 +1,6 @@
 /** Restarts a service during an exploration. These restarts are not faults of the history. */
+import { messageOf } from '../../core/errors.ts';
+import { coveredByPolicy } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { isDatabase, roleAt } from '../../core/model/roles.ts';
 import type { ExploreContext } from '../../explore/context.ts';
@@ -6,7 +8,6 @@ import { Unexplorable } from '../../explore/seams.ts';
 import type { RunContext } from '../phases/run-context.ts';
 import { settle } from '../phases/settle.ts';
 import { untilRestarted } from '../phases/slow-starts.ts';
-import { messageOf } from '../../core/errors.ts';
 import { isStore } from './refusals.ts';
 
 export type Restarts = Pick<ExploreContext, 'restart' | 'takeCrash'>;
@@ -18,7 +19,8 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
   nodes.onUnexpectedExit((node, how, error, outcome) => {
     if (outcome === 'finished' || nodes.supervision?.isPeriodic(node)) return;
     if (isEarlier && outcome === 'restarted') return;
-    crashes.set(node, `${node} exited with ${how}${error ? `: ${error}` : ''}`);
+    const policy = outcome === 'restarted' ? coveredByPolicy : '';
+    crashes.set(node, `${node} exited with ${how}${error ? `: ${error}` : ''}${policy}`);
   });
   isEarlier = false;
 

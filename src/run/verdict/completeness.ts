@@ -22,8 +22,12 @@ export function withCompleteness(
   const base = { checker: 'completeness', findings: [] };
   if (problem === undefined)
     return [...checks, { ...base, verdict: valid, summary: 'the history is whole' }];
-  const summary = `${problem}: only safety is judged`;
-  return [{ ...base, verdict: unknown('torn'), summary }, ...checks.map(safetyOnly)];
+  const summary = checks.some(({ checker }) => checker === 'explore')
+    ? problem
+    : `${problem}: only safety is judged`;
+  // An exploration confirms each of its findings before it goes on.
+  const limited = checks.map((check) => (check.checker === 'explore' ? check : safetyOnly(check)));
+  return [{ ...base, verdict: unknown('torn'), summary }, ...limited];
 }
 
 /** Also true for a history without an end mark, as after a kill of the controller. */
