@@ -20,6 +20,8 @@ export interface Outcome {
   readonly trial: Trial;
   /** Never a note. */
   readonly difference: Difference | undefined;
+  /** Whether it has shown what was suspected. */
+  readonly isRepetition: boolean;
 }
 
 /** For a fault to fire, and for a request to end as usual: drivers reconnect after a delay. */
@@ -88,22 +90,29 @@ export class Trials {
    */
   async make(
     disturbance: Disturbance,
-    isRepetition: boolean,
     known: ReadonlySet<string>,
+    suspected?: Difference,
   ): Promise<Outcome | undefined> {
     const observed = await this.#fire(disturbance);
     if (observed === undefined) return undefined;
     let trial: Trial = { disturbance, observed };
     const first = this.#judge(trial);
-    if (first && !known.has(first.key) && !isDamaging(trial))
-      trial = { disturbance, observed: await this.#scene.lookAgain(observed, repairMs) };
+    if (first && !known.has(first.key) && !isDamaging(trial)) {
+      // Unless it shows a repair or a crash, the later look only adds the work of timers.
+      const later = { disturbance, observed: await this.#scene.lookAgain(observed, repairMs) };
+      if (this.#judge(later) === undefined || isDamaging(later)) trial = later;
+    }
     if (first && this.#judge(trial) && !isDamaging(trial))
       trial = { ...trial, again: withOnlyCalls(await this.#undisturbed({ continues: true })) };
     if (disturbance.kind !== 'race' && !isDamaging(trial)) trial = await this.#recovered(trial);
     const difference = this.#judge(trial);
-    const kept = difference && isRepetition ? trial.observed : withOnlyCalls(trial.observed);
+    const isRepetition =
+      suspected !== undefined &&
+      (difference?.key === suspected.key ||
+        (difference?.grade === 'violation' && suspected.grade === 'violation'));
+    const kept = isRepetition ? trial.observed : withOnlyCalls(trial.observed);
     this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition });
-    return { trial, difference };
+    return { trial, difference, isRepetition };
   }
 
   /** The statement at which the disturbance acts, without its values. */

@@ -7,7 +7,7 @@ import type { Schema } from './footprint.ts';
 import type { Scene } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { Stage } from './stage.ts';
-import { isDamaging, Trials } from './trials.ts';
+import { isDamaging, type Outcome, Trials } from './trials.ts';
 
 /** What the visits of all subjects share. */
 export interface Exploration {
@@ -106,26 +106,29 @@ export class Visit {
   async #try(trials: Trials, disturbance: Disturbance): Promise<boolean> {
     const { known, doubt, onTrial } = this.#shared;
     const { id } = this.#agenda.subject;
-    const outcome = await trials.make(disturbance, false, known);
+    let outcome = await trials.make(disturbance, known);
     this.#agenda.tick(outcome?.trial.observed);
     onTrial(id);
     if (outcome === undefined) {
       doubt(id, 'not-fired', `a trial did not take effect at ${trials.aimOf(disturbance)}`);
       return false;
     }
-    const { trial, difference } = outcome;
-    if (trial.observed.isUnsettled)
+    if (outcome.trial.observed.isUnsettled)
       doubt(id, 'unsettled', 'explore.settled did not come true: raise --recovery-bound-seconds');
-    if (difference === undefined || known.has(difference.key)) return isDamaging(trial);
-    const needsRestart = difference.grade === 'violation' || isDamaging(trial);
-    const repeated = needsRestart ? outcome : await trials.make(disturbance, true, known);
-    if (repeated?.difference === undefined) return false;
-    if (repeated.difference.grade === 'warning' && !isDamaging(repeated.trial)) {
-      this.#report(repeated.difference);
-      return false;
+    // A timer of the service can cause a difference, so a warning must show twice in a row.
+    for (let made = 0; outcome !== undefined; made++) {
+      const { trial, difference, isRepetition }: Outcome = outcome;
+      if (isRepetition) this.#report(difference!);
+      if (difference === undefined || known.has(difference.key)) return isDamaging(trial);
+      if (difference.grade === 'violation' || isDamaging(trial)) {
+        this.#suspicion = { difference, disturbance };
+        return true;
+      }
+      if (made === repetitionsMax) break;
+      outcome = await trials.make(disturbance, known, difference);
     }
-    this.#suspicion = { difference: repeated.difference, disturbance };
-    return true;
+    doubt(id, 'not-repeated', `a trial at ${trials.aimOf(disturbance)} ends differently each time`);
+    return false;
   }
 
   /** Resolves to whether another restart is needed. */
@@ -136,19 +139,16 @@ export class Visit {
     trials.recordReferences(true);
     let found = disturbance ? undefined : trials.oracle.serialViolation;
     let isDamaged = false;
-    for (let made = 0; made < (disturbance ? repetitionsMax : 0); made++) {
-      const outcome = await trials.make(disturbance!, true, known);
-      [found, isDamaged] = [
-        outcome?.difference,
-        outcome !== undefined && isDamaging(outcome.trial),
-      ];
-      if (found?.grade === 'violation' || isDamaged) break;
+    for (let made = 0; made < repetitionsMax && !found && !isDamaged; made++) {
+      const outcome = disturbance && (await trials.make(disturbance, known, suspected));
+      if (outcome?.isRepetition) found = outcome.difference;
+      isDamaged = outcome !== undefined && isDamaging(outcome.trial);
     }
-    if (found !== undefined) this.#report(found);
+    const why = `this was seen once, but not on restarted instances: ${suspected.summary}`;
+    if (found === undefined) doubt(this.#agenda.subject.id, 'not-repeated', why);
+    else this.#report(found);
     // A serial violation that comes and goes would cause restarts without end.
     if (disturbance === undefined) known.add(suspected.key);
-    const why = `this was seen once, but not on restarted instances: ${suspected.summary}`;
-    if (found?.grade !== suspected.grade) doubt(this.#agenda.subject.id, 'not-repeated', why);
     return isDamaged;
   }
 
