@@ -21,7 +21,7 @@ export function failuresOf(statements: readonly Statement[]): Candidate[] {
     const { kind, transaction } = accessBy(each);
     // A queue's own commands vary with its timers. The sweep tests those.
     const isQueue = each.actor === undefined && each.protocol === 'redis';
-    if (kind === 'session' || isQueue) return [];
+    if (kind === 'session' || isQueue || each.isSpared) return [];
     const rank = kind === 'write' || kind === 'commit' ? ranks.likely : ranks.other;
     // Within a transaction, and for a plain read, a lost reply ends like a cut.
     const mayWrite = kind === 'write' || kind === 'other' || isFunctionCall(each);

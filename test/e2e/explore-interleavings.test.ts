@@ -42,19 +42,21 @@ describe.runIf(hasDatabases())('dsp explore', () => {
     expect(order.join(', ')).toBe(
       '0 BEGIN, 0 SELECT, 1 BEGIN, 1 SELECT, 1 UPDATE, 1 COMMIT, 0 UPDATE, 0 COMMIT',
     );
-    for (const id of safe)
-      expect([confirmed(id), ...statuses(id)]).toEqual([undefined, '200,200']);
+    for (const id of safe) expect([confirmed(id), ...statuses(id)]).toEqual([undefined, '200,200']);
   });
 
   test('finds a race on a shared Redis connection, and a leak', { tags: 'full' }, async () => {
     const { confirmed } = await explore(1, 'cached+cached leaky', 1);
-    expect(confirmed('cached+cached')!.rows).toMatchObject([{ after: { n: 1 } }]);
+    const { before, after } = confirmed('cached+cached')!.rows[0]!;
+    expect(Number(after!['n']) - Number(before!['n'])).toBe(1);
     expect(confirmed('leaky')!.openTransaction).toMatch(/^SELECT n /);
   });
 
   test('resolves deadlocks, and fails a job on either instance', { tags: 'full' }, async () => {
     const { statuses } = await explore(2, 'forward+backward enqueue', 0);
-    expect(statuses('forward+backward').isDisjointFrom(new Set(['200,500', '500,200']))).toBe(false);
+    expect(statuses('forward+backward').isDisjointFrom(new Set(['200,500', '500,200']))).toBe(
+      false,
+    );
     expect(statuses('enqueue')).toEqual(new Set(['200', '500']));
   });
 });
