@@ -75,6 +75,8 @@ export interface RoleDefinition<
   prepare?(context: PrepareContext<Option>): unknown;
   /** The `url` of a node at this address, in `nodes.NAME`. */
   url?(address: Address): string;
+  /** A superuser's URL, if `url` is not one. `dsp explore` restores the database through it. */
+  adminUrl?(address: Address): string;
 }
 
 /** A node that a command or a user's nemesis strikes, with its own address and not a link's. */

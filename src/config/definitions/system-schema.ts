@@ -248,6 +248,7 @@ const roleSchema = z.strictObject(
       .optional(),
     prepare: func('a function').optional(),
     url: func('a function').optional(),
+    adminUrl: func('a function').optional(),
   },
   { error: "a definition of a role: { command: ['node', 'server.js'] }" },
 );

@@ -142,6 +142,7 @@ function roleFrom(
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
     mailSink: definition.mailSink,
     url: definition.url?.bind(definition),
+    adminUrl: definition.adminUrl?.bind(definition),
   });
   const firstProbe = ports && (clientProbe ?? probe);
   return {

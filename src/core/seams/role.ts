@@ -62,6 +62,8 @@ export interface Role extends Program {
   /** More host names for its nodes. */
   readonly aliases?: readonly string[];
   url?(address: Address): string;
+  /** A superuser's URL, if `url` is not one. `dsp explore` restores the database through it. */
+  adminUrl?(address: Address): string;
   /** Called once, before any node starts. */
   prepare?(context: PrepareContext): Promise<void>;
   /** How a probe through a link gets a response from a node; see `LinkProbe`. */

@@ -5,6 +5,7 @@ import type { Row, RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { Unexplorable, type State } from '../seams.ts';
 import { copies, type Delta } from './ledger.ts';
+import { openMysql } from './mysql.ts';
 import { openPostgres } from './postgres.ts';
 import { openRedis } from './redis.ts';
 import type { OpenServer, Store, Table } from './store.ts';
@@ -12,6 +13,7 @@ import type { OpenServer, Store, Table } from './store.ts';
 /** In the order of a reset: a cache or a queue is restored after the rows that it refers to. */
 const kinds: readonly (readonly [RegExp, OpenServer])[] = [
   [/^postgres(ql)?:/, openPostgres],
+  [/^(mysql|mariadb):/, openMysql],
   [/^(redis|valkey):/, openRedis],
 ];
 

@@ -93,6 +93,7 @@ export function mysqlService(
       startPeriodMs,
     }),
     url: (address) => urlOf('mysql', address, { ...other, database }),
+    adminUrl: (address) => urlOf('mysql', address, { user: 'root', password: rootPassword }),
   };
 }
 

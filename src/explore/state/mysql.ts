@@ -1,0 +1,160 @@
+/** MySQL and MariaDB: triggers log the keys of written rows, and a mirror has their old values. */
+import { copies, type Delta } from './ledger.ts';
+import { allRows, Mirror } from './mysql-mirror.ts';
+import * as sql from './mysql-sql.ts';
+import { requireSameSchema, statementMsMax, type OpenServer, type Store } from './store.ts';
+
+export const openMysql: OpenServer = async (uri, stack) => {
+  const { createConnection } = await import('mysql2/promise');
+  const connection = await createConnection({ uri, multipleStatements: true });
+  // An error of the connection also rejects its queries.
+  connection.on('error', () => {});
+  stack.defer(() => connection.destroy());
+  const query = async <Result>(text: string): Promise<Result[]> =>
+    [(await connection.query({ sql: text, timeout: statementMsMax }))[0]].flat(2) as Result[];
+  await query(sql.install);
+  return [await new Server(query, await sql.readTables(query)).open()];
+};
+
+const errors = { duplicate: 1062, lockTimeout: 1205, deadlock: 1213 };
+const attemptsMax = 10;
+/** A poller may insert rows as fast as they are undone. */
+const passesMax = 5;
+
+class Server implements Store {
+  readonly tables: readonly sql.MysqlTable[];
+  readonly #mirror = new Mirror();
+  readonly ledger = this.#mirror.ledger;
+  readonly #query: sql.Query;
+  #schema: Set<string> | undefined;
+  #counters = new Set<string>();
+
+  constructor(query: sql.Query, tables: readonly sql.MysqlTable[]) {
+    this.#query = query;
+    this.tables = tables;
+  }
+
+  async open(): Promise<this> {
+    for (const trigger of this.tables.flatMap(sql.watch))
+      await this.#retry(() => this.#query(trigger), 'TRUE');
+    await this.sync();
+    return this;
+  }
+
+  checkpoint = (): void => this.ledger.checkpoint();
+  dropCheckpoint = (): void => this.ledger.dropCheckpoint();
+
+  /** INNODB_TRX would not do: it is a cache, which stays stale while it is polled. */
+  async isBlocked(session: number): Promise<boolean> {
+    const [engine, waiting] = await this.#query<{ Status: string }>(`SHOW ENGINE INNODB STATUS;
+      SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = ${session} AND STATE RLIKE '^(User|Waiting for .*) lock'`);
+    const current = engine!.Status.split('LIST OF TRANSACTIONS').at(-1)!;
+    return (
+      waiting !== undefined ||
+      new RegExp(`^LOCK WAIT .*\n\\w+ thread id ${session},`, 'm').test(current)
+    );
+  }
+
+  async sync(): Promise<void> {
+    await this.#noticeDdl();
+    await this.#drain();
+  }
+
+  async reset(): Promise<void> {
+    await this.#noticeDdl();
+    await this.#retry(async () => {
+      // The lock waits for uncommitted writes.
+      await this.#drain('FOR UPDATE');
+      if (this.ledger.deltas.length > 0) await this.#undo();
+    }, 'trx_lock_structs > 0');
+  }
+
+  /** Restored rows stay locked, so each pass only has to undo what others wrote meanwhile. */
+  async #undo(): Promise<void> {
+    const passes: Delta<sql.MysqlTable>[][] = [];
+    const mark = (deltas: readonly Delta<sql.MysqlTable>[]): void => {
+      for (const { table, image } of deltas) this.#mirror.mark(table, sql.keyIn(table, image));
+    };
+    try {
+      await this.#query('BEGIN');
+      while (this.ledger.deltas.length > 0 && passes.length < passesMax) {
+        const { deltas } = this.ledger;
+        passes.push(deltas);
+        await this.#inBatches([
+          ...copies(deltas, 1).map(({ table, image }) => sql.remove(table, image)),
+          ...copies(deltas, -1).map(({ table, image }) => sql.insert(table, image)),
+        ]);
+        mark(deltas);
+        await this.#drain();
+      }
+      const undone = new Set(passes[0]!.map(({ table, image }) => table.id + image));
+      const stuck = this.ledger.deltas.find(({ table, image }) => undone.has(table.id + image));
+      if (stuck) throw new Error(`${stuck.table.id} differs after it was restored`);
+      await this.#query('COMMIT');
+    } catch (error) {
+      mark(passes.flat());
+      await this.#query('ROLLBACK');
+      throw error;
+    }
+  }
+
+  async #drain(lock = ''): Promise<void> {
+    type Entry = { id: string; source: number; rowKey: string; event: string };
+    const entries = await this.#query<Entry>(
+      `SELECT CONCAT(id) id, source, rowKey, event FROM _dsp.log ${lock}`,
+    );
+    for (const { source, rowKey, event } of entries) {
+      const table = this.tables[source]!;
+      this.#mirror.mark(table, rowKey);
+      if (event === 'MOVE') this.#mirror.markDescendantTables(table);
+      // An insert may replace a row that a cascade has removed, with its children.
+      else if (event !== 'UPDATE') this.#mirror.markDescendants(table, rowKey);
+    }
+    // One by one, since a scan would wait for the entries of open transactions.
+    await this.#inBatches(entries.map(({ id }) => `DELETE FROM _dsp.log WHERE id = ${id}`));
+    await this.#mirror.refresh(this.#query);
+  }
+
+  /** DDL fires no triggers, but the server counts it. */
+  async #noticeDdl(): Promise<void> {
+    const counters = await this.#lines(
+      "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Com_(truncate|alter|create|drop|rename)'",
+    );
+    const changed = [...counters.difference(this.#counters)].join();
+    if (changed) {
+      await sql.guardTriggers(this.#query);
+      const schema = await this.#lines(sql.schema);
+      requireSameSchema((this.#schema ??= schema), schema);
+    }
+    this.#counters = counters;
+    // In other engines, a write outlasts the rollback of its log entry.
+    for (const table of this.tables)
+      if (/truncate|alter_table/.test(changed) || table.columns[0]!.engine !== 'InnoDB')
+        this.#mirror.mark(table, allRows);
+  }
+
+  /** After a lock timeout, ends the old transactions that meet `isInTheWay`. */
+  async #retry(work: () => Promise<unknown>, isInTheWay: string, attempt = 1): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      const { errno } = error as { errno: number };
+      if (!Object.values(errors).includes(errno) || attempt === attemptsMax) throw error;
+      const leaked = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${isInTheWay}
+        AND trx_state = 'RUNNING' AND trx_started < CONVERT_TZ(NOW(), '+00:00', 'SYSTEM') - INTERVAL 1 SECOND`;
+      for (const id of errno === errors.lockTimeout ? await this.#lines(leaked) : [])
+        // It may have ended meanwhile.
+        await this.#query(`KILL ${id}`).catch(() => {});
+      await this.#retry(work, isInTheWay, attempt + 1);
+    }
+  }
+
+  async #inBatches(statements: readonly string[]): Promise<void> {
+    for (let i = 0; i < statements.length; i += 50)
+      await this.#query(statements.slice(i, i + 50).join(';'));
+  }
+
+  async #lines(text: string): Promise<Set<string>> {
+    return new Set((await this.#query<object>(text)).map((row) => Object.values(row).join('\t')));
+  }
+}
