@@ -3,7 +3,14 @@ import { createConnection, type Connection } from 'mysql2/promise';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { hasDatabases } from '../../../test/support/database-project.ts';
 import { startServer, type Start } from '../../../test/support/driver-servers.ts';
-import { accounts, db, expectRestores, testSqlState, type Opened, type Session } from './sql.fixture.ts';
+import {
+  accounts,
+  db,
+  expectRestores,
+  testSqlState,
+  type Opened,
+  type Session,
+} from './sql.fixture.ts';
 import { openState } from './state.ts';
 
 const odd = "`a``b' ?é`";
@@ -45,7 +52,10 @@ const writes = [
 const mariadb: Start = async ({ folder, ports: [port], serve }) => {
   const flags = `--no-defaults --datadir=${folder}/data --innodb-log-file-size=4M`;
   await execa('mariadb-install-db', `${flags} --auth-root-authentication-method=normal`.split(' '));
-  await serve(port, `mariadbd ${flags} --socket=socket --bind-address=127.0.0.1 --port=${port} --user=root`);
+  await serve(
+    port,
+    `mariadbd ${flags} --socket=socket --bind-address=127.0.0.1 --port=${port} --user=root`,
+  );
 };
 
 describe.runIf(hasDatabases())('the state of MariaDB', () => {
@@ -58,11 +68,18 @@ describe.runIf(hasDatabases())('the state of MariaDB', () => {
 
   async function open(setUp: string): Promise<Opened> {
     await using stack = new AsyncDisposableStack();
-    const connections = stack.adopt([] as Connection[], (all) => all.forEach((each) => each.destroy()));
+    const connections = stack.adopt([] as Connection[], (all) =>
+      all.forEach((each) => each.destroy()),
+    );
     const connect = async (first = ''): Promise<Session> => {
-      const connection = await createConnection({ uri: url, multipleStatements: true, dateStrings: true });
+      const connection = await createConnection({
+        uri: url,
+        multipleStatements: true,
+        dateStrings: true,
+      });
       connections.push(connection.on('error', () => {}));
-      const sql = async (text: string) => (await connection.query(text))[0] as Record<string, unknown>[];
+      const sql = async (text: string) =>
+        (await connection.query(text))[0] as Record<string, unknown>[];
       await sql(`${first} USE shop`);
       return Object.assign(sql, { id: connection.threadId });
     };
@@ -77,8 +94,14 @@ describe.runIf(hasDatabases())('the state of MariaDB', () => {
 
   test('restores all rows after random writes, at nested checkpoints', async () => {
     await using opened = await open(schema);
-    const all = [odd, 'parents', 'children', 'tree', 'tags', 'stamps', 'audit', 'plain'].map((name) => `SELECT * FROM ${name};`);
-    const dump = async () => (await opened.sql(`${all.join('')} SELECT f + 0e0 FROM ${odd}`)).flat().map((row) => JSON.stringify(row)).toSorted();
+    const all = [odd, 'parents', 'children', 'tree', 'tags', 'stamps', 'audit', 'plain'].map(
+      (name) => `SELECT * FROM ${name};`,
+    );
+    const dump = async () =>
+      (await opened.sql(`${all.join('')} SELECT f + 0e0 FROM ${odd}`))
+        .flat()
+        .map((row) => JSON.stringify(row))
+        .toSorted();
     await expectRestores(opened, writes, dump);
   });
 

@@ -2,7 +2,14 @@ import pg from 'pg';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { hasDatabases } from '../../../test/support/database-project.ts';
 import { postgresql, startServer } from '../../../test/support/driver-servers.ts';
-import { accounts, db, expectRestores, testSqlState, type Opened, type Session } from './sql.fixture.ts';
+import {
+  accounts,
+  db,
+  expectRestores,
+  testSqlState,
+  type Opened,
+  type Session,
+} from './sql.fixture.ts';
 import { openState } from './state.ts';
 
 const odd = `"Odd ""s'".U&"a.\\00e9"`;
@@ -63,10 +70,14 @@ describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
       const client = new pg.Client(url + database).on('error', () => {});
       await client.connect();
       clients.push(client);
-      const sql = async (text: string) => [await client.query<Record<string, unknown>>(text)].flat().at(-1)!.rows;
+      const sql = async (text: string) =>
+        [await client.query<Record<string, unknown>>(text)].flat().at(-1)!.rows;
       return Object.assign(sql, (await sql('SELECT pg_backend_pid() id'))[0] as { id: number });
     };
-    const clients = stack.adopt([] as pg.Client[], async (all) => void (await Promise.all(all.map((each) => each.end()))));
+    const clients = stack.adopt(
+      [] as pg.Client[],
+      async (all) => void (await Promise.all(all.map((each) => each.end()))),
+    );
     const admin = await connect('postgres');
     await admin('DROP SCHEMA IF EXISTS _dsp CASCADE');
     for (const name of ['shop', 'a']) await admin(`DROP DATABASE IF EXISTS ${name} (FORCE)`);
@@ -82,7 +93,9 @@ describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
   test('restores all rows after random writes, at nested checkpoints', async () => {
     await using opened = await open(schema);
     const admin = await opened.connect();
-    const all = [odd, 'parents', 'children', 'parts', 'base', 'heir', 'audit', 'stale'].map((name) => `SELECT tableoid, (x.*)::text FROM ${name} x`);
+    const all = [odd, 'parents', 'children', 'parts', 'base', 'heir', 'audit', 'stale'].map(
+      (name) => `SELECT tableoid, (x.*)::text FROM ${name} x`,
+    );
     await expectRestores(opened, writes, () => admin(`${all.join(' UNION ALL ')} ORDER BY 1, 2`));
     await opened.sql("UPDATE parts SET v = 'c'");
     expect((await opened.state.changes()).map(({ table }) => table)).toEqual(['parts', 'parts']);
@@ -92,12 +105,17 @@ describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
     await using opened = await open('CREATE TABLE t (id serial); INSERT INTO t DEFAULT VALUES');
     await opened.sql('TRUNCATE t RESTART IDENTITY');
     await opened.state.reset();
-    expect(await opened.sql('INSERT INTO t DEFAULT VALUES; TABLE t')).toEqual([{ id: 1 }, { id: 2 }]);
+    expect(await opened.sql('INSERT INTO t DEFAULT VALUES; TABLE t')).toEqual([
+      { id: 1 },
+      { id: 2 },
+    ]);
   });
 
   test('refuses to go on after writes with its triggers disabled', async () => {
     await using opened = await open(accounts);
-    await opened.sql('ALTER TABLE accounts DISABLE TRIGGER ALL; DELETE FROM accounts; ALTER TABLE accounts ENABLE TRIGGER ALL');
+    await opened.sql(
+      'ALTER TABLE accounts DISABLE TRIGGER ALL; DELETE FROM accounts; ALTER TABLE accounts ENABLE TRIGGER ALL',
+    );
     await expect(opened.state.reset()).rejects.toThrow('public.accounts');
   });
 
@@ -119,6 +137,8 @@ describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
     await opened.sql('UPDATE t SET n = -n');
     await opened.state.reset();
     await opened.state.reset();
-    expect(await opened.sql("SELECT sum(n), pg_relation_size('_dsp.log') size FROM t")).toEqual([{ sum: '50005000', size: '0' }]);
+    expect(await opened.sql("SELECT sum(n), pg_relation_size('_dsp.log') size FROM t")).toEqual([
+      { sum: '50005000', size: '0' },
+    ]);
   });
 });

@@ -6,7 +6,8 @@ import { hasRedis, startRedis, type TestServer } from '../../../test/support/que
 import { db, expectRestores } from './sql.fixture.ts';
 import { openState } from './state.ts';
 
-const setUp = 'SET k1 a EX 9999;HSET h a 1;RPUSH l a b;XADD s 1 a 1;XGROUP CREATE s g 0;SET \xff1 \xfe';
+const setUp =
+  'SET k1 a EX 9999;HSET h a 1;RPUSH l a b;XADD s 1 a 1;XGROUP CREATE s g 0;SET \xff1 \xfe';
 const writes = `SET k#a #b;DEL k#a;PERSIST k#a;EXPIRE h 9999;RENAME k#a k#b;HINCRBY h a #b;LPOP l;APPEND \xff#a x;MOVE k#a 1;XADD s * a #a;XREADGROUP GROUP g c STREAMS s >;XACK s g 1;FLUSHDB;SWAPDB 0 1`;
 const dump = `local all = {}
   local reads = { string = {'GET'}, hash = {'HGETALL'}, list = {'LRANGE', 0, -1}, stream = {'DUMP'} }
@@ -32,12 +33,19 @@ describe.runIf(hasRedis)('the state of Redis', () => {
   test('restores all keys after random writes, at nested checkpoints', async () => {
     const sql = async (text: string): Promise<void> => {
       const [command, ...words] = text.split(' ');
-      if (command !== 'ROLLBACK') await client.call(command!, words.map((word) => Buffer.from(word, 'latin1')));
+      if (command !== 'ROLLBACK')
+        await client.call(
+          command!,
+          words.map((word) => Buffer.from(word, 'latin1')),
+        );
     };
     for (const command of setUp.split(';')) await sql(command);
     await using state = await open();
     await expectRestores({ state, sql }, writes.split(';'), async () =>
-      ((await client.callBuffer('EVAL', dump, 0)) as Buffer[]).map((line) => line.toString('latin1')).toSorted());
+      ((await client.callBuffer('EVAL', dump, 0)) as Buffer[])
+        .map((line) => line.toString('latin1'))
+        .toSorted(),
+    );
   });
 
   test('restores only the keys that were touched', async () => {
@@ -52,7 +60,10 @@ describe.runIf(hasRedis)('the state of Redis', () => {
     const connection = { host: '127.0.0.1', port: server.port };
     await using stack = new AsyncDisposableStack();
     const queue = stack.adopt(new Queue('q', { connection }), (it) => it.close());
-    const worker = stack.adopt(new Worker('q', async () => {}, { connection, drainDelay: 999 }), (it) => it.close());
+    const worker = stack.adopt(
+      new Worker('q', async () => {}, { connection, drainDelay: 999 }),
+      (it) => it.close(),
+    );
     await Promise.all([queue.waitUntilReady(), worker.waitUntilReady()]);
     await using state = await open();
     for (const delay of [0, 5, 0, 5]) {

@@ -23,7 +23,11 @@ export const accounts = `CREATE TABLE accounts (id int PRIMARY KEY, n int);
   INSERT INTO accounts VALUES (1, 0), (2, 0)`;
 
 /** In `writes`, `#a` and `#b` stand for small numbers. Each may fail, but must succeed once. */
-export async function expectRestores({ state, sql }: { state: State; sql: (text: string) => Promise<unknown> }, writes: readonly string[], dump: () => Promise<unknown>): Promise<void> {
+export async function expectRestores(
+  { state, sql }: { state: State; sql: (text: string) => Promise<unknown> },
+  writes: readonly string[],
+  dump: () => Promise<unknown>,
+): Promise<void> {
   const first = await dump();
   for (const write of writes) {
     await sql(write.replaceAll('#a', '1').replaceAll('#b', '5'));
@@ -31,8 +35,13 @@ export async function expectRestores({ state, sql }: { state: State; sql: (text:
     expect(await dump(), write).toEqual(first);
   }
   const small = fc.integer({ min: 0, max: 5 }).map(String);
-  const write = fc.tuple(fc.constantFrom(...writes), small, small).map(([text, a, b]) => text.replaceAll('#a', a).replaceAll('#b', b));
-  const step = fc.tuple(fc.array(write), fc.constantFrom('changes', 'checkpoint', 'reset', 'rollBack'));
+  const write = fc
+    .tuple(fc.constantFrom(...writes), small, small)
+    .map(([text, a, b]) => text.replaceAll('#a', a).replaceAll('#b', b));
+  const step = fc.tuple(
+    fc.array(write),
+    fc.constantFrom('changes', 'checkpoint', 'reset', 'rollBack'),
+  );
   const property = fc.asyncProperty(fc.array(step), async (steps) => {
     const dumps = [first];
     for (const [texts, call] of steps) {
@@ -40,10 +49,10 @@ export async function expectRestores({ state, sql }: { state: State; sql: (text:
       if (call === 'rollBack' && dumps.length === 1) continue;
       await state[call]();
       if (call === 'changes') continue;
-      if (call === 'rollBack') dumps.pop();
       if (call === 'checkpoint') dumps.push(await dump());
       else expect(await dump()).toEqual(dumps.at(-1));
-      expect(await state.changes()).toEqual([]);
+      if (call === 'rollBack') dumps.pop();
+      else expect(await state.changes()).toEqual([]);
     }
     for (const _ of dumps.slice(1)) await state.rollBack();
     await state.reset();
@@ -54,18 +63,26 @@ export async function expectRestores({ state, sql }: { state: State; sql: (text:
 }
 
 export function testSqlState(open: (schema: string) => Promise<Opened>): void {
-  const balances = async (sql: Session) => (await sql('SELECT n FROM accounts ORDER BY id')).map(({ n }) => n);
+  const balances = async (sql: Session) =>
+    (await sql('SELECT n FROM accounts ORDER BY id')).map(({ n }) => n);
 
   test('reports the net change of committed rows, with exact numbers', async () => {
-    await using opened = await open(`${accounts}; CREATE TABLE prices (big bigint, exact decimal(40, 20), doc json)`);
+    await using opened = await open(
+      `${accounts}; CREATE TABLE prices (big bigint, exact decimal(40, 20), doc json)`,
+    );
     await opened.sql(`BEGIN; DELETE FROM accounts; ROLLBACK;
       UPDATE accounts SET n = 5; UPDATE accounts SET n = 0 WHERE id = 2;
       INSERT INTO prices VALUES (9007199254740993, 0.10000000000000000001, NULL), (7, 10.5, '{"a": [1]}')`);
-    expect(new Set(await opened.state.changes())).toEqual(new Set([
-      { table: 'accounts', before: { id: 1, n: 0 }, after: { id: 1, n: 5 } },
-      { table: 'prices', after: { big: '9007199254740993', exact: '0.10000000000000000001', doc: null } },
-      { table: 'prices', after: { big: 7, exact: 10.5, doc: { a: [1] } } },
-    ]));
+    expect(new Set(await opened.state.changes())).toEqual(
+      new Set([
+        { table: 'accounts', before: { id: 1, n: 0 }, after: { id: 1, n: 5 } },
+        {
+          table: 'prices',
+          after: { big: '9007199254740993', exact: '0.10000000000000000001', doc: null },
+        },
+        { table: 'prices', after: { big: 7, exact: 10.5, doc: { a: [1] } } },
+      ]),
+    );
   });
 
   test('describes tables, and qualifies only namesakes', async () => {
@@ -73,10 +90,21 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
       CREATE TABLE a.t (id int PRIMARY KEY);
       CREATE TABLE b.t (id serial PRIMARY KEY, at timestamp, up int, FOREIGN KEY (up) REFERENCES a.t (id))`);
     expect(Object.keys(opened.state.tables).toSorted()).toEqual(['a.t', 'accounts', 'b.t']);
-    expect(opened.state.tables['b.t']).toEqual({ key: ['id'], times: ['at'], generated: ['id'], references: { up: 'a.t' } });
+    expect(opened.state.tables['b.t']).toEqual({
+      key: ['id'],
+      times: ['at'],
+      generated: ['id'],
+      references: { up: 'a.t' },
+    });
   });
 
-  test.each(['CREATE TABLE more (n int)', 'ALTER TABLE accounts ADD m int', 'DROP TABLE accounts', 'CREATE INDEX i ON accounts (n)', 'CREATE DATABASE a'])('refuses to go on after %s', async (ddl) => {
+  test.each([
+    'CREATE TABLE more (n int)',
+    'ALTER TABLE accounts ADD m int',
+    'DROP TABLE accounts',
+    'CREATE INDEX i ON accounts (n)',
+    'CREATE DATABASE a',
+  ])('refuses to go on after %s', async (ddl) => {
     await using opened = await open(accounts);
     await opened.sql(ddl);
     await expect(opened.state.changes()).rejects.toMatchObject({ type: 'schema-changed' });
@@ -85,7 +113,9 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
 
   test('accepts DDL that leaves the schema as it is', async () => {
     await using opened = await open(accounts);
-    await opened.sql('CREATE TABLE IF NOT EXISTS accounts (id int); CREATE TEMPORARY TABLE t (n int)');
+    await opened.sql(
+      'CREATE TABLE IF NOT EXISTS accounts (id int); CREATE TEMPORARY TABLE t (n int)',
+    );
     expect(await opened.state.changes()).toEqual([]);
   });
 
@@ -120,7 +150,9 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
     const stop = new AbortController();
     const polling = (async () => {
       while (!stop.signal.aborted)
-        await poller('BEGIN; UPDATE accounts SET n = n + 1 WHERE id = 1; UPDATE accounts SET n = n - 1 WHERE id = 2; COMMIT').catch(() => poller('ROLLBACK'));
+        await poller(
+          'BEGIN; UPDATE accounts SET n = n + 1 WHERE id = 1; UPDATE accounts SET n = n - 1 WHERE id = 2; COMMIT',
+        ).catch(() => poller('ROLLBACK'));
     })();
     for (let i = 0; i < 30; i++) {
       await opened.sql('INSERT INTO accounts VALUES (3, 100)');

@@ -76,7 +76,9 @@ export async function runExploration(run: ActiveRun, setUp: SetUp): Promise<void
 function stateOf({ cluster, resolved: { system } }: ActiveRun): Promise<State> {
   const { topology, nodes } = cluster;
   const stores = nodes.ids.filter((node) => isStore(roleAt({ system, topology }, node)));
-  return openState(stores.map((node) => ({ node, url: directUrl(cluster, system, node) })));
+  return openState(
+    stores.map((node) => ({ node, url: directUrl(cluster, system, node, 'adminUrl') })),
+  );
 }
 
 /** Unfinished jobs would become part of the state, and run again after each reset. */
