@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { isAvailable } from '../support/needs.ts';
 import { hasNetworks } from '../support/networks.ts';
-import { ownProject } from '../support/own-project.ts';
+import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 const initdb = '/usr/lib/postgresql/*/bin/initdb';
 const canRun =
@@ -17,8 +17,8 @@ const service = `  api:
     environment: { PORT: 3000, DATABASE_URL: 'postgres://notes:local-only@db/notes' }
 `;
 
-async function verdictsWith(services: string): Promise<unknown[]> {
-  using project = await ownProject(['pg']);
+async function initialised(services: string): Promise<[OwnProject, config: string]> {
+  const project = await ownProject(['pg']);
   const read = (file: string): string => readFileSync(join(project.folder, file), 'utf8');
   cpSync(new URL('../fixtures/openapi/notes', import.meta.url), project.folder, {
     recursive: true,
@@ -28,10 +28,13 @@ async function verdictsWith(services: string): Promise<unknown[]> {
   project.write('Dockerfile', 'FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "server.mjs"]\n');
   project.write('compose.yaml', read('compose.yaml') + services);
   await project.dsp('init');
-  const filled = read('dsp.config.ts')
-    .replaceAll('FILL-IN', 'demo')
-    .replace('// addNote', 'addNote');
-  project.write('dsp.config.ts', filled);
+  return [project, read('dsp.config.ts').replaceAll('FILL-IN', 'demo')];
+}
+
+async function verdictsWith(services: string): Promise<unknown[]> {
+  const [opened, config] = await initialised(services);
+  using project = opened;
+  project.write('dsp.config.ts', config.replace('// addNote', 'addNote'));
   expect(await project.typeErrors('dsp.config.ts')).toBe('');
   const flags = '--nemesis none --concurrency 2 --time-limit 2 --json';
   const { stdout, stderr } = await project.dsp('test', ...flags.split(' '));
@@ -45,6 +48,19 @@ const valid = { verdict: 'valid' };
 test.runIf(canRun)('an application beside a Compose file needs only its credentials', async () => {
   expect(await verdictsWith('')).toEqual([valid, valid]);
 });
+
+test.runIf(canRun)(
+  'dsp explore finds a name that is taken twice, with only the login filled in',
+  { tags: 'full' },
+  async () => {
+    const [opened, config] = await initialised('');
+    using project = opened;
+    project.write('dsp.config.ts', config);
+    const { stdout, stderr, exitCode } = await project.dsp('explore');
+    expect(stdout, stderr).toMatch(/^invalid .*addLabel and addLabel/m);
+    expect(exitCode).toBe(1);
+  },
+);
 
 test.runIf(canRun)(
   'a service of the Compose file is migrated first',

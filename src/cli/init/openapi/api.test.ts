@@ -180,6 +180,14 @@ describe('prepare', () => {
     expect(sent.at(-1)).toEqual(['get', expected]);
   });
 
+  test('gives an update the id of the object in its path', async () => {
+    const post = { responses: { 201: json({ id: {} }) } };
+    const put = { requestBody: json({ id: {}, name: {} }) };
+    const paths = { '/pets': { post }, '/pets/{petId}': { put } };
+    const { sent } = await performed(described({ paths }), { id: 42 });
+    expect(sent.at(-1)).toEqual(['put', '/pets/42', { id: 42, name: '17' }]);
+  });
+
   test('creates both ends of a transfer', async () => {
     const post = { requestBody: json({ slug: {} }), responses: { 201: json({ id: {} }) } };
     const transfer = { requestBody: json({ toWalletId: {}, from_wallet_id: {} }) };

@@ -48,7 +48,11 @@ export function linksOf<Request>(
   };
   const of =
     (operation: Operation): Linked =>
-    (name) => {
+    (given) => {
+      // The `id` in the body of an update is that of the object in its path.
+      const path = withBraces(operation.path);
+      const isOwnId = given === 'id' && operation.method !== 'post' && !path.includes('{id}');
+      const name = (isOwnId ? /\{([^{}]*)\}\/?$/.exec(path)?.[1] : undefined) ?? given;
       const others = posts.filter((each) => each !== operation);
       const likely = [
         ...others.filter((each) => isParent(each, operation, name)),
