@@ -1,5 +1,5 @@
 /** The rules that races and failures share. */
-import type { Observation, Statement } from '../../src/core/model/explore.ts';
+import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
 import { messageTitle } from '../../src/core/text/log-message.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import { type Baseline, hasSameRows, namesOf, type Outcome, statusesOf } from './baseline.ts';

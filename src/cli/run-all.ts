@@ -126,7 +126,10 @@ function printResult(
       ? { 'made twice': 'the same history and traces, byte for byte' }
       : {}),
     ...(verdict === 'invalid'
-      ? { shrink: `${shrinkCommand(result.folder)}${binFlagOf(plan)}` }
+      ? {
+          [plan.explore ? 'make test' : 'shrink']:
+            `${shrinkCommand(result.folder)}${binFlagOf(plan)}`,
+        }
       : {}),
   };
   const text =
