@@ -7,16 +7,16 @@ import { statementLines } from './interleaving-lines.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
 
-const [rowsMax, findingsMax, subjectsMax] = [8, 30, 100];
+const [statementsMax, rowsMax, cellLinesMax, findingsMax, subjectsMax] = [14, 8, 3, 30, 100];
 
 /** The statements of a finding's trial, and what it left beside the undisturbed runs. */
 export function trialLines(finding: Finding, columns = Infinity): string[] {
   const trial = shownTrial(finding);
   if (trial === undefined) return [];
   const table = tableLines(trial.table.slice(0, rowsMax + 1), columns);
-  const more = trial.table.length - table.length + trial.omitted;
+  const more = trial.table.slice(rowsMax + 1).length + trial.omitted;
   if (more > 0) table.push(`  and ${more} more`);
-  return [statementLines(finding, columns), table].flatMap((lines) =>
+  return [statementLines(finding, columns, statementsMax), table].flatMap((lines) =>
     lines.length === 0 ? [] : [''].concat(lines),
   );
 }
@@ -27,11 +27,19 @@ export function tableLines(rows: readonly (readonly string[])[], columns: number
   const room = Math.max(40, Number.isFinite(columns) ? columns : lineLengthMax);
   for (let over = widths.reduce((sum, width) => sum + width + 3, -1) - room; over > 0; over--)
     widths[widths.indexOf(Math.max(...widths))]!--;
-  const padded = (text: string, i: number): string => {
-    const cut = cutToWidth(text, widths[i]!);
-    return cut + ' '.repeat(Math.max(0, widths[i]! - widthOf(cut)));
-  };
-  return rows.map((row) => `  ${row.map(padded).join('   ')}`.trimEnd());
+  const padded = (text: string, i: number): string => text + ' '.repeat(Math.max(0, widths[i]! - widthOf(text)));
+  return rows.flatMap((row) => {
+    const cells = row.map((cell, i) => cellLines(cell, widths[i]!));
+    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
+      `  ${cells.map((lines, i) => padded(lines[line] ?? '', i)).join('   ')}`.trimEnd(),
+    );
+  });
+}
+
+function cellLines(text: string, width: number): string[] {
+  const lines = wrapAtWords(text, width);
+  const last = lines.splice(cellLinesMax - 1).join('').replaceAll(/(?<=\S) {4}/g, ' ');
+  return lines.concat(last || []).map((line) => cutToWidth(line, width));
 }
 
 /** Never wrapped, so that they can be copied. */

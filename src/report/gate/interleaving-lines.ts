@@ -16,9 +16,9 @@ export const interleavingLines = (
 ): string[] => (verdict === 'invalid' ? statementLines(findings[0], columns) : []);
 
 /** Control characters are escaped here, because their escapes take room. */
-export function statementLines(finding: Finding | undefined, columns: number): string[] {
+export function statementLines(finding: Finding | undefined, columns: number, rowsMax = linesMax - 1): string[] {
   const { columns: names = [], rows = [] } = finding?.interleaving ?? {};
-  const shown = mainRows(rows, linesMax - 1);
+  const shown = mainRows(rows, rowsMax);
   if (shown.length === 0) return [];
   const width = Number.isFinite(columns) ? columns : lineLengthMax;
   const lanes = letters.slice(0, names.length);

@@ -6,7 +6,7 @@ import { duration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
-const [rowsMin, rowsMax, trialRowsMax] = [4, 24, 12];
+const [rowsMin, rowsMax, trialRowsMax] = [4, 24, 14];
 const screenPx = 900;
 
 /** In a trial, times say only how long dsp waited, and each statement's request is known. */
