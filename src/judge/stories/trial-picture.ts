@@ -124,15 +124,20 @@ function rankTrial(
   const central = [...aimed, ...retries, ...misses.flatMap(({ read, write }) => [read, write])];
   const ranked = rankStatements(columns, central, subject);
   for (const own of columns) {
-    // What was kept of a request shows in where its transactions end.
-    const write = own.find((each) => tookEffect(each) && isOnTables(each, subject));
+    const [write, ...later] = own.filter((each) => tookEffect(each) && isOnTables(each, subject));
+    const repeated = later.findLast(({ text }) => text === write!.text);
     const read = own.findLast(
       (each) =>
         each.access.kind === 'read' &&
         isOnTables(each, subject) &&
         each.arrivedNs < (write?.arrivedNs ?? Infinity),
     );
-    for (const each of [write?.transaction.at(-1), misses.length === 0 ? read : undefined])
+    // The end of a transaction shows what was kept.
+    for (const each of [
+      repeated,
+      write?.transaction.at(-1),
+      misses.length === 0 ? read : undefined,
+    ])
       if (each) ranked.set(each, Math.max(ranks.frame, ranked.get(each) ?? 0));
   }
   return ranked;

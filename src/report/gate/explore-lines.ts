@@ -23,11 +23,14 @@ export function trialLines(finding: Finding, columns = Infinity): string[] {
 
 /** Narrows the widest column until the table fits. */
 export function tableLines(rows: readonly (readonly string[])[], columns: number): string[] {
-  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => widthOf(row[i]!))));
+  const widths = (rows[0] ?? []).map((_, i) =>
+    Math.max(...rows.map((row) => widthOf(spaced(row[i]!)))),
+  );
   const room = Math.max(40, Number.isFinite(columns) ? columns : lineLengthMax);
   for (let over = widths.reduce((sum, width) => sum + width + 3, -1) - room; over > 0; over--)
     widths[widths.indexOf(Math.max(...widths))]!--;
-  const padded = (text: string, i: number): string => text + ' '.repeat(Math.max(0, widths[i]! - widthOf(text)));
+  const padded = (text: string, i: number): string =>
+    text + ' '.repeat(Math.max(0, widths[i]! - widthOf(text)));
   return rows.flatMap((row) => {
     const cells = row.map((cell, i) => cellLines(cell, widths[i]!));
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
@@ -36,9 +39,15 @@ export function tableLines(rows: readonly (readonly string[])[], columns: number
   });
 }
 
+/** Lets JSON wrap. */
+const spaced = (text: string): string => text.replaceAll(/,(?="\w+":|\{)/g, ', ');
+
 function cellLines(text: string, width: number): string[] {
-  const lines = wrapAtWords(text, width);
-  const last = lines.splice(cellLinesMax - 1).join('').replaceAll(/(?<=\S) {4}/g, ' ');
+  const lines = wrapAtWords(spaced(text), width);
+  const last = lines
+    .splice(cellLinesMax - 1)
+    .join('')
+    .replaceAll(/(?<=\S) {4}/g, ' ');
   return lines.concat(last || []).map((line) => cutToWidth(line, width));
 }
 

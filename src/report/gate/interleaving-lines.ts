@@ -16,16 +16,22 @@ export const interleavingLines = (
 ): string[] => (verdict === 'invalid' ? statementLines(findings[0], columns) : []);
 
 /** Control characters are escaped here, because their escapes take room. */
-export function statementLines(finding: Finding | undefined, columns: number, rowsMax = linesMax - 1): string[] {
+export function statementLines(
+  finding: Finding | undefined,
+  columns: number,
+  rowsMax = linesMax - 1,
+): string[] {
   const { columns: names = [], rows = [] } = finding?.interleaving ?? {};
   const shown = mainRows(rows, rowsMax);
   if (shown.length === 0) return [];
   const width = Number.isFinite(columns) ? columns : lineLengthMax;
   const lanes = letters.slice(0, names.length);
+  const isRoomy = rowsMax >= linesMax;
   const more = rowCount(rows) - shown.length;
   const legend = [
     ...lanes.map(
-      (letter, i) => `${letter}: ${cutToWidth(oneLine(names[i]), width / lanes.length)}`,
+      (letter, i) =>
+        `${letter}: ${cutToWidth(oneLine(names[i]), isRoomy ? width : width / lanes.length)}`,
     ),
     ...(shown.some(({ isGuess }) => isGuess) ? ['?: a guess'] : []),
     ...(more > 0 ? [`${more} more in the report`] : []),
@@ -36,7 +42,9 @@ export function statementLines(finding: Finding | undefined, columns: number, ro
     const start = `  ${marks.join(' ')}${row.isGuess ? '?' : ' '} `;
     return start + rowText(row, width - start.length);
   });
-  return [`  ${legend.join(' · ')}`, ...lines].map((line) => cutToWidth(line, width));
+  const joined = `  ${legend.join(' · ')}`;
+  const head = isRoomy && widthOf(joined) > width ? legend.map((part) => `  ${part}`) : [joined];
+  return [...head, ...lines].map((line) => cutToWidth(line, width));
 }
 
 const oneLine = (text = ''): string => visibleLine(text.replaceAll(/\s+/g, ' ').trim());

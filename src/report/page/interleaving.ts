@@ -19,7 +19,8 @@ export function interleavingTable(
     const guess = guesses[i]
       ? el('span', { class: 'hint' }, `? marks a guess: ${guesses[i]}`)
       : undefined;
-    return el('th', { scope: 'col', class: `column-${i}` }, name, guess);
+    const letter = source === 'trial' && columns.length > 1 ? `${'ABC'[i]}: ` : undefined;
+    return el('th', { scope: 'col', class: `column-${i}` }, letter, name, guess);
   });
   const body = el('tbody');
   const table = el(
