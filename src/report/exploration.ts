@@ -50,7 +50,8 @@ const results = ['violation', 'unknown', 'warning', 'not finished', 'not begun',
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
   const { coverage, seconds } = verdict.exploration;
-  const findings = verdict.checks.find(({ checker }) => checker === 'explore')?.findings ?? [];
+  const check = verdict.checks.find(({ checker }) => checker === 'explore');
+  const findings = check?.findings ?? [];
   const notes = findings.filter(
     (each) => gradeOf(each) === 'note' && each.type !== unfinishedCheck,
   );
@@ -60,12 +61,16 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     ),
     ...notes.map((note) => `${labelOf(note)} ${note.title}`),
   ]);
+  // A doubt without a subject concerns all of them, and so does a checker without a result.
+  const isJudged =
+    !found.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
+  const finished = isJudged ? 'passed' : 'unknown';
   const subjects = coverage.map(({ subject, kind, tried, planned }) => ({
     id: textOfLine(subject),
     tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
     result:
       results.find((result) => found.has(`${result} ${subject}`)) ??
-      (tried >= planned ? 'passed' : tried > 0 ? 'not finished' : 'not begun'),
+      (tried >= planned ? finished : tried > 0 ? 'not finished' : 'not begun'),
   }));
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),

@@ -106,7 +106,7 @@ const rolesOf = (plan: Plan): Report['roles'] =>
 /** Names the folder as the recorded command does, wherever the report is rendered. */
 function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undefined {
   const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
-  return verdict === 'invalid' && shrink !== recheck && !plan.explore
+  return verdict === 'invalid' && shrink !== recheck
     ? textOfLine(shrink + binFlagOf(plan))
     : undefined;
 }

@@ -12,11 +12,12 @@ export function explanationOf({
   exploration,
 }: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
-  // Each cause that an exploration names comes with its remedy.
-  if (exploration && reason !== 'torn' && reason !== 'check-failed')
-    return reason === 'budget' && summary.includes('the check was not finished')
-      ? ['Next: raise --check-budget-seconds or --check-memory-megabytes.']
-      : [];
+  if (exploration && reason === 'budget')
+    return findings.some(({ type }) => type === 'trials-left')
+      ? ['Next: raise --time-limit, or divide the work with --only or --shard.']
+      : ['Next: raise --check-budget-seconds or --check-memory-megabytes.'];
+  // These causes come with their own remedies.
+  if (exploration && (reason === 'undecided' || reason === 'vacuous')) return [];
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
     return [

@@ -9,6 +9,7 @@ import type { JudgedRun } from './judged-run.ts';
 import { junitXml } from './junit.ts';
 import { summaryMarkdown } from './summary.ts';
 import { closingText, plain, showText } from './terminal.ts';
+import { failedCheck } from '../../judge/run-checks.ts';
 
 const race = (kept: number): Mark[] => depositRace((balance) => ({ balance }), kept);
 
@@ -71,13 +72,19 @@ test('an unknown exploration names each cause and what is left, without advice a
   for (const text of outputsOf(run)) {
     expect(text).toContain('a cache survives');
     expect(text).toContain('3 trials left');
-    expect(text).not.toContain('Next');
+    expect(text).not.toMatch(/--concurrency|--rate|--nemesis/);
   }
   expect(coverageRows(run.verdict).map((row) => row[2])).toEqual([
     'unknown',
     'not finished',
     'not begun',
   ]);
+});
+
+test('no subject passes if the checker has failed', async () => {
+  const { verdict } = await runOf(race(2));
+  const checks = [failedCheck('explore', new Error('no'))];
+  expect(coverageRows({ ...verdict, checks })[0]).toContain('unknown');
 });
 
 test('damaged details, control characters and commands that do more than call dsp are not shown', async () => {
