@@ -69,8 +69,15 @@ export async function expectBugAndFix(
   return bug;
 }
 
-export async function verdictOf(cwd: string, flags: string): Promise<VerdictFile> {
-  const args = [launcher, ...`test --recovery-bound-seconds 15 --quiet --json ${flags}`.split(' ')];
+export async function verdictOf(
+  cwd: string,
+  flags: string,
+  command = 'test',
+): Promise<VerdictFile> {
+  const args = [
+    launcher,
+    ...`${command} --recovery-bound-seconds 15 --quiet --json ${flags}`.split(' '),
+  ];
   const { stdout, stderr } = await execa(process.execPath, args, { cwd, reject: false });
   expect(stdout, stderr).not.toBe('');
   return JSON.parse(stdout) as VerdictFile;

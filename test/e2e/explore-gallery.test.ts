@@ -1,0 +1,42 @@
+/** `dsp explore` on the gallery's Node.js services, without their `once` and invariants. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { hasDatabases } from '../support/database-project.ts';
+import { installGallery, verdictOf } from '../support/gallery.ts';
+
+const withoutChecks = `import config from './dsp.config.ts';
+for (const workload of Object.values(config.workloads)) {
+  delete workload.once;
+  delete workload.invariants;
+}
+export default config;`;
+
+describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }, () => {
+  let gallery: string;
+  beforeAll(async () => {
+    const folder = await installGallery();
+    gallery = folder.path;
+    return () => folder[Symbol.dispose]();
+  });
+
+  test.each([
+    ['lost-update', 'lost-update', 'invalid'],
+    ['check-then-insert', 'both-accepted', 'invalid'],
+    ['write-skew', 'both-accepted', 'invalid'],
+    ['retried-commit', 'applied-twice', 'invalid'],
+    ['job-not-idempotent', 'applied-twice', 'invalid'],
+    ['expiring-lock', 'lost-update', 'invalid'],
+    ['stale-cache', 'stale-read', 'invalid'],
+    ['no-idempotency-key', 'repeated-call', 'valid'],
+    ['no-outbox', 'partial', 'valid'],
+  ])('reports %s as %s, and passes its fix', async (name, type, verdict) => {
+    const folder = join(gallery, name);
+    writeFileSync(join(folder, 'bare.config.ts'), withoutChecks);
+    const bug = await verdictOf(folder, '--config bare.config.ts', 'explore');
+    expect([bug.verdict, bug.findings[0]?.type], bug.summary).toEqual([verdict, type]);
+    const fix = await verdictOf(folder, '--config bare.config.ts --option fixed=true', 'explore');
+    expect(fix.verdict, fix.summary).toBe('valid');
+    expect(fix.findings.map((each) => each.type)).not.toContain(type);
+  });
+});
