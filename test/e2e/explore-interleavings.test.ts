@@ -14,8 +14,13 @@ describe.runIf(hasDatabases())('dsp explore', () => {
     return () => project[Symbol.dispose]();
   });
 
-  async function explore(instances: number, subjects: string, expectedExitCode: number) {
-    const args = ['explore', ...subjects.split(' ').flatMap((id) => ['--only', id])];
+  async function explore(
+    instances: number,
+    subjects: string,
+    expectedExitCode: number,
+    ...flags: string[]
+  ) {
+    const args = ['explore', ...flags, ...subjects.split(' ').flatMap((id) => ['--only', id])];
     const { exitCode, all } = await start(args, { INSTANCES: `${instances}` });
     expect(exitCode, all).toBe(expectedExitCode);
     const trials: (ExploreMarks['explore-trial'] & { subject: string })[] = [];
@@ -45,8 +50,8 @@ describe.runIf(hasDatabases())('dsp explore', () => {
     for (const id of safe) expect([confirmed(id), ...statuses(id)]).toEqual([undefined, '200,200']);
   });
 
-  test('finds a race on a shared Redis connection, and a leak', { tags: 'full' }, async () => {
-    const { confirmed } = await explore(1, 'cached+cached leaky', 1);
+  test('handles shared Redis, a leak and two preemptions', { tags: 'full' }, async () => {
+    const { confirmed } = await explore(1, 'cached+cached mutex+mutex leaky', 1, '--preemptions=2');
     const { before, after } = confirmed('cached+cached')!.rows[0]!;
     expect(Number(after!['n']) - Number(before!['n'])).toBe(1);
     expect(confirmed('leaky')!.openTransaction).toMatch(/^SELECT n /);

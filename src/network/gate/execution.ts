@@ -1,6 +1,7 @@
 /** The gate from `begin` to `end`: moves the data of all channels under one disturbance. */
 import type { Actor, Disturbance, Statement } from '../../core/model/explore.ts';
 import type { GatedRequest, GateTraffic } from '../../core/seams/gate.ts';
+import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
 import type { Channel, Parcel, Tracked } from './channel.ts';
@@ -8,6 +9,9 @@ import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
 import type { Habits } from './habits.ts';
 import { Recording } from './recording.ts';
 import { Turns } from './turns.ts';
+
+/** A worker may repeat a failed statement after a pause, and so disturb the next trial. */
+const workerRetryMs = 1000;
 
 export class Execution {
   readonly recording: Recording;
@@ -104,6 +108,16 @@ export class Execution {
       parcel.pass();
   }
 
+  isQuiet(ms: number): boolean {
+    const { pending, tracked, activeMs } = this.recording;
+    const silentMs = performance.now() - activeMs;
+    if (pending.size > 0 || silentMs < ms) return false;
+    const last = [...tracked.values()].findLast(
+      ({ request }) => request.access.kind !== 'rollback',
+    );
+    return !last?.facts.failure || last.owner !== undefined || silentMs >= workerRetryMs;
+  }
+
   /** Passes on all that may move. */
   pump(): void {
     for (const { requests, replies } of this.#channels.values()) {
@@ -128,7 +142,7 @@ export class Execution {
       statements: all
         .map((each) => statementOf(each, originNs))
         .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
-      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.turns?.switches.length === 0),
+      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.turns?.hasFired === true),
       unread: [...this.#unread],
       ...(leaked && { openTransaction: leaked.request.exchange.text }),
     };
@@ -149,5 +163,7 @@ export class Execution {
 function statementOf({ request: { exchange }, facts }: Tracked, originNs: number): Statement {
   const statement = { ...exchange, ...facts, arrivedNs: exchange.arrivedNs - originNs };
   if (statement.endedNs !== undefined) statement.endedNs -= originNs;
+  // A blocking pop has arrived long before the job that it takes.
+  if (isBlockingPop(exchange)) statement.arrivedNs = statement.endedNs ?? statement.arrivedNs;
   return { ...statement, possibleErrors: injectableErrors(statement) };
 }

@@ -59,11 +59,7 @@ export class RelayGate {
       });
       return step;
     },
-    awaitQuiet: (ms, msMax) =>
-      until(msMax, () => {
-        const { pending, activeMs = 0 } = this.execution?.recording ?? {};
-        return !pending?.size && performance.now() - activeMs >= ms;
-      }),
+    awaitQuiet: (ms, msMax) => until(msMax, () => this.execution?.isQuiet(ms) ?? true),
     awaitTransactions: (msMax) =>
       until(msMax, () => !this.execution?.recording.openTransactions.length),
     end: async () => {

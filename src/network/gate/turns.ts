@@ -32,13 +32,14 @@ interface Switch {
 export class Turns {
   isOver = false;
   /** Those that are still to be made. */
-  readonly switches: Switch[];
+  readonly #switches: Switch[];
   readonly #recording: Recording;
   readonly #channels: ReadonlyMap<number, Channel>;
   #other: Owner;
   #sinceMs = performance.now();
   /** Where the turn has ended. It passes on once the parallel statements have arrived. */
   #stop: Parcel | undefined;
+  #hasSwitched = false;
   #timeouts = 0;
   /** Known to wait, since the last statement that could have released a lock. */
   readonly #blocked = new Set<Tracked>();
@@ -52,7 +53,13 @@ export class Turns {
     switches: readonly Switch[],
   ) {
     [this.#recording, this.#channels] = [recording, channels];
-    [this.#other, this.switches] = [second, [...switches]];
+    [this.#other, this.#switches] = [second, [...switches]];
+  }
+
+  /** Behind a lock, a request may reach a later switch only when the other one has finished. */
+  get hasFired(): boolean {
+    const ids = new Set(this.#recording.tracked.values().map(({ facts }) => facts.id));
+    return this.#hasSwitched && this.#switches.every(({ before }) => ids.has(before));
   }
 
   get #turn(): Owner {
@@ -66,10 +73,11 @@ export class Turns {
     if (!statements.some(({ owner }) => owner === this.#turn)) return false;
     if (this.#stop) return isReply && parcel !== this.#stop;
     if (!isReply && this.#unsettled(this.#other).length > 0) return false;
-    const next = this.switches[0]?.[isReply ? 'atReplyTo' : 'before'];
+    const next = this.#switches[0]?.[isReply ? 'atReplyTo' : 'before'];
     if (!next || !statements.some(({ facts, beginId }) => facts.id === next || beginId === next))
       return true;
-    this.switches.shift();
+    this.#switches.shift();
+    this.#hasSwitched = true;
     [this.#stop, this.#sinceMs] = [parcel, performance.now()];
     return false;
   }
@@ -136,7 +144,7 @@ export class Turns {
 
   #hasMoreToSend(owner: Owner): boolean {
     const { openTransactions, pending } = this.#recording;
-    const isSwitchAhead = !this.#other.isSent && this.switches.length > 0;
+    const isSwitchAhead = !this.#other.isSent && this.#switches.length > 0;
     return isSwitchAhead || [...openTransactions, ...pending].some((each) => each.owner === owner);
   }
 

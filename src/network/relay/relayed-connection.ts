@@ -58,7 +58,7 @@ export class RelayedConnection {
         this.#isProbe = false;
         tap.observer = state.activity;
         this.#policies.push(...state.policies);
-        if (link.from !== clientsHost) this.#joinGate();
+        if (link.from !== clientsHost && !receiver.destroyed) this.#joinGate();
       }
       sentBytes += bytes.length;
       if (!this.#swallows(sender) && !tap.isBroken) this.#fromSender(bytes, forward.pass);
