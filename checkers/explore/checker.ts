@@ -36,12 +36,16 @@ interface Sighting {
   readonly isConfirmed: boolean;
 }
 
+const unproven = 'a violation was suspected, but the recorded trials do not confirm it';
+
 class Review {
   readonly #sightings: Sighting[] = [];
   /** By trial. A repetition waits longer, so it overrules the attempts before it. */
   readonly #lastRepetitions = new Map<string | undefined, number>();
   readonly #doubts = new Map<string, { reason: UnknownReason; note: Finding }>();
   readonly #omissions = new Map<string, Finding>();
+  /** Restarts that no violation explains: redaction may have hidden what the exploration saw. */
+  readonly #restarts = new Set<{ readonly subject: Subject }>();
   #opening: (ExploreMarks['explore-subject'] & { oracle: Oracle }) | undefined;
   #end: ExploreMarks['explore-ended'] | undefined;
 
@@ -87,6 +91,7 @@ class Review {
     this.#opening = { ...opening, oracle };
     const { serialViolation: difference, leftOut } = oracle;
     if (difference) this.#sightings.push({ difference, subject, index, isConfirmed: isRestarted });
+    else if (isRestarted) this.#restarts.add(this.#opening);
     for (const name of leftOut.reads) {
       const summary = `the read ${name} was not compared: it depends on state that is not restored`;
       this.#omissions.set(summary, note('read-left-out', name, summary));
@@ -113,13 +118,7 @@ class Review {
     if (difference === undefined || difference.grade === 'note') return;
     const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
     this.#sightings.push({ difference, subject, index, trial, isConfirmed });
-    if (mark.isRepetition && mark.observed.isUnsettled && difference.grade === 'warning')
-      this.#doubt(
-        'undecided',
-        'unsettled',
-        `explore.settled did not come true after a trial of ${subject.id}`,
-        subject.id,
-      );
+    if (isConfirmed && difference.grade === 'violation') this.#restarts.delete(this.#opening);
   }
 
   #findings(): Finding[] {
@@ -137,7 +136,7 @@ class Review {
       const [suspect] = violations;
       if (suspect && proof?.difference.grade !== 'violation') {
         const why = `not confirmed on restarted instances: ${suspect.difference.summary}`;
-        this.#doubt('undecided', 'unconfirmed', why, suspect.subject.id);
+        this.#doubt('undecided', 'not-repeated', why, suspect.subject.id);
       }
       return proof ? [findingOf(proof, all)] : [];
     });
@@ -147,29 +146,30 @@ class Review {
   }
 
   #checkEnd(): void {
+    for (const { subject } of this.#restarts)
+      this.#doubt('undecided', 'not-repeated', unproven, subject.id);
     if (this.#end === undefined)
-      return this.#doubt('torn', 'no-end', 'the exploration did not finish');
+      return this.#doubt(
+        this.#doubts.size > 0 ? 'undecided' : 'torn',
+        'no-end',
+        'the exploration did not finish',
+      );
     const { coverage, hasWritten, restless } = this.#end;
-    if (!hasWritten)
+    // A doubt may be the reason why nothing was written.
+    if (!hasWritten && this.#doubts.size === 0)
       this.#doubt(
         'vacuous',
         'nothing-written',
         'no request wrote anything, so there was nothing to explore',
       );
-    // A doubt already explains why its subject was given up.
-    const doubted = new Set(this.#doubts.values().map((doubt) => doubt.note.title));
-    const left = coverage.filter(
-      ({ subject, tried, planned }) => tried < planned && !doubted.has(subject),
+    const left = coverage.filter(({ tried, planned }) => tried < planned);
+    const which = left.map(
+      ({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`,
     );
-    if (left.length > 0) {
-      const count = left.reduce((sum, { tried, planned }) => sum + planned - tried, 0);
-      const which = left.map(({ subject, tried, planned }) => `${planned - tried} of ${subject}`);
-      this.#doubt(
-        'budget',
-        'trials-left',
-        `the exploration ended with ${plural(count, 'trial')} left: ${which.join(', ')}`,
-      );
-    }
+    // If a subject was given up, the cause makes the better headline.
+    const doubted = new Set(this.#doubts.values().map((doubt) => doubt.note.title));
+    const reason = left.every(({ subject }) => doubted.has(subject)) ? 'undecided' : 'budget';
+    if (left.length > 0) this.#doubt(reason, 'trials-left', `left to try: ${which.join(', ')}`);
     const summary = `not compared, because they change while the service is idle: ${restless.join(', ')}`;
     if (restless.length > 0) this.#omissions.set(summary, note('tables-left-out', '', summary));
   }

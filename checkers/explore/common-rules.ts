@@ -1,6 +1,7 @@
 /** The rules that races and failures share. */
 import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
 import { messageTitle } from '../../src/core/text/log-message.ts';
+import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import { type Baseline, hasSameRows, namesOf, type Outcome, statusesOf } from './baseline.ts';
 import { json } from './masks.ts';
@@ -9,17 +10,16 @@ import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
 export function outage(
-  { baseline, run, when }: Evidence,
+  { baseline, run, again, when }: Evidence,
   unrecovered?: Observation,
 ): Ruling | undefined {
   const { id, requests } = baseline.subject;
-  if (run.crash !== undefined)
-    return ruling(
-      violationIf(!run.crash.endsWith(coveredByPolicy)),
-      'crash',
-      messageTitle(run.crash),
-      `${id} crashed a node ${when}: ${run.crash}`,
-    );
+const crash = run.crash ?? again?.crash;
+  if (crash !== undefined) {
+    const grade = violationIf(!crash.endsWith(coveredByPolicy));
+    const title = messageTitle(crash.replace(/^(\S+)-\d+ /, '$1 '));
+    return ruling(grade, 'crash', title, `a node crashed ${when}: ${shortened(crash, 200)}`);
+  }
   if (run.openTransaction && !baseline.expected.some((each) => each.openTransaction))
     return ruling('violation', 'open-transaction', id, `${id} left a transaction open ${when}`);
   const hung = requests.find((_, actor) => run.replies[actor]?.outcome === 'timeout');

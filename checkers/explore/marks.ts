@@ -11,12 +11,13 @@ export type ExploreMark = { readonly index: number } & (
   | { readonly f: 'damaged' }
 );
 
+let schemas: Record<string, z.ZodType> | undefined;
+
 export function exploreMarksIn(history: History): ExploreMark[] {
-  const schemas: Record<string, z.ZodType> = markSchemas();
   return marksIn(history)
     .filter(({ process, f }) => process === phaseProcess && f.startsWith('explore-'))
     .map(({ index, f, value }) =>
-      schemas[f]?.safeParse(value).success
+      (schemas ??= markSchemas())[f]?.safeParse(value).success
         ? ({ index, f, value } as ExploreMark)
         : { index, f: 'damaged' },
     );

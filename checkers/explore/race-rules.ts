@@ -73,8 +73,15 @@ export function raceError({ baseline, run, again, changed, when }: Evidence): Ru
       .find(({ actor }) => usual.every((replies) => replies[actor]?.outcome !== 'failed'));
   const serial = baseline.serial.map(({ replies }) => replies);
   const later = failing(again, [...serial, ...baseline.references.later]);
-  if (later && changed.length > 0) {
-    const summary = `${later.id} keeps getting ${later.reply?.status} afterwards ${when}`;
+  const hasError = ({ reads }: Outcome, name: string): boolean =>
+    [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
+  const broken =
+    later?.id ??
+    Object.keys(run.reads).find(
+      (name) => hasError(run, name) && !baseline.expected.some((each) => hasError(each, name)),
+    );
+  if (broken !== undefined && changed.length > 0) {
+    const summary = `${when}, they leave rows that make each later ${broken} fail`;
     return ruling('violation', 'broken-afterwards', namesOf(changed)[0]!, summary);
   }
   const now = failing(run, serial);

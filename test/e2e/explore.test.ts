@@ -1,0 +1,141 @@
+/** `dsp explore` on a service with a broken and a correct route for each rule and each doubt. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { exploreDetailsOf } from '../../src/core/findings/explore.ts';
+import { severityOf } from '../../src/core/findings/verdict.ts';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { hasDatabases } from '../support/database-project.ts';
+import { hasNetworks } from '../support/networks.ts';
+import { ownProject, type OwnProject } from '../support/own-project.ts';
+
+const canRun = hasDatabases() && hasNetworks;
+const full = { tags: 'full', timeout: 300_000 };
+
+let project: OwnProject;
+beforeEach(async () => {
+  project = await ownProject(['pg', 'ioredis']);
+  cpSync('test/fixtures/box-office', project.folder, { recursive: true });
+  return () => project[Symbol.dispose]();
+});
+
+async function verdictOf(command: string, status: number): Promise<VerdictFile> {
+  const { exitCode, stdout, stderr } = await project.dsp(...command.trim().split(' '), '--json');
+  expect(exitCode, stderr + stdout.slice(0, 3000)).toBe(status);
+  return JSON.parse(stdout) as VerdictFile;
+}
+
+function explore(
+  variant: 'broken' | 'fixed',
+  subjects: string,
+  status: number,
+  { flags = '', ...workload }: { flags?: string; [field: string]: unknown } = {},
+): Promise<VerdictFile> {
+  const routes = [...new Set(subjects.split(/[+,]/))];
+  project.write('case.json', JSON.stringify({ variant, routes, ...workload }));
+  return verdictOf(`explore --quiet --only ${subjects} ${flags}`, status);
+}
+
+const findingsOf = ({ checks }: VerdictFile): string[] =>
+  checks
+    .find(({ checker }) => checker === 'explore')!
+    .findings.map((each) => `${severityOf(each)} ${each.type} ${each.title}`.trim())
+    .sort();
+
+describe.runIf(canRun)('rules', () => {
+  const basics = 'like+like,buy+buy,deposit,rename';
+
+  test('reports each bug once, and dsp check agrees', async () => {
+    const verdict = await explore('broken', basics, 1);
+    expect(findingsOf(verdict)).toEqual([
+      'safety applied-twice shows.balance',
+      'safety both-accepted tickets',
+      'safety lost-update shows.likes',
+      'warning incidental-change audit_log',
+    ]);
+    const lost = verdict.findings.find(({ type }) => type === 'lost-update')!;
+    expect(exploreDetailsOf(lost)!.effect).toBe('shows.likes is 1 instead of 2');
+    const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
+    expect(history).not.toContain('sk1-');
+    expect(findingsOf(await verdictOf('check results/latest', 1))).toEqual(findingsOf(verdict));
+  });
+
+  test('passes the correct twins, and states its coverage', async () => {
+    const ignore = ['audit_log', 'shows.version'];
+    const verdict = await explore('fixed', basics, 0, { explore: { ignore } });
+    expect(findingsOf(verdict)).toEqual([]);
+    expect(verdict.summary).toMatch(/tried (\d+) of \1 interleavings of 2 pairs, and (\d+) of \2 /);
+  });
+
+  test('tells the kinds of races apart', full, async () => {
+    const routes = ['annotate', 'claim', 'advertise', 'number', 'reward', 'schedule'];
+    const pairs = routes.map((route) => `${route}+${route}`).join();
+    expect(findingsOf(await explore('broken', pairs, 1))).toEqual([
+      'safety both-accepted shows.owner',
+      'safety broken-afterwards jobs',
+      'safety duplicate-rows posters',
+      'safety duplicate-value tickets.number',
+      'safety lost-update shows.notes',
+      'safety wrong-value shows.balance',
+    ]);
+    expect(findingsOf(await explore('fixed', pairs, 0))).toEqual([]);
+  });
+
+  test('tells the kinds of mishandled failures apart', full, async () => {
+    const subjects = 'swallow,refuse,sell,print,retitle';
+    const routes = [...subjects.split(','), 'title'];
+    expect(findingsOf(await explore('broken', subjects, 1, { routes }))).toEqual([
+      'safety acknowledged-but-lost shows.balance',
+      'safety stale-read title',
+      'warning partial sell',
+      'warning refused-but-applied refuse',
+      'warning repeated-call printer POST /tickets/_',
+    ]);
+    expect(findingsOf(await explore('fixed', subjects, 0, { routes }))).toEqual([]);
+  });
+
+  test('reports a service that stops working', full, async () => {
+    const [subjects, flags] = ['leak,hang,crash,trip', '--recovery-bound-seconds 2'];
+    expect(findingsOf(await explore('broken', subjects, 1, { flags }))).toEqual([
+      expect.stringMatching(/^liveness crash /),
+      'liveness hang hang',
+      'liveness no-recovery trip',
+      'liveness open-transaction leak',
+    ]);
+    expect(findingsOf(await explore('fixed', subjects, 0))).toEqual([]);
+  });
+
+  test('an invariant turns a partial change into a violation', full, async () => {
+    const paid = 'SELECT id FROM shows WHERE balance = 0 AND id IN (SELECT show FROM tickets)';
+    const workload = { invariants: { paid } };
+    expect(findingsOf(await explore('broken', 'sell', 1, workload))).toEqual([
+      expect.stringMatching(/^safety broken-check .*paid/),
+    ]);
+    expect(findingsOf(await explore('fixed', 'sell', 0, workload))).toEqual([]);
+  });
+});
+
+describe.runIf(canRun)('doubts', () => {
+  test('names why each subject cannot be judged', full, async () => {
+    const subjects = 'remember,waver,display,defer+defer';
+    expect(findingsOf(await explore('broken', subjects, 2))).toEqual(
+      expect.arrayContaining([
+        'note background-work defer',
+        'note not-fired waver',
+        'note unread-link display',
+        'note unstable remember',
+      ]),
+    );
+    await explore('fixed', subjects, 0, { explore: { settled: 'SELECT id FROM jobs' } });
+  });
+
+  test('a workload that writes nothing is not valid', full, async () => {
+    project.write('case.json', JSON.stringify({ variant: 'fixed', routes: ['title'] }));
+    expect(findingsOf(await verdictOf('explore --quiet', 2))).toEqual(['note nothing-written']);
+  });
+
+  test('a time limit names what is left', full, async () => {
+    const verdict = await explore('fixed', 'sell', 2, { flags: '--time-limit 0.001' });
+    expect(verdict.summary).toContain('sell');
+  });
+});
