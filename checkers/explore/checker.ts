@@ -97,7 +97,7 @@ class Review {
       this.#omissions.set(summary, note('read-left-out', name, summary));
     }
     for (const name of leftOut.checks) {
-      const summary = `"${name}" was not checked: it fails without any request, or depends on state that is not restored`;
+      const summary = `${name} was not checked: it fails without any request, or depends on state that is not restored`;
       this.#omissions.set(summary, { ...note('check-left-out', name, summary), warning: true });
     }
   }

@@ -45,7 +45,7 @@ export function brokenChecks(
   const checks = Object.entries(run.broken)
     .filter(([name]) => !leftOut.checks.includes(name))
     .map(([name, problem]) =>
-      ruling(violationIf(isFinal), 'broken-check', name, `"${name}" fails ${when}: ${problem}`),
+      ruling(violationIf(isFinal), 'broken-check', name, `${name} fails ${when}: ${problem}`),
     );
   const assertions = subject.requests.flatMap(({ id }, actor) => {
     const reply = run.replies[actor];

@@ -131,7 +131,7 @@ describe('failures', () => {
         single(credit),
         seen([], credit(1), { replies: [{ outcome, status: '200', assertion: 'no' }] }),
       );
-    expect(judge('accepted')).toBe('violation assertion a');
+    expect(judge('accepted')).toBe('violation assertion a (failure)');
     expect(judge('failed')).toBeUndefined();
   });
 });
