@@ -1,6 +1,6 @@
 /** A subject's references in comparable form, and how far they can be trusted. */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
-import { type Fact, FactReader, minus } from './facts.ts';
+import { essential, type Fact, FactReader, minus } from './facts.ts';
 import { anyValue, json, Masks, sorted } from './masks.ts';
 import { isBookkeepingColumn, isLabel, wordsOf } from './names.ts';
 
@@ -94,7 +94,10 @@ export class Baseline {
     const drifting = group[0]!.facts.filter(
       (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
     );
-    const facts = [...drifting, ...group.flatMap((each) => differing(group[0]!, each))];
+    const unequal = group.flatMap((each) => differing(group[0]!, each));
+    // Bookkeeping often depends on timers, and counts only if the requests change nothing else.
+    const isAllIncidental = this.alone.every((each) => essential(each.facts).length === 0);
+    const facts = [...drifting, ...(isAllIncidental ? unequal : essential(unequal))];
     if (facts.length === 0) return undefined;
     return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
   }

@@ -36,12 +36,14 @@ interface Sighting {
   readonly isConfirmed: boolean;
 }
 
+const isViolation = ({ difference }: Sighting): boolean => difference.grade === 'violation';
+
+const listedMax = 6;
 const unproven = 'a violation was suspected, but the recorded trials do not confirm it';
 
 class Review {
   readonly #sightings: Sighting[] = [];
-  /** By trial. A repetition waits longer, so it overrules the attempts before it. */
-  readonly #lastRepetitions = new Map<string | undefined, number>();
+
   readonly #doubts = new Map<string, { reason: UnknownReason; note: Finding }>();
   readonly #omissions = new Map<string, Finding>();
   /** Restarts that no violation explains: redaction may have hidden what the exploration saw. */
@@ -113,27 +115,31 @@ class Review {
     if (oracle.instability)
       return this.#doubt('undecided', 'unstable', oracle.instability, subject.id);
     const trial = json([subject.id, mark.disturbance]);
-    if (mark.isRepetition && !isRestarted) this.#lastRepetitions.set(trial, index);
+
     const difference = oracle.judge(mark);
     if (difference === undefined || difference.grade === 'note') return;
     const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
     this.#sightings.push({ difference, subject, index, trial, isConfirmed });
-    if (isConfirmed && difference.grade === 'violation') this.#restarts.delete(this.#opening);
+    // A crash needs a restart even where it is only a warning.
+    if (isConfirmed && (difference.grade === 'violation' || difference.type === 'crash'))
+      this.#restarts.delete(this.#opening);
   }
 
   #findings(): Finding[] {
-    const standing = this.#sightings.filter(
-      ({ trial, index, isConfirmed }) =>
-        isConfirmed || index >= (this.#lastRepetitions.get(trial) ?? 0),
-    );
     const bugs = Map.groupBy(
-      standing,
+      this.#sightings,
       ({ difference }) => `${difference.type} ${difference.title}`,
     );
+    // After a restart, the same trial may break another rule.
+    const proven = new Set(
+      this.#sightings
+        .filter((each) => each.isConfirmed && isViolation(each))
+        .map(({ trial }) => trial),
+    );
     const findings = [...bugs.values()].flatMap((all) => {
-      const violations = all.filter(({ difference }) => difference.grade === 'violation');
+      const violations = all.filter(isViolation);
       const proof = [...violations, ...all].find(({ isConfirmed }) => isConfirmed);
-      const [suspect] = violations;
+      const suspect = violations.find(({ trial }) => trial === undefined || !proven.has(trial));
       if (suspect && proof?.difference.grade !== 'violation') {
         const why = `not confirmed on restarted instances: ${suspect.difference.summary}`;
         this.#doubt('undecided', 'not-repeated', why, suspect.subject.id);
@@ -166,6 +172,8 @@ class Review {
     const which = left.map(
       ({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`,
     );
+    if (left.length > listedMax)
+      which.splice(listedMax, Infinity, `and those of ${left.length - listedMax} more`);
     // If a subject was given up, the cause makes the better headline.
     const doubted = new Set(this.#doubts.values().map((doubt) => doubt.note.title));
     const reason = left.every(({ subject }) => doubted.has(subject)) ? 'undecided' : 'budget';

@@ -14,7 +14,7 @@ export function outage(
   unrecovered?: Observation,
 ): Ruling | undefined {
   const { id, requests } = baseline.subject;
-const crash = run.crash ?? again?.crash;
+  const crash = run.crash ?? again?.crash;
   if (crash !== undefined) {
     const grade = violationIf(!crash.endsWith(coveredByPolicy));
     const title = messageTitle(crash.replace(/^(\S+)-\d+ /, '$1 '));
@@ -45,7 +45,12 @@ export function brokenChecks(
   const checks = Object.entries(run.broken)
     .filter(([name]) => !leftOut.checks.includes(name))
     .map(([name, problem]) =>
-      ruling(violationIf(isFinal), 'broken-check', name, `${name} fails ${when}: ${problem}`),
+      ruling(
+        violationIf(isFinal),
+        'broken-check',
+        name,
+        `${name} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice(7) : `it ${problem}`}`,
+      ),
     );
   const assertions = subject.requests.flatMap(({ id }, actor) => {
     const reply = run.replies[actor];
@@ -63,9 +68,9 @@ export function brokenChecks(
   return [...checks, ...assertions];
 }
 
-export function incidentalChange({ baseline, changed, when }: Evidence): Ruling {
+export function incidentalChange({ changed, when }: Evidence): Ruling {
   const name = namesOf(changed)[0]!;
-  const summary = `${name} ends unlike in an undisturbed run of ${baseline.subject.id} ${when}; it may be mere bookkeeping`;
+  const summary = `${name} ends differently ${when}, which may be harmless`;
   return ruling('warning', 'incidental-change', name, summary);
 }
 

@@ -45,7 +45,7 @@ export function compare(
     columns: [heading, ...(isPair ? orders : ['nothing', 'once'])],
     rows: rows.map(({ label, cells }) => ({
       label,
-      cells: cells.map((cell) => shortened(cell, cellLengthMax)),
+      cells: excerpts(cells, cellLengthMax),
     })),
     omitted: Math.max(0, differences.length - rowsMax),
   };
@@ -73,6 +73,16 @@ function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome)
   };
 }
 
+/** Long values are shown from just before their first difference. */
+function excerpts(texts: readonly string[], lengthMax: number): string[] {
+  const long = texts.filter(({ length }) => length > lengthMax);
+  const at = long[0]?.split('').findIndex((char, i) => long.some((text) => text[i] !== char)) ?? 0;
+  const start = at - lengthMax / 2;
+  return texts.map((text) =>
+    shortened(start > 0 && long.includes(text) ? `…${text.slice(start)}` : text, lengthMax),
+  );
+}
+
 const shown = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
 
 const cellIn = (outcome: Outcome, fact: Fact): string =>
@@ -82,7 +92,7 @@ const cellIn = (outcome: Outcome, fact: Fact): string =>
 export function effectOf(run: Outcome, nearest: Outcome, changed: readonly Fact[]): string {
   const clauses = distinct([...essential(changed), ...changed]).map((fact) => {
     if (fact.kind === 'update') {
-      const values = [run, nearest].map((each) => shortened(cellIn(each, fact), 40));
+      const values = excerpts([cellIn(run, fact), cellIn(nearest, fact)], 48);
       return `${fact.name} is ${values.join(' instead of ')}`;
     }
     const noun = fact.kind === 'insert' ? 'new row' : 'deleted row';

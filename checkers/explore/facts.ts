@@ -84,7 +84,7 @@ export class FactReader {
           before[column] && times.includes(column) ? anyTime : before[column],
         );
         // Whether a time changes at all depends on the clock's resolution.
-        if (json(old) === json(noMasks.apply(path, cell.value))) return [];
+        if (withoutLifetime(old) === withoutLifetime(noMasks.apply(path, cell.value))) return [];
         const fact = this.#fact('update', table, column, `${path} (${id})`, valueOf(cell));
         return [{ ...fact, before: old }];
       });
@@ -175,6 +175,9 @@ export class FactReader {
 }
 
 const noMasks = new Masks([]);
+
+/** express-session derives this field from the clock, so it is off by a millisecond at times. */
+const withoutLifetime = (value: unknown): string => json(value).replace(/"originalMaxAge":\d+/, '');
 
 const written = ({ before, after = {} }: RowChange): [string, unknown][] =>
   Object.entries(after).filter(

@@ -42,7 +42,7 @@ function isDoubled({ baseline, run }: Evidence, fact: Fact): boolean {
   if (once.length === 0 || isDisposable(fact.name)) return false;
   if (fact.kind === 'delete') return found.length > once.length && minus(found, twice).length === 0;
   if (fact.kind === 'insert') {
-    // A row that records a failed attempt, or compensates for it, is no second effect.
+    // A row that records a failed attempt, or compensates for it, is not a second effect.
     const usual = new Set([...once, ...twice].map(contentOf));
     return found.length > once.length && found.every((row) => usual.has(contentOf(row)));
   }

@@ -24,7 +24,7 @@ export function exploreMarksIn(history: History): ExploreMark[] {
 }
 
 /** Only the fields that the checker relies on. */
-function markSchemas(): Record<keyof ExploreMarks, z.ZodType> {
+function markSchemas(): Record<string, z.ZodType> {
   const [text, flag, count] = [z.string(), z.boolean(), z.number().min(0)];
   const [texts, maybe, row] = [text.array(), text.optional(), z.record(text, z.unknown())];
   const outcome = z.enum(['accepted', 'refused', 'failed', 'timeout']);

@@ -38,7 +38,7 @@ export const isAmount = hasWord(
   'seat byte size',
 );
 
-/** A number that is no quantity. */
+/** A number that is not a quantity. */
 export const isLabel = hasWord('(id|by|status|state|type|kind|code|number)(?=_$) is has');
 
 export const isMeantUnique = hasWord(

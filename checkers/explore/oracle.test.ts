@@ -39,7 +39,7 @@ describe('masks', () => {
     expect(keyOf(opened, seen([200], [inserted('orders', { stamp: null })]))).toMatch(/^warning/);
   });
 
-  test('a large balance is no time', () => {
+  test('a large balance is not a time', () => {
     const rowsOf = ({ length }: number[]) => [updated('balance', 2e9, 2e9 + length)];
     expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0])))).toBe('violation lost-update users.balance');
   });
@@ -98,6 +98,14 @@ describe('races', () => {
         seen(statuses, [row]);
     const opened = opening([run(200, 0), run(0, 200)], [run(200, 409), run(409, 200)]);
     expect(keyOf(opened, run(200, 200)())).toBe(expected);
+    const withTimer = seen(ok, [row, inserted('reports')]);
+    expect(keyOf(opened, withTimer)).toBe(expected ?? 'warning not-serializable a+b');
+  });
+
+  test('shows long values where they differ', () => {
+    const rowsOf = ({ length }: number[]) => [updated('text', '', 'x'.repeat(500) + length)];
+    const { effect } = oracleOf(pair(rowsOf)).judge(trialOf(seen(ok, rowsOf([0]))))!;
+    expect(effect).toMatch(/is …x+1" instead of …x+2"$/);
   });
 });
 
@@ -108,7 +116,7 @@ describe('failures', () => {
     expect(keyOf(single(credit), seen([500], credit(2)))).toMatch(/^violation applied-twice/);
   });
 
-  test('a second row is no violation if it only records an attempt', () => {
+  test('a second row is not a violation if it only records an attempt', () => {
     const judge = (table: string, state: string) => {
       const paid = () => [inserted(table, { state: 'paid' })];
       return keyOf(single(paid), seen([200], [inserted(table, { state }), ...paid()]));
@@ -118,7 +126,7 @@ describe('failures', () => {
     expect(judge('audit_log', 'paid')).toMatch(/^warning/);
   });
 
-  test('a missing effect is no violation while it may still come', () => {
+  test('a missing effect is not a violation while it may still come', () => {
     expect(keyOf(single(credit), seen([200]))).toMatch(/^violation acknowledged-but-lost/);
     expect(keyOf(single(credit, { isOpenEnded: true }), seen([200]))).toMatch(/^warning/);
     expect(keyOf(single(credit), seen([200], [], { isUnsettled: true }))).toMatch(/^warning/);

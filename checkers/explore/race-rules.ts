@@ -55,12 +55,15 @@ export function bothAccepted(evidence: Evidence): Ruling | undefined {
       (fact.text !== factsAt(second, fact)[0]!.text ||
         (isAmount(fact.column) && Number(fact.value) < Number(fact.before) && shared.length === 1)),
   );
-  const isHarmful = isContested || essential(changed).length > 0;
+  // What neither request writes may be the work of a timer.
+  const own = namesOf([...first.facts, ...second.facts]);
+  const harmed = namesOf(essential(changed)).find((name) => own.includes(name));
+  const isHarmful = isContested || harmed !== undefined;
   if (!isHarmful && shared.every(({ kind }) => kind === 'delete')) return undefined;
   return ruling(
     violationIf(isHarmful),
     'both-accepted',
-    namesOf(shared)[0] ?? namesOf(essential(changed))[0]!,
+    namesOf(shared)[0] ?? harmed!,
     `${both(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
   );
 }

@@ -22,7 +22,8 @@ beforeEach(async () => {
 async function verdictOf(command: string, status: number): Promise<VerdictFile> {
   const { exitCode, stdout, stderr } = await project.dsp(...command.trim().split(' '), '--json');
   expect(exitCode, stderr + stdout.slice(0, 3000)).toBe(status);
-  return JSON.parse(stdout) as VerdictFile;
+  // `dsp check` prints a list.
+  return [JSON.parse(stdout) as VerdictFile | VerdictFile[]].flat()[0]!;
 }
 
 function explore(
