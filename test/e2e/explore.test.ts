@@ -22,8 +22,7 @@ beforeEach(async () => {
 async function verdictOf(command: string, status: number): Promise<VerdictFile> {
   const { exitCode, stdout, stderr } = await project.dsp(...command.trim().split(' '), '--json');
   expect(exitCode, stderr + stdout.slice(0, 3000)).toBe(status);
-  // `dsp check` prints a list.
-  return [JSON.parse(stdout) as VerdictFile | VerdictFile[]].flat()[0]!;
+  return JSON.parse(stdout) as VerdictFile;
 }
 
 function explore(
@@ -58,7 +57,8 @@ describe.runIf(canRun)('rules', () => {
     expect(exploreDetailsOf(lost)!.effect).toBe('shows.likes is 1 instead of 2');
     const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
     expect(history).not.toContain('sk1-');
-    expect(findingsOf(await verdictOf('check results/latest', 1))).toEqual(findingsOf(verdict));
+    const again = await verdictOf('check results/latest', 1);
+    expect(again).toMatchObject([{ verdict: 'invalid', summary: verdict.summary }]);
   });
 
   test('passes the correct twins, and states its coverage', async () => {
