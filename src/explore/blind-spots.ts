@@ -20,7 +20,7 @@ export function blindSpotsOf(
   if (isOpenEnded)
     doubts.push([
       'background-work',
-      'its work goes on after the response: add explore.settled to the workload',
+      'its work continues after the response: add explore.settled to the workload',
     ]);
   const own = observed.statements.filter(({ actor }) => actor !== undefined).map(accessBy);
   const hidden = restless.find((place) =>

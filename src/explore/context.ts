@@ -22,7 +22,7 @@ export interface ExploreContext {
   readonly warmUp: readonly PerformedAction[];
   /** How long the service may take to respond, to recover and to settle. */
   readonly boundMs: number;
-  /** Restarts all but the databases, and resolves when they are ready. */
+  /** Restarts the service and its workers, and resolves when they are ready. */
   readonly restart: () => Promise<void>;
   /** Describes a node that has exited since the last call, once it is ready again. */
   readonly takeCrash: () => Promise<string | undefined>;

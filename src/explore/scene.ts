@@ -6,7 +6,7 @@ import type { Actor, Disturbance, Observation, Reply } from '../core/model/explo
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
-import type { Traffic } from './seams.ts';
+import { orGiveUp, type Traffic } from './seams.ts';
 
 export interface Cast {
   /** By actor. A duplicate is the same action twice. */
@@ -99,7 +99,7 @@ export class Scene {
     // What a read writes, such as a counter of views, must not show in a later look at the rows.
     if (readers.length > 0) await state.checkpoint();
     try {
-      const broken = await requests.inspect([...earlier, ...this.#performed(replies)]);
+      const broken = await orGiveUp(requests.inspect([...earlier, ...this.#performed(replies)]));
       const reads: Record<string, unknown> = {};
       for (const call of readers) reads[call.action] = await requests.read(call, boundMs);
       return { rows, reads, broken };

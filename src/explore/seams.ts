@@ -1,4 +1,5 @@
 /** The parts of an exploration that touch the cluster. */
+import { messageOf } from '../core/errors.ts';
 import type {
   Actor,
   Disturbance,
@@ -66,3 +67,9 @@ export class Unexplorable extends Error {
     this.type = type;
   }
 }
+
+/** A login, `prepare` or check that stops working costs its subject, and not the whole run. */
+export const orGiveUp = <T>(work: Promise<T>): Promise<T> =>
+  work.catch((error: unknown) => {
+    throw new Unexplorable('workload-failed', messageOf(error));
+  });

@@ -4,6 +4,7 @@ import type { Actor } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
 import { Scene, settle } from './scene.ts';
+import { orGiveUp } from './seams.ts';
 
 /** How a client gets to one request. */
 export interface Route {
@@ -56,7 +57,7 @@ export class Stage {
     // database.
     await this.#settled(async () => {
       for (const [actor, { action }] of routes.entries())
-        await requests.ready(callOf(action, actor));
+        await orGiveUp(requests.ready(callOf(action, actor)));
     });
     return this.#undoing(async () => {
       const earlier: PerformedAction[] = [...warmUp];
@@ -81,7 +82,7 @@ export class Stage {
 
   async #advanced(call: ActionCall, count: number): Promise<PausedAction> {
     const { requests, boundMs } = this.#context;
-    const action = await requests.begin(call);
+    const action = await orGiveUp(requests.begin(call));
     if (count > 0)
       await this.#settled(async () => {
         for (let sent = 0; sent < count && action.line !== undefined; sent++)

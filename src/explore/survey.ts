@@ -16,7 +16,7 @@ export interface Surveyed extends Route {
   readonly changesRows: boolean;
   /** It changes rows, or writes to Redis or another role. */
   readonly writes: boolean;
-  /** Work goes on after its response, and the workload has no `settled`. */
+  /** Work continues after its response, and the workload has no `settled`. */
   readonly isOpenEnded: boolean;
   readonly quietMs: number;
   readonly unread: readonly string[];

@@ -58,6 +58,10 @@ export class Trials {
       );
     const { instability } = trials.oracle;
     if (instability !== undefined) throw new Unexplorable('unstable', instability);
+    // Under a rate limit, every trial would agree with its references.
+    const replies = references.alone.map(([run], actor) => run!.replies[actor]!);
+    if (replies.every(({ outcome }) => outcome !== 'accepted'))
+      throw new Unexplorable('never-succeeds', `it gets ${replies[0]!.status} even undisturbed`);
     const isIdle = all.every(({ rows }) => changedPlaces(rows, schema).length === 0);
     if (isIdle && requests.length === 1 && requests[0]!.changesRows && !requests[0]!.isRead)
       throw new Unexplorable('unstable', `it changed rows only the first time: ${outsideState}`);

@@ -131,7 +131,7 @@ export interface References {
   readonly tables: Readonly<Record<string, TableShape>>;
   /** Tables and `table.column`. */
   readonly ignore: readonly string[];
-  /** Work goes on after the response, and the workload has no `settled`. */
+  /** Work continues after the response, and the workload has no `settled`. */
   readonly isOpenEnded: boolean;
 }
 

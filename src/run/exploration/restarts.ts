@@ -39,7 +39,9 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
   };
   const hasNoData = (node: NodeId): boolean => {
     const role = roleAt({ system, topology }, node);
-    return !isDatabase(role) && !isStore(role);
+    const { faults, servesClients } = topology.roles.find((each) => each.nodes.includes(node))!;
+    // A mock without faults may hold what `setUp` has created.
+    return (faults || servesClients) && !isDatabase(role) && !isStore(role);
   };
   return {
     restart: () => restart(nodes.ids.filter(hasNoData)),
