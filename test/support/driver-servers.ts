@@ -86,6 +86,16 @@ export const mariadb: Start = ({ folder, ports: [port], serve }) =>
      --port=${port} --skip-grant-tables --innodb-log-file-size=4M --user=root`,
   );
 
+/** With system tables and accounts, which triggers need. */
+export const installedMariadb: Start = async ({ folder, ports: [port], serve }) => {
+  const flags = `--no-defaults --datadir=${folder}/data --innodb-log-file-size=4M`;
+  await run(`mariadb-install-db ${flags} --auth-root-authentication-method=normal`);
+  await serve(
+    port,
+    `mariadbd ${flags} --socket=socket --bind-address=127.0.0.1 --port=${port} --user=root`,
+  );
+};
+
 export const mongodb: Start = ({ ports: [port], serve }) =>
   serve(port, `mongod --replSet=rs0 --bind_ip=${host} --port=${port} --nounixsocket --dbpath=.`);
 

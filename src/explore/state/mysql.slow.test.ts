@@ -1,8 +1,7 @@
-import { execa } from 'execa';
 import { createConnection, type Connection } from 'mysql2/promise';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { hasDatabases } from '../../../test/support/database-project.ts';
-import { startServer, type Start } from '../../../test/support/driver-servers.ts';
+import { installedMariadb, startServer } from '../../../test/support/driver-servers.ts';
 import {
   accounts,
   db,
@@ -10,7 +9,7 @@ import {
   testSqlState,
   type Opened,
   type Session,
-} from './sql.fixture.ts';
+} from './state.fixture.ts';
 import { openState } from './state.ts';
 
 const odd = "`a``b' ?é`";
@@ -48,20 +47,10 @@ const writes = [
   'BEGIN; INSERT INTO plain VALUES (#a); DELETE FROM parents; ROLLBACK',
 ];
 
-/** With system tables and accounts, which triggers need. */
-const mariadb: Start = async ({ folder, ports: [port], serve }) => {
-  const flags = `--no-defaults --datadir=${folder}/data --innodb-log-file-size=4M`;
-  await execa('mariadb-install-db', `${flags} --auth-root-authentication-method=normal`.split(' '));
-  await serve(
-    port,
-    `mariadbd ${flags} --socket=socket --bind-address=127.0.0.1 --port=${port} --user=root`,
-  );
-};
-
 describe.runIf(hasDatabases())('the state of MariaDB', () => {
   let url: string;
   beforeAll(async () => {
-    const server = await startServer(mariadb);
+    const server = await startServer(installedMariadb);
     url = `mysql://root@127.0.0.1:${server.members['localhost']!.port}`;
     return () => server[Symbol.asyncDispose]();
   });

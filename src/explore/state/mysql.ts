@@ -17,7 +17,7 @@ export const openMysql: OpenServer = async (uri, stack) => {
 };
 
 const errors = { duplicate: 1062, lockTimeout: 1205, deadlock: 1213 };
-const attemptsMax = 10;
+const attemptsMax = 30;
 /** A poller may insert rows as fast as they are undone. */
 const passesMax = 5;
 

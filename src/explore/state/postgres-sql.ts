@@ -25,7 +25,7 @@ export const session = `${formats.join(';')}; SET session_replication_role = rep
   SET default_transaction_isolation = 'read committed'; SET default_transaction_read_only = off;
   SET synchronous_commit = off; SET jit = off; SET lock_timeout = '1s';
   SELECT set_config(name, '0', false) FROM pg_settings
-  WHERE name ~ '^(statement|transaction|idle_.*)_timeout$'`;
+  WHERE name ~ '^(statement|transaction|idle_.*session)_timeout$'`;
 
 export const databases = 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate';
 

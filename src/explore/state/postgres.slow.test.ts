@@ -1,6 +1,6 @@
 import pg from 'pg';
-import { beforeAll, describe, expect, test } from 'vitest';
-import { hasDatabases } from '../../../test/support/database-project.ts';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { condaPrograms, hasDatabases } from '../../../test/support/database-project.ts';
 import { postgresql, startServer } from '../../../test/support/driver-servers.ts';
 import {
   accounts,
@@ -9,7 +9,7 @@ import {
   testSqlState,
   type Opened,
   type Session,
-} from './sql.fixture.ts';
+} from './state.fixture.ts';
 import { openState } from './state.ts';
 
 const odd = `"Odd ""s'".U&"a.\\00e9"`;
@@ -55,10 +55,19 @@ const writes = [
   'SET LOCAL ROLE postgres; REFRESH MATERIALIZED VIEW CONCURRENTLY stale',
 ];
 
-describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
+const versions = [
+  { name: 'the installed', path: hasDatabases() && process.env['PATH'] },
+  { name: "conda's", path: condaPrograms() },
+];
+
+for (const { name, path } of versions)
+  describe.runIf(path)(`the state of ${name} PostgreSQL`, () => testServerIn(`${path}`));
+
+function testServerIn(path: string): void {
   let url: string;
   beforeAll(async () => {
-    const server = await startServer(postgresql);
+    vi.stubEnv('PATH', `${path}:${process.env['PATH']}`);
+    const server = await startServer(postgresql).finally(() => vi.unstubAllEnvs());
     url = `postgres://postgres@127.0.0.1:${server.members['localhost']!.port}/`;
     return () => server[Symbol.asyncDispose]();
   });
@@ -141,4 +150,4 @@ describe.runIf(hasDatabases())('the state of PostgreSQL', () => {
       { sum: '50005000', size: '0' },
     ]);
   });
-});
+}

@@ -3,7 +3,7 @@ import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { hasRedis, startRedis, type TestServer } from '../../../test/support/queue.ts';
-import { db, expectRestores } from './sql.fixture.ts';
+import { db, expectRestores } from './state.fixture.ts';
 import { openState } from './state.ts';
 
 const setUp =

@@ -1,4 +1,4 @@
-/** What the tests of both SQL servers share. */
+/** What the tests of the servers share. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
