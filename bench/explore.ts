@@ -131,7 +131,7 @@ async function measure(service: string, command: string, out: string) {
   return { exitCode, found, end: sample() };
 }
 
-/** The times of child processes would lack those that still run, or are killed with their parent. */
+/** The times of child processes lack those that still run, or die with their parent. */
 function hostCpuSeconds(): number {
   const [, user, nice, system] = readFileSync('/proc/stat', 'latin1').split(/ +/).map(Number);
   return (user! + nice! + system!) / 100;

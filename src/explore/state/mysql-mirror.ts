@@ -43,7 +43,7 @@ export class Mirror {
     }
   }
 
-  /** The first read of a table is no change. */
+  /** The first read of a table does not count as a change. */
   async refresh(query: Query): Promise<void> {
     for (const [table, marked] of this.#marked) {
       const isWhole = marked.has(allRows) || marked.size > 1000;

@@ -120,7 +120,7 @@ function testServerIn(path: string): void {
     ]);
   });
 
-  test('refuses to go on after writes with its triggers disabled', async () => {
+  test('refuses to continue after writes with its triggers disabled', async () => {
     await using opened = await open(accounts);
     await opened.sql(
       'ALTER TABLE accounts DISABLE TRIGGER ALL; DELETE FROM accounts; ALTER TABLE accounts ENABLE TRIGGER ALL',

@@ -73,7 +73,7 @@ describe.runIf(hasRedis)('the state of Redis', () => {
     }
   });
 
-  test('refuses to go on after the server has restarted', async () => {
+  test('refuses to continue after the server has restarted', async () => {
     await using state = await open();
     await server.kill();
     await server.start('lost');

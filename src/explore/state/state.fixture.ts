@@ -104,7 +104,7 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
     'DROP TABLE accounts',
     'CREATE INDEX i ON accounts (n)',
     'CREATE DATABASE a',
-  ])('refuses to go on after %s', async (ddl) => {
+  ])('refuses to continue after %s', async (ddl) => {
     await using opened = await open(accounts);
     await opened.sql(ddl);
     await expect(opened.state.changes()).rejects.toMatchObject({ type: 'schema-changed' });

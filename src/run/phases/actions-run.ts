@@ -99,7 +99,7 @@ export function directUrl(
 ): string {
   const node = topology.roles.find((role) => role.name === name)?.nodes[0] ?? (name as NodeId);
   const role = roleAt({ system, topology }, node);
-  const url = (role[account] ?? role.url!)(nodes.address!(node));
+  const url = role[role.adminUrl ? account : 'url']!(nodes.address!(node));
   // Without TLS, MySQL 8 sends a key for the password. Trust it only from a server we started.
   if (role.external || !url.startsWith('mysql:')) return url;
   return `${url}${url.includes('?') ? '&' : '?'}allowPublicKeyRetrieval=true`;
