@@ -24,17 +24,15 @@ import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
-import { shownExploration } from './exploration.ts';
+import { shownExploration } from './gate/exploration.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
   const range = rangeOf(verdict);
   const phases = phasesOf(run, range);
   const expected = { range, operations: verdict.counts.operations };
-  // All that the page shows of an exploration is in its verdict.
-  const entries = plan.explore ? [] : (history?.entries ?? []);
-  const survey = surveyOf(entries, expected, namedEntries(verdict));
-  const { operations } = survey;
+  const survey = surveyOf(shownEntries(run), expected, namedEntries(verdict));
+  const { operations, functions, series } = survey;
   const roles = rolesOf(plan);
   const roleNodes = roles?.flatMap(({ nodes }) => nodes);
   const faults = faultsOf(survey.marks, phases, range.endUs, roleNodes);
@@ -68,8 +66,8 @@ export function makeReport(run: RunOnDisk): Report {
     ...(roles && { roles }),
     lanes,
     operations: columns,
-    functions: survey.functions,
-    series: survey.series,
+    functions,
+    series,
     checks: verdict.checks.map(reportCheck),
     findings: findingsOf(verdict, {
       marks: survey.marks,
@@ -89,6 +87,10 @@ export function makeReport(run: RunOnDisk): Report {
     notices: [...run.notices, ...limitNotices(run, operations, markCount - marks.length)],
   });
 }
+
+/** All that the page shows of an exploration is in its verdict. */
+const shownEntries = ({ plan, history }: RunOnDisk): Iterable<Entry> =>
+  plan.explore ? [] : (history?.entries ?? []);
 
 function reportStep(step: StepResult): StepResult {
   const strings = Object.entries(step).flatMap(([name, value]) =>

@@ -15,6 +15,7 @@ import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
+import type { ShownExploration, ShownTrial } from './gate/exploration.ts';
 
 export interface Report {
   readonly format: 'dsp-report';
@@ -220,25 +221,6 @@ export interface ReportFinding {
   readonly trial?: ShownTrial | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;
-}
-
-/** The details of a finding of `dsp explore`. */
-export interface ShownTrial {
-  readonly subjects: readonly string[];
-  /** The trial beside its references, with the headings first. May be empty. */
-  readonly table: readonly (readonly string[])[];
-  readonly omitted: number;
-  readonly ignoreLine: string | undefined;
-  readonly replay: string | undefined;
-}
-
-export interface ShownExploration {
-  /** `tried 41 of 41 interleavings …`. */
-  readonly tried: string | undefined;
-  /** The worst first. */
-  readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
-  /** What is unknown, left or ignored. */
-  readonly remarks: readonly Fact[];
 }
 
 export interface Fact {

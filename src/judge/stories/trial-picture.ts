@@ -57,7 +57,7 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     if (failure === undefined) return rows;
     const error = failure === 'error' && isError ? ` error ${result}` : '';
     const trouble = injections[failure] + (failure === 'error' ? error || ' this error' : '');
-    return rows.with(-1, { ...rows.at(-1)!, trouble });
+    return [...rows.slice(0, -1), { ...rows.at(-1)!, trouble }];
   };
   const replies = trial.observed.replies.flatMap((reply, column): InterleavingRow[] => {
     const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? all.at(-1);
@@ -69,7 +69,8 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
 }
 
 function placed(recorded: readonly Recorded[], workerColumn: number): Placed[] {
-  const exchanges = recorded.map(({ heldNs: _, injectedBy: __, ...each }) => {
+  const exchanges = recorded.map((statement) => {
+    const { heldNs: _, injectedBy: __, ...each } = statement;
     const holder =
       each.wasBlocked &&
       recorded.findLast(

@@ -3,7 +3,7 @@ import { depositRace, judgeMarks, type Mark } from '../../../test/support/explor
 import { hostileTexts, judgedRun } from '../../../test/support/judged-run.ts';
 import type { ExploreMarks } from '../../core/model/explore.ts';
 import { withSubjectCommands } from '../../judge/exploration.ts';
-import { shownTrial } from '../exploration.ts';
+import { shownTrial } from './exploration.ts';
 import { coverageRows, tableLines } from './explore-lines.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { junitXml } from './junit.ts';

@@ -2,7 +2,7 @@
 import type { Finding } from '../../core/findings/verdict.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { gradeOf, shownExploration, shownTrial } from '../exploration.ts';
+import { gradeOf, shownExploration, shownTrial } from './exploration.ts';
 import { statementLines } from './interleaving-lines.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';

@@ -12,7 +12,7 @@ import { type CheckResult, describeVerdict, severityOf } from '../../core/findin
 import { isIgnored } from './ignored-check.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
-import { shownExploration } from '../exploration.ts';
+import { shownExploration } from './exploration.ts';
 import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
 
 /** What `--known` and `--fail-on` change in the file. */

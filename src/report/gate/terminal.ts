@@ -24,7 +24,7 @@ import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
 import { sweepLines } from './sweep-lines.ts';
-import { shownTrial } from '../exploration.ts';
+import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */

@@ -1,14 +1,33 @@
 /** An exploration in words and tables, the same for the terminal, the page and the files of CI. */
 import { z } from 'zod';
-import { describeCoverage, plural } from '../core/findings/explore.ts';
-import { type Finding, isWarning } from '../core/findings/verdict.ts';
-import type { VerdictFile } from '../store/verdict-file.ts';
-import type { ShownExploration, ShownTrial } from './model.ts';
-import { textOfLine } from './text-table.ts';
-import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
-import { isPlainCommand } from '../core/text/shell-quoting.ts';
+import { describeCoverage, plural } from '../../core/findings/explore.ts';
+import { type Finding, isWarning } from '../../core/findings/verdict.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { shortened, visibleLine } from '../../core/text/visible-text.ts';
+import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
+import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 
-const line = z.string().transform((text) => textOfLine(text, 2000));
+/** The details of a finding of `dsp explore`. */
+export interface ShownTrial {
+  readonly subjects: readonly string[];
+  /** The trial beside its references, with the headings first. May be empty. */
+  readonly table: readonly (readonly string[])[];
+  readonly omitted: number;
+  readonly ignoreLine: string | undefined;
+  readonly replay: string | undefined;
+}
+
+export interface ShownExploration {
+  /** `tried 41 of 41 interleavings …`. */
+  readonly tried: string | undefined;
+  /** The worst first. */
+  readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
+  /** What is unknown, left or ignored. */
+  readonly remarks: readonly Readonly<Record<'name' | 'value', string>>[];
+}
+
+const textOfLine = (text: string): string => shortened(visibleLine(text), 2000);
+const line = z.string().transform(textOfLine);
 const detailsSchema = z.object({
   subject: z.object({ id: z.string() }),
   alsoIn: z.array(z.string()),
@@ -75,7 +94,7 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),
     subjects: subjects.toSorted((a, b) => results.indexOf(a.result) - results.indexOf(b.result)),
-    remarks: notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary, 2000) })),
+    remarks: notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
   };
 }
 
