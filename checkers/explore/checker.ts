@@ -15,6 +15,7 @@ import { livenessTypes } from './common-rules.ts';
 import { type ExploreMark, exploreMarksIn } from './marks.ts';
 import { json } from './masks.ts';
 import { type Difference, Oracle } from './oracle.ts';
+import { hasPlaceholder } from '../../src/core/redaction/placeholder.ts';
 
 export const explore: NamedChecker = {
   name: 'explore',
@@ -116,8 +117,10 @@ class Review {
       return this.#doubt('undecided', 'unstable', oracle.instability, subject.id);
     const trial = json([subject.id, mark.disturbance]);
 
-    const difference = oracle.judge(mark);
+    let difference = oracle.judge(mark);
     if (difference === undefined || difference.grade === 'note') return;
+    if (mark.isViolation === true && hasPlaceholder(json(difference.comparison)))
+      difference = { ...difference, grade: 'violation' };
     const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
     this.#sightings.push({ difference, subject, index, trial, isConfirmed });
     // A crash needs a restart even where it is only a warning.

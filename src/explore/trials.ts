@@ -115,7 +115,8 @@ export class Trials {
       (difference?.key === suspected.key ||
         (difference?.grade === 'violation' && suspected.grade === 'violation'));
     const kept = isRepetition ? trial.observed : withOnlyCalls(trial.observed);
-    this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition });
+    const grade = difference?.grade === 'violation' && { isViolation: true as const };
+    this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition, ...grade });
     return { trial, difference, isRepetition };
   }
 

@@ -71,8 +71,8 @@ export function depositRace(rowAfter: (deposits: number) => Row, kept: number): 
     { subject: subject.id, kind: 'races', tried: 1, planned: 1, statements: 0 },
   ] as const;
   return [
-    ['explore-subject', { subject, references, isRestarted: true }],
-    ['explore-trial', { disturbance, observed, isRepetition: true }],
+    ['explore-subject', { subject, references, isRestarted: kept !== 2 }],
+    ['explore-trial', { disturbance, observed, isRepetition: kept !== 2 }],
     ['explore-ended', { coverage, seconds: 2, hasWritten: true, restless: [] }],
   ];
 }

@@ -164,7 +164,11 @@ export interface ExploreMarks {
     readonly isRestarted: boolean;
   };
   /** A difference counts only in a repetition, and a violation only after a restart. */
-  'explore-trial': Trial & { readonly isRepetition: boolean };
+  'explore-trial': Trial & {
+    readonly isRepetition: boolean;
+    /** Its grade before redaction, which can hide the numbers that decide it. */
+    readonly isViolation?: true;
+  };
   /** Makes its subject, or without one the whole exploration, `unknown`. */
   'explore-doubt': { readonly subject?: string; readonly type: string; readonly why: string };
   'explore-ended': {

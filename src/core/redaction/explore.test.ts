@@ -120,3 +120,16 @@ test.each<[string, (deposits: number) => Row]>([
     expect(verdicts).toEqual(['invalid', 'valid']);
   },
 );
+
+test('a violation that only a hidden number shows keeps its grade', async () => {
+  using _ = redactionScope();
+  redactor().names.add(['balance']);
+  const redact = exploreRedactor();
+  const raw = depositRace((balance) => ({ balance }), 7);
+  const redacted = (grade: { isViolation?: true }): Mark[] =>
+    raw.map(([name, value]) => [name, redact(name, { ...value, ...grade })]);
+  const results = await Promise.all(
+    [raw, redacted({ isViolation: true }), redacted({})].map(judgeMarks),
+  );
+  expect(results.map(({ verdict }) => verdict.verdict)).toEqual(['invalid', 'invalid', 'unknown']);
+});
