@@ -71,7 +71,7 @@ test('an unknown exploration names each cause and what is left, without advice a
   ]);
   for (const text of outputsOf(run)) {
     expect(text).toContain('a cache survives');
-    expect(text).toContain('3 trials left');
+    expect(text).toContain('2 trials of buy');
     expect(text).not.toMatch(/--concurrency|--rate|--nemesis/);
   }
   expect(coverageRows(run.verdict).map((row) => row[2])).toEqual([
