@@ -85,7 +85,7 @@ export interface WorkloadRun extends Disposable {
   client(session: Session, context: ClientContext): Perform;
   /** How many clients of a sweep have logged in, if the service refused the next one. */
   clientLimit?(): number | undefined;
-  /** For an exploration, after the warm-up. */
+  /** For an exploration. Actions may begin only after the warm-up. */
   requests(): Requests;
   afterRecovery(): void;
 }

@@ -10,6 +10,8 @@ const library = (): typeof ToughCookie =>
 /** A service may be configured for its public domain, behind a proxy that terminates TLS. */
 const origin = 'https://localhost';
 
+export type OnCookies = (lines?: readonly string[], date?: string) => void;
+
 export class Cookies {
   #jar: ToughCookie.CookieJar | undefined;
 

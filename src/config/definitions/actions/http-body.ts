@@ -124,3 +124,11 @@ const isRpcError = (body: Fields): boolean =>
   Boolean(body['error']) &&
   ('jsonrpc' in body ||
     (body['result'] === null && 'id' in body && Object.keys(body).length === 3));
+
+/** A token from a login may come back in a path, a statement or a log, where nothing names it. */
+export function learnSecrets(headers: object, content: unknown): void {
+  for (const [name, values] of Object.entries(headers))
+    if (redactor().names.secrecyOf(name) !== undefined)
+      for (const value of [values].flat()) redactor().addSecret(String(value));
+  redactor().learn(content);
+}

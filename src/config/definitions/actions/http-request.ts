@@ -19,6 +19,13 @@ export interface HttpRequest {
   readonly redirects?: number;
 }
 
+export interface EncodedRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string | number>>;
+  readonly bytes: Uint8Array | undefined;
+}
+
 const pathLengthMax = 120;
 const redirectsMax = 10;
 

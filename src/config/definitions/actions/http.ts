@@ -5,11 +5,10 @@
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { fields } from '../../../core/data/fields.ts';
 import type { Rules } from '../../../core/model/rules.ts';
-import { redactor } from '../../../core/redaction/current.ts';
 import type { Surroundings } from '../../../core/seams/surroundings.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { ConnectionPool } from './connection-pool.ts';
-import type { WebSession } from './cookies.ts';
+import type { OnCookies, WebSession } from './cookies.ts';
 import type { Http, HttpOptions, HttpResponse, Json } from './define-http.ts';
 import {
   type Exchange,
@@ -24,19 +23,18 @@ import {
   decompressed,
   encodeBody,
   encodeForm,
+  learnSecrets,
   parseBody,
   reportsErrors,
 } from './http-body.ts';
-import { exchangeOf, headersOf, type HttpRequest, redirected, targetOf } from './http-request.ts';
-
-export interface EncodedRequest {
-  readonly method: string;
-  readonly path: string;
-  readonly headers: Readonly<Record<string, string | number>>;
-  readonly bytes: Uint8Array | undefined;
-}
-
-export type OnCookies = (lines?: readonly string[], date?: string) => void;
+import {
+  type EncodedRequest,
+  exchangeOf,
+  headersOf,
+  type HttpRequest,
+  redirected,
+  targetOf,
+} from './http-request.ts';
 
 export interface HttpUse {
   readonly headers: Readonly<Record<string, string>>;
@@ -200,12 +198,4 @@ function read(
     learnSecrets(message.headers, body);
     done({ status: message.statusCode!, headers, body });
   });
-}
-
-/** A token from a login may come back in a path, a statement or a log, where nothing names it. */
-function learnSecrets(headers: object, content: unknown): void {
-  for (const [name, values] of Object.entries(headers))
-    if (redactor().names.secrecyOf(name) !== undefined)
-      for (const value of [values].flat()) redactor().addSecret(String(value));
-  redactor().learn(content);
 }

@@ -2,7 +2,7 @@
  * A replayed action makes new UUIDs and timestamps, while the service responds to the captured
  * ones. Without a translation, `if (order.reference !== uuid) return fail(…)` would be a refusal.
  */
-import type { EncodedRequest } from '../http.ts';
+import type { EncodedRequest } from '../http-request.ts';
 import type { Received } from './execution.ts';
 
 /** Shorter ones may occur in a response by chance. */

@@ -44,7 +44,7 @@ export class HttpAction implements PausedAction {
   constructor(scope: ActionScope, replays: Replays) {
     this.#scope = scope;
     this.#start = isolated(scope);
-    this.#source = String(scope.state.definition.actions[scope.call.action]);
+    this.#source = scope.state.definition.actions[scope.call.action]!.toString();
     this.#replays = replays;
     this.#original = new Execution(scope, async (query) => {
       this.#queries.push(query());

@@ -162,7 +162,7 @@ test('read has statuses and bodies, without headers', async () => {
   expect(await requests.read(call, ms)).toEqual([{ status: '200', body: [1] }]);
 });
 
-test('a bug in an action is a workload error with its line', async () => {
+test('a bug in an action is a workload error', async () => {
   const { requests, notes } = await open(async ({ http }) => (await http.post('/a')).id);
   await expect((await requests.begin(call)).send(ms)).rejects.toThrow(/TypeError/);
   expect(notes).toEqual([{ message: expect.stringMatching(/^the action act threw TypeError/) }]);

@@ -59,7 +59,8 @@ export class ActionRequests implements Requests {
     const { definition, httpActions } = this.#state;
     await this.ready(call);
     const scope = await this.#scopeOf(call);
-    return httpActions.has(call.action) || httpCalls.test(String(definition.actions[call.action]))
+    return httpActions.has(call.action) ||
+      httpCalls.test(definition.actions[call.action]!.toString())
       ? new HttpAction(scope, this.#replays).pause()
       : wholeAction(scope);
   }
@@ -71,7 +72,9 @@ export class ActionRequests implements Requests {
       return [{ status: replyOfWhole(execution).status, body: ending?.result ?? null }];
     // How often an action polls depends on timing.
     return exchanges
-      .filter(({ request }, at) => !/^GET /.test(request) || request !== exchanges[at + 1]?.request)
+      .filter(
+        ({ request }, at) => !request.startsWith('GET ') || request !== exchanges[at + 1]?.request,
+      )
       .map(({ reply, response }) => ({ status: reply, body: response?.body ?? null }));
   }
 
