@@ -37,6 +37,11 @@ export const isolated = (scope: ActionScope): ActionScope => ({
   prepared: copyOf(scope.prepared),
 });
 
+export function sourceOf({ state, call: { action } }: ActionScope): string {
+  const { actions } = state.definition;
+  return String(actions[action]);
+}
+
 export function unfinished({ call: { action, key, id, node }, run }: ActionScope): PerformedAction {
   const times = { index: id, callNs: run.clock.now() - run.originNs, returnNs: Infinity };
   const ending = { outcome: 'info', result: undefined, error: undefined } as const;

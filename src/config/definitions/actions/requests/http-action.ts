@@ -13,7 +13,7 @@ import type { PausedAction } from '../../../../core/seams/requests.ts';
 import { copyOf } from '../copy.ts';
 import { HttpConnections } from '../http.ts';
 import { textOf, translated } from './echo.ts';
-import { type ActionScope, Execution, isolated, type Received } from './execution.ts';
+import { type ActionScope, Execution, isolated, type Received, sourceOf } from './execution.ts';
 import { replyOf, timedOut } from './reply.ts';
 import { within } from './within.ts';
 
@@ -44,7 +44,7 @@ export class HttpAction implements PausedAction {
   constructor(scope: ActionScope, replays: Replays) {
     this.#scope = scope;
     this.#start = isolated(scope);
-    this.#source = scope.state.definition.actions[scope.call.action]!.toString();
+    this.#source = sourceOf(scope);
     this.#replays = replays;
     this.#original = new Execution(scope, async (query) => {
       this.#queries.push(query());

@@ -9,7 +9,7 @@ import { copyOf } from '../copy.ts';
 import { unusedKey, weightedActions } from '../load.ts';
 import { hasCheckFunctions, ownClient, type RunState } from '../run-state.ts';
 import { problemsOf, settledCheck } from './checks.ts';
-import { type ActionScope, isolated } from './execution.ts';
+import { type ActionScope, isolated, sourceOf } from './execution.ts';
 import { HttpAction, type Replays } from './http-action.ts';
 import { replyOfWhole } from './reply.ts';
 import { SystemSessions } from './system-sessions.ts';
@@ -56,11 +56,9 @@ export class ActionRequests implements Requests {
   }
 
   async begin(call: ActionCall): Promise<PausedAction> {
-    const { definition, httpActions } = this.#state;
     await this.ready(call);
     const scope = await this.#scopeOf(call);
-    return httpActions.has(call.action) ||
-      httpCalls.test(definition.actions[call.action]!.toString())
+    return this.#state.httpActions.has(call.action) || httpCalls.test(sourceOf(scope))
       ? new HttpAction(scope, this.#replays).pause()
       : wholeAction(scope);
   }
