@@ -28,8 +28,13 @@ export function openScheduler(
     }
   }
 
-  const send = (sender: Sender): Promise<Reply> =>
-    sender.send().finally(() => gate.responded(sender.actor));
+  async function send(sender: Sender): Promise<Reply> {
+    try {
+      return await sender.send();
+    } finally {
+      await gate.responded(sender.actor);
+    }
+  }
 
   async function runRace(startSecond: () => void): Promise<void> {
     for (let blocked: string[] = []; ;) {

@@ -74,8 +74,10 @@ export class Recording {
     const owner = this.#ownerOf(request);
     if (isBegin && this.#nextId(request, owner) !== wantedId) return undefined;
     // A poller that is too slow to have been learned.
-    if (!owner && !this.#mayBeServing && isClaim(exchange))
-      return void this.#habits.learnIdle(exchange);
+    if (!owner && !this.#mayBeServing && isClaim(exchange)) {
+      this.#habits.learnIdle(exchange);
+      return undefined;
+    }
     const begin = !isBegin && transaction.begin && this.#add(channel, transaction.begin, owner);
     transaction.first = this.#add(channel, request, owner);
     if (begin) transaction.first.beginId = begin.facts.id;
@@ -123,11 +125,11 @@ export class Recording {
     if (this.owners.length === 0) return undefined;
     const { from } = request.exchange;
     // A role that is being called works for its caller.
-    const callers = [...this.pending]
-      .filter((each) => each.isDelivered && each.request.exchange.to === from)
-      .map((each) => each.owner);
+    const calls = [...this.pending].filter(
+      (each) => each.isDelivered && each.request.exchange.to === from,
+    );
     const here = this.owners.filter(
-      (each) => (each.isSent && each.node === from) || callers.includes(each),
+      (each) => (each.isSent && each.node === from) || calls.some(({ owner }) => owner === each),
     );
     const open = here.filter((each) => each.respondedMs === undefined);
     const state = open.length > 0 ? 'open' : here.length > 0 ? 'ended' : 'none';
