@@ -7,6 +7,7 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 /** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
 const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel')],
+  explore: ['src/explore/**/*.test.ts', 'test/e2e/explore*.test.ts'],
   docker: ['src/runtimes/docker/**/*.test.ts', 'test/e2e/docker*.test.ts'],
   checkers: [
     below('checkers workloads src/store src/judge'),
@@ -41,7 +42,8 @@ const quick = [
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
     shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
-    server-stdin wire wire-drivers statements-report simulated-wire sweep leftovers injected-errors`),
+    server-stdin wire wire-drivers statements-report simulated-wire sweep leftovers injected-errors
+    explore explore-command explore-mariadb`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',
