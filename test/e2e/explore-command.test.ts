@@ -74,6 +74,25 @@ describe.runIf(hasPostgres)('as processes', () => {
     expect(await expectStatus(64, 'explore --only book.2')).toContain('book+book');
   });
 
+  test(
+    'an error in the workload during the exploration is unknown, and fails any gate',
+    full,
+    async () => {
+      const config = readFileSync('test/fixtures/seats/dsp.config.ts', 'utf8');
+      const broken = config.replace('=> http.post', '=> ++calls > 2 ? http.pots() : http.post');
+      project.write('broken.config.ts', `let calls = 0;\n${broken}`);
+      const { exitCode, stdout } = await project.dsp(
+        'explore',
+        '--config',
+        'broken.config.ts',
+        '--fail-on',
+        'invalid',
+      );
+      expect(stdout).toMatch(/^unknown.*error in the workload.*pots/);
+      expect(exitCode).not.toBe(0);
+    },
+  );
+
   test('a crash is a finding, and the other trials still run', full, async () => {
     expect(await expectStatus(1, 'explore --only book --option mode=crash')).toContain('exited');
     const { tried, planned } = coverage()[0]!;

@@ -84,10 +84,10 @@ function stateOf({ cluster, resolved: { system } }: ActiveRun): Promise<State> {
 /** Unfinished jobs would become part of the state, and run again after each reset. */
 async function untilSettled(
   { plan, cluster: { clock }, signal }: ActiveRun,
-  { isSettled }: Requests,
+  requests: Requests,
 ): Promise<void> {
   const deadlineNs = clock.now() + plan.operationTimeoutMs * nsPerMs;
-  while ((await isSettled?.()) === false) {
+  while ((await requests.isSettled?.()) === false) {
     if (clock.now() > deadlineNs)
       throw new Unexplorable(
         'unsettled',

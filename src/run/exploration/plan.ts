@@ -3,6 +3,7 @@ import type { ResolvedConfig } from '../../config/resolve.ts';
 import { settingsOf } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan, PlannedExploration } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { simOptions } from '../../simulator/options.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { makePlan } from '../plan/plan.ts';
@@ -18,7 +19,8 @@ export function explorationPlan(
       'dsp explore needs a service and its actions, and this folder has no dsp.config.ts',
       'dsp init writes one, and --config names one elsewhere',
     );
-  const isSimulatedByFile = config.runtime === 'sim' && !explore.overrides.includes('runtime');
+  const isSimulatedByFile =
+    traitsOf(config.runtime).isVirtual && !explore.overrides.includes('runtime');
   const options = Object.entries(config.option).filter(
     ([name]) => !(name in simOptions && given.options?.includes(name)),
   );

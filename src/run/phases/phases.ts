@@ -121,7 +121,11 @@ async function exploreCluster(run: ActiveRun, exits: readonly NodeExit[]): Promi
   const { runExploration } = await import('../exploration/exploration.ts');
   await runExploration(run, async (beforeWarmUp) => {
     await reportPorts(run);
-    await setUp(run, exits, beforeWarmUp).finally(() => reportPorts(run));
+    try {
+      await setUp(run, exits, beforeWarmUp);
+    } finally {
+      await reportPorts(run);
+    }
     return !run.actions!.hasProblem() && usesDatabases(run, run.interpreter);
   });
 }

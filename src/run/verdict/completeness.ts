@@ -25,7 +25,7 @@ export function withCompleteness(
   const summary = checks.some(({ checker }) => checker === 'explore')
     ? problem
     : `${problem}: only safety is judged`;
-  // An exploration confirms each of its findings before it goes on.
+  // An exploration confirms each of its findings before it continues.
   const limited = checks.map((check) => (check.checker === 'explore' ? check : safetyOnly(check)));
   return [{ ...base, verdict: unknown('torn'), summary }, ...limited];
 }
