@@ -2,15 +2,17 @@
  * The package as its users get it: packed, installed in an empty project elsewhere together with a
  * pinned Node, and run by `npx`. Nothing of this checkout is in reach there.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { installedPaths } from '../../src/core/host/installed.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { filesIn } from '../support/document.ts';
+import { isAvailable } from '../support/needs.ts';
 import { fromCache, packInto, pinVersions } from '../support/npm.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -124,3 +126,17 @@ describe('the packed package', () => {
     expect(JSON.parse(stdout)).toMatchObject({ nodes: 3 });
   });
 });
+
+const whyNoPostgres = installedPaths('initdb').length > 0 ? undefined : 'initdb is missing';
+
+test.runIf(isAvailable('postgresql', whyNoPostgres))(
+  'it explores a service',
+  { tags: 'full' },
+  async () => {
+    cpSync('test/fixtures/seats/server.mjs', join(project, 'server.mjs'));
+    cpSync('test/fixtures/seats/dsp.config.ts', join(project, 'seats.config.ts'));
+    const flags = ['--config', 'seats.config.ts', '--option', 'mode=fixed'];
+    const { stdout } = await inProject('npx', 'dsp', 'explore', ...flags);
+    expect(stdout).toMatch(/^valid: tried [1-9]/);
+  },
+);
