@@ -138,7 +138,7 @@ export const distinct = (facts: readonly Fact[]): Fact[] => [
 ];
 
 export const namesOf = (facts: readonly Fact[]): string[] =>
-  [...new Set(facts.map(({ name }) => name))].sort();
+  [...new Set(facts.map(({ name }) => name))].toSorted();
 
 export const ignoreLineOf = (facts: readonly Fact[]): string =>
   `explore: { ignore: ['${namesOf(facts).join("', '")}'] }`;

@@ -69,7 +69,7 @@ function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome)
       : columns.map((name) => `${name} = ${shown(fields(value)[name])}`).join(', ');
   return (outcome) => {
     const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
-    return rows.length === 0 ? 'none' : `${rows.length}: ${rows.sort().join(' ')}`;
+    return rows.length === 0 ? 'none' : `${rows.length}: ${rows.toSorted().join(' ')}`;
   };
 }
 

@@ -7,7 +7,13 @@
  */
 import type { References, Row, RowChange, Subject } from '../../src/core/model/explore.ts';
 import { anyTime, anyValue, json, Masks, type Sample, sorted } from './masks.ts';
-import { isBookkeepingColumn, isBookkeepingTable, isMessageTable, wordsOf } from './names.ts';
+import {
+  isBookkeepingColumn,
+  isBookkeepingTable,
+  isMessageTable,
+  isSigned,
+  wordsOf,
+} from './names.ts';
 
 /** An inserted row, a deleted row, or an updated cell. */
 export interface Fact {
@@ -123,6 +129,7 @@ export class FactReader {
       if (target) value = `<new ${target.table}>`;
       else if (given !== null && shape?.times.includes(column)) value = anyTime;
       else if (given !== null && !row.before && shape?.generated.includes(column)) value = anyValue;
+      else if (typeof given === 'string' && given !== '' && isSigned(column)) value = anyValue;
       return { column, path, value, target };
     };
     return new Map(
@@ -167,7 +174,7 @@ export class FactReader {
     const ranks = new Map<RowChange, number>();
     for (const own of Map.groupBy(targets, ({ target }) => target.table).values()) {
       const equal = Map.groupBy(own, ({ signature }) => signature);
-      for (const [rank, signature] of [...equal.keys()].sort().entries())
+      for (const [rank, signature] of [...equal.keys()].toSorted().entries())
         for (const { target } of equal.get(signature)!) ranks.set(target, rank);
     }
     return ranks;

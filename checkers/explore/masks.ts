@@ -21,7 +21,7 @@ export class Masks {
     for (const group of groups) {
       const [first, ...others] = group.map(leavesOf);
       for (const [path, values] of first ?? [])
-        if (others.some((other) => json(other.get(path)?.sort()) !== json(values.sort())))
+        if (others.some((other) => json(other.get(path)?.toSorted()) !== json(values.toSorted())))
           this.#paths.add(path);
     }
   }
@@ -70,7 +70,7 @@ const looksLikeId = /^\d|\d.*\d|[-_:]\d/;
 export const sorted = <T>(items: readonly T[]): T[] =>
   items
     .map((item) => ({ item, text: json(item) }))
-    .sort((a, b) => Number(a.text > b.text) - Number(a.text < b.text))
+    .toSorted((a, b) => Number(a.text > b.text) - Number(a.text < b.text))
     .map(({ item }) => item);
 
 /** ORMs often store JSON in a text column. */

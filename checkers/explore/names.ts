@@ -30,6 +30,9 @@ export const isBookkeepingColumn = hasWord(
   'last_(login|sign_in|used|active|activity|access|request|error|ip)',
 );
 
+/** A JWT or Django's session encodes the current second, which two executions can share. */
+export const isSigned = hasWord('(session_data|token|jwt|signature)(?=_$)');
+
 /** An unused token, or a gap in a series of numbers, does no harm. */
 export const isDisposable = hasWord('(access|refresh|auth)?token(?=s?_$) nonce next seq sequence');
 

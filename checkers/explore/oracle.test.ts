@@ -39,6 +39,16 @@ describe('masks', () => {
     expect(keyOf(opened, seen([200], [inserted('orders', { stamp: null })]))).toMatch(/^warning/);
   });
 
+  test('hides a signed value that both references share', () => {
+    const rowsOf = (token: string) => [inserted('orders', { token })];
+    expect(
+      keyOf(
+        single(() => rowsOf('e30:1a')),
+        seen([200], rowsOf('e30:1b')),
+      ),
+    ).toBeUndefined();
+  });
+
   test('a large balance is not a time', () => {
     const rowsOf = ({ length }: number[]) => [updated('balance', 2e9, 2e9 + length)];
     expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0])))).toBe('violation lost-update users.balance');

@@ -50,9 +50,8 @@ export class Oracle {
     this.leftOut = baseline.leftOut;
     this.#brokenSerially = baseline.expected.flatMap((run) => {
       const isFinal = !references.isOpenEnded && !run.isUnsettled;
-      return brokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map(
-        (found) => ({
-          ...withKey(found),
+      return brokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map((found) =>
+        Object.assign(withKey(found), {
           effect: '',
           comparison: compare(baseline, run, 'serial run', []),
         }),
@@ -87,7 +86,9 @@ export class Oracle {
       outage(evidence, trial.unrecovered),
       ...brokenChecks(baseline, run, when, isFinal)
         .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
-        .map((each) => ({ ...each, title: `${each.title} (${isRace ? 'race' : 'failure'})` })),
+        .map((each) =>
+          Object.assign(each, { title: `${each.title} (${isRace ? 'race' : 'failure'})` }),
+        ),
       ...repeatedCalls(evidence),
       accepted,
       byRows,
@@ -104,7 +105,11 @@ export class Oracle {
     const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
     if (worst === undefined) return undefined;
     const named = changed.filter(({ name }) => name === worst.title);
-    const isAboutRows = changed.length > 0 && (worst === byRows || worst === accepted);
+    // If the reply is what is wrong, the line would hide the request's whole effect.
+    const isAboutRows =
+      changed.length > 0 &&
+      worst.type !== 'refused-but-applied' &&
+      (worst === byRows || worst === accepted);
     return {
       ...withKey(worst),
       effect: effectOf(run, allowed[0]!, [...named, ...changed]),
@@ -138,7 +143,7 @@ export class Oracle {
       fitting.length === 0 || (isBoth && hasSameRows(run, each));
     const ranked = [...fitting, ...baseline.serial.filter(isPlausible)]
       .map((reference) => ({ reference, changed: differing(run, reference) }))
-      .sort((a, b) => byWeight(a.changed, b.changed));
+      .toSorted((a, b) => byWeight(a.changed, b.changed));
     return {
       baseline,
       run,

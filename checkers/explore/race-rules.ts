@@ -164,7 +164,11 @@ function wrongCell(evidence: Evidence): Ruling | undefined {
 function cellsOf({ baseline, run }: Evidence, fact: Fact): Fact[] {
   if (fact.kind === 'update') return [fact];
   if ([run, ...baseline.expected].some((each) => factsAt(each, fact).length !== 1)) return [];
-  return columnsOf(fact).map((column) => ({ ...fact, column, name: `${fact.table}.${column}` }));
+  return Array.from(columnsOf(fact), (column) => ({
+    ...fact,
+    column,
+    name: `${fact.table}.${column}`,
+  }));
 }
 
 function valueIn(outcome: Outcome, cell: Fact): unknown {
@@ -178,7 +182,7 @@ const columnsOf = ({ value }: Fact): string[] =>
 
 /** In a fixed order, because the first match names the finding. */
 const byName = (facts: readonly Fact[]): Fact[] =>
-  distinct(essential(facts)).sort((a, b) => (a.name < b.name ? -1 : 1));
+  distinct(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 /** Then an update was overwritten, and is not merely waiting for a worker. */
 const haveBothWritten = ({ statements }: Outcome, table: string): boolean =>

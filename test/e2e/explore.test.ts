@@ -40,7 +40,7 @@ const findingsOf = ({ checks }: VerdictFile): string[] =>
   checks
     .find(({ checker }) => checker === 'explore')!
     .findings.map((each) => `${severityOf(each)} ${each.type} ${each.title}`.trim())
-    .sort();
+    .toSorted();
 
 describe.runIf(canRun)('rules', () => {
   const basics = 'like+like,buy+buy,deposit,rename';
