@@ -63,7 +63,7 @@ export class Trials {
     if (replies.every(({ outcome }) => outcome !== 'accepted'))
       throw new Unexplorable('never-succeeds', `it gets ${replies[0]!.status} even undisturbed`);
     const isIdle = all.every(({ rows }) => changedPlaces(rows, schema).length === 0);
-    if (isIdle && requests.length === 1 && requests[0]!.changesRows && !requests[0]!.isRead)
+    if (isIdle && requests.every(({ changesRows, isRead }) => changesRows && !isRead))
       throw new Unexplorable('unstable', `it changed rows only the first time: ${outsideState}`);
     return trials;
   }

@@ -48,9 +48,20 @@ export class Visit {
   /** Rejects with an `Unexplorable` if the subject must be given up. */
   async run(): Promise<void> {
     const { context } = this.#shared;
-    while ((await this.#playStable()) === 'restart') {
+    for (let ending = await this.#playStable(); ending === 'restart';) {
       await context.restart();
-      context.requests.logOut();
+      ending = await this.#playRestarted();
+    }
+  }
+
+  /** Clients log in again only if their sessions have ended, because a login changes the state. */
+  async #playRestarted(): Promise<Ending> {
+    try {
+      return await this.#playStable();
+    } catch (error) {
+      if (!(error instanceof Unexplorable) || this.#hasReferences) throw error;
+      this.#shared.context.requests.logOut();
+      return this.#playStable();
     }
   }
 
