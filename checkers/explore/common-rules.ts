@@ -1,6 +1,5 @@
 /** The rules that races and failures share. */
 import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
-import { messageTitle } from '../../src/core/text/log-message.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import { type Baseline, hasSameRows, namesOf, type Outcome, statusesOf } from './baseline.ts';
@@ -17,8 +16,8 @@ export function outage(
   const crash = run.crash ?? again?.crash;
   if (crash !== undefined) {
     const grade = violationIf(!crash.endsWith(coveredByPolicy));
-    const title = messageTitle(crash.replace(/^(\S+)-\d+ /, '$1 '));
-    return ruling(grade, 'crash', title, `a node crashed ${when}: ${shortened(crash, 200)}`);
+    // One missing `catch` ends with another message for each kind of failure.
+    return ruling(grade, 'crash', id, `a node crashed ${when}: ${shortened(crash, 200)}`);
   }
   if (run.openTransaction && !baseline.expected.some((each) => each.openTransaction))
     return ruling('violation', 'open-transaction', id, `${id} left a transaction open ${when}`);

@@ -107,8 +107,15 @@ test.each([
   expect(idsWith({ only: [pattern] })).toEqual(ids);
 });
 
-test('--only refuses a pair without a common table', () => {
-  expect(() => idsWith({ only: ['buy.1+leave'] })).toThrow('nor a pair that can conflict');
+test('a pair without a common table is a subject only if it is named', () => {
+  const requests = [request('buy', write), request('leave', 'DELETE FROM users')];
+  const idsOf = (...only: string[]) => subjectsOf(requests, [], schema, only).map(({ id }) => id);
+  expect(idsOf()).not.toContain('buy+leave');
+  expect(idsOf('buy+leave')).toContain('buy+leave');
+});
+
+test('--only refuses a request that the action does not send', () => {
+  expect(() => idsWith({ only: ['buy.3'] })).toThrow('neither a request that writes');
 });
 
 test('shards have each subject once', () => {

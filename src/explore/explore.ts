@@ -54,7 +54,7 @@ class Explorer {
     for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action)))
       for (const [type, why] of blindSpotsOf(request, this.#restless, readers.length > 0))
         this.#doubt(request.id, type, why);
-    const all = subjectsOf(this.#surveyed, requests.idempotent, schema);
+    const all = subjectsOf(this.#surveyed, requests.idempotent, schema, settings.only);
     this.#agendas = selected(all, settings, this.#doubts.size > 0).map(
       (subject) => new Agenda(subject, schema, settings.preemptions),
     );

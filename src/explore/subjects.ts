@@ -24,13 +24,15 @@ export function subjectsOf(
   surveyed: readonly Surveyed[],
   idempotent: readonly string[],
   schema: Schema,
+  only: readonly string[] = [],
 ): PlannedSubject[] {
   const writers = surveyed.filter(({ writes }) => writes);
   const prints = new Map(writers.map((each) => [each, footprintOf(each.observed, schema)]));
   const pairs = writers.flatMap((a, at) =>
     writers
       .slice(at + 1)
-      .filter((b) => conflict(prints.get(a)!, prints.get(b)!))
+      // A regression test names its pair, and must pass if the fix has removed the conflict.
+      .filter((b) => conflict(prints.get(a)!, prints.get(b)!) || only.includes(`${a.id}+${b.id}`))
       .map((b) => subjectOf([a, b])),
   );
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
