@@ -43,14 +43,14 @@ interface Cell {
 
 export class FactReader {
   readonly #references: References;
-  readonly #requestWords: string;
+  readonly #mainTables: ReadonlySet<string>;
   /** Includes the columns with new ids, unlike `#masks`. */
   readonly #varying: Masks;
   readonly #masks: Masks;
 
   constructor(subject: Subject, references: References) {
     this.#references = references;
-    this.#requestWords = wordsOf(subject.requests.map(({ line }) => line).join(' '));
+    this.#mainTables = mainTablesOf(subject, references);
     const learn = (samplesOf: (rows: readonly RowChange[]) => Sample[]): Masks =>
       new Masks(
         [...references.alone, ...references.serial].map((group) =>
@@ -104,10 +104,7 @@ export class FactReader {
   }
 
   #isIncidental(table: string): boolean {
-    const noun = wordsOf(table).split('_').at(-2) ?? '';
-    return (
-      isBookkeepingTable(table) || (isMessageTable(table) && !this.#requestWords.includes(noun))
-    );
+    return (isBookkeepingTable(table) || isMessageTable(table)) && !this.#mainTables.has(table);
   }
 
   #cellsOf(rows: readonly RowChange[]): Map<RowChange, Cell[]> {
@@ -179,6 +176,21 @@ export class FactReader {
     }
     return ranks;
   }
+}
+
+/** The tables that a request is about, whatever their names: `tasks` in a task board. */
+function mainTablesOf({ requests }: Subject, { alone }: References): Set<string> {
+  const main = requests.flatMap(({ line }, actor) => {
+    const tables = (alone[actor]?.[0]?.rows ?? [])
+      .filter((row) => !row.after || written(row).some(([name]) => !isBookkeepingColumn(name)))
+      .map(({ table }) => table)
+      .filter((table) => !isBookkeepingTable(table));
+    const isNamed = (table: string): boolean =>
+      wordsOf(line).includes(wordsOf(table).split('_').at(-2) ?? '');
+    const hasNoOther = !line.startsWith('GET ') && tables.every(isMessageTable);
+    return hasNoOther ? tables : tables.filter(isNamed);
+  });
+  return new Set(main);
 }
 
 const noMasks = new Masks([]);

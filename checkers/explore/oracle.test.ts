@@ -177,3 +177,11 @@ describe('reads and checks', () => {
     expect(keyOf(opening([fails], [fails]), fails())).toBeUndefined();
   });
 });
+
+test('a table of tasks is bookkeeping only beside another change', () => {
+  const tasks = (count: number) =>
+    Array.from({ length: count }, () => ({ table: 'tasks', after: { title: 'a' } }));
+  expect(keyOf(single(tasks), seen([200], tasks(2)))).toBe('violation applied-twice tasks');
+  const opened = single((times) => [...credit(times), ...tasks(times)]);
+  expect(keyOf(opened, seen([200], [...credit(1), ...tasks(2)]))).toMatch(/^warning/);
+});
