@@ -6,7 +6,7 @@ import type { Schema } from './footprint.ts';
 import { Unexplorable } from './seams.ts';
 import { Stage } from './stage.ts';
 import { namesAction, selected, subjectsOf } from './subjects.ts';
-import { surveyAction, type Surveyed, watchIdle } from './survey.ts';
+import { isReading, surveyAction, type Surveyed, watchIdle } from './survey.ts';
 import { type Exploration, Visit } from './visit.ts';
 
 /** Resolves also when it is interrupted, after recording what is left. */
@@ -48,9 +48,7 @@ class Explorer {
     const schema = { tables: state.tables, ignore: [...requests.ignore, ...this.#restless] };
     for (const action of requests.actions) await this.#survey(action, schema);
     const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
-    const readers = requests.actions.filter((name) =>
-      byAction.get(name)?.every(({ isRead }) => isRead),
-    );
+    const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReading));
     for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action)))
       for (const [type, why] of blindSpotsOf(request, this.#restless, readers.length > 0))
         this.#doubt(request.id, type, why);

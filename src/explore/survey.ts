@@ -78,6 +78,13 @@ export async function surveyAction(
 export const isAccepted = ({ observed }: Pick<Surveyed, 'observed'>): boolean =>
   observed.replies[0]!.outcome === 'accepted' || observed.replies[0]!.assertion !== undefined;
 
+/** JSON-RPC reads with POST. A write that happens to change nothing still sends its statement. */
+export const isReading = (request: Surveyed): boolean =>
+  request.isRead ||
+  (isAccepted(request) &&
+    !request.writes &&
+    request.observed.statements.every((each) => accessBy(each).kind !== 'write'));
+
 async function surveyRequest(
   scene: Scene,
   { requests }: ExploreContext,
