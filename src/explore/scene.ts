@@ -128,7 +128,7 @@ export async function settle(context: ExploreContext, quietMs: number): Promise<
   const { scheduler, requests, boundMs, signal } = context;
   await scheduler.quiet(quietMs, boundMs);
   if (requests.isSettled === undefined) return true;
-  for (const endMs = performance.now() + boundMs; !(await requests.isSettled());) {
+  for (const endMs = performance.now() + boundMs; !(await orGiveUp(requests.isSettled()));) {
     if (performance.now() > endMs) return false;
     await sleep(settledPollMs, undefined, { signal });
   }

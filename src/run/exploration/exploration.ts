@@ -9,7 +9,7 @@ import { nsPerMs, sleep } from '../../core/time.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import { explore } from '../../explore/explore.ts';
 import { openScheduler } from '../../explore/scheduler/scheduler.ts';
-import { type State, Unexplorable } from '../../explore/seams.ts';
+import { orGiveUp, type State, Unexplorable } from '../../explore/seams.ts';
 import { openState } from '../../explore/state/state.ts';
 import { directUrl } from '../phases/actions-run.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
@@ -86,8 +86,9 @@ async function untilSettled(
   { plan, cluster: { clock }, signal }: ActiveRun,
   requests: Requests,
 ): Promise<void> {
+  if (requests.isSettled === undefined) return;
   const deadlineNs = clock.now() + plan.operationTimeoutMs * nsPerMs;
-  while ((await requests.isSettled?.()) === false) {
+  while (!(await orGiveUp(requests.isSettled()))) {
     if (clock.now() > deadlineNs)
       throw new Unexplorable(
         'unsettled',
