@@ -96,6 +96,7 @@ async function compare(service: string): Promise<void> {
     f === 'explore-trial' ? [timeNs - marks[i - 1]!.timeNs] : [],
   );
   const rate = (gapsNs.length * 1e9) / gapsNs.reduce((sum, gap) => sum + gap, 0);
+  const medianMs = gapsNs.toSorted((a, b) => a - b)[gapsNs.length >> 1]! / 1e6;
   const tested = await measure(
     service,
     `test ${randomFaults} --seed 1 --until-fail --repeat 10 --no-shrink`,
@@ -104,7 +105,7 @@ async function compare(service: string): Promise<void> {
   const { found } = explored;
   console.log(`${service}
   dsp explore: ${found ? `found in ${found.text}, ${((found.atMs - readyMs) / 1000).toFixed(1)} s after the service was ready (goal 5)` : 'NO VIOLATION'}; ended in ${explored.end.text}
-  ${rate.toFixed(1)} trials a second (goal 20); ${trials} in ${ended?.seconds} s with references and restarts
+  ${rate.toFixed(1)} trials a second (goal 20), the median in ${medianMs.toFixed(0)} ms; ${trials} in ${ended?.seconds} s with references and restarts
   dsp test: ${tested.exitCode === 1 ? 'found' : 'NOT FOUND'} in ${tested.end.text}`);
   if (found && tested.exitCode === 1)
     console.log(`  ${(tested.end.seconds / found.seconds).toFixed(1)} times sooner (goal 5)`);

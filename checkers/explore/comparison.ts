@@ -69,6 +69,7 @@ function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome)
       : columns.map((name) => `${name} = ${shown(fields(value)[name])}`).join(', ');
   return (outcome) => {
     const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
+    if (rows[0] === '()') return String(rows.length);
     return rows.length === 0 ? 'none' : `${rows.length}: ${rows.toSorted().join(' ')}`;
   };
 }

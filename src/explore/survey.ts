@@ -92,10 +92,10 @@ async function surveyRequest(
 ): Promise<Omit<Surveyed, 'id' | keyof Route>> {
   const { line, isRead } = scene.cast.actors[0]!.action;
   const manner = { isBrief: true, quietMs: quietMs.backgroundWork } as const;
-  const ignored = schema.ignore.map(bareName);
+  const ignored = new Set(schema.ignore.map(bareName));
   const isWrite = (each: Statement): boolean => {
     const { kind, writes } = accessBy(each);
-    const isIgnored = isSql(each) && writes.every((name) => ignored.includes(bareName(name)));
+    const isIgnored = isSql(each) && writes.every((name) => ignored.has(bareName(name)));
     return kind === 'write' && !isIgnored;
   };
   const { observed } = await scene.execute([0], manner);
