@@ -122,7 +122,20 @@ function rankTrial(
               String(each.parameters) === String(failed.parameters),
           ) ?? [],
       );
-  const central = [...aimed, ...retries, ...misses.flatMap(({ read, write }) => [read, write])];
+  const assignments = columns.flatMap(
+    (own) =>
+      own.find(
+        (each) =>
+          isOnTables(each, subject) &&
+          each.access.assigns?.some((name) => subject.columns.includes(name.toLowerCase())),
+      ) ?? [],
+  );
+  const central = [
+    ...aimed,
+    ...assignments,
+    ...retries,
+    ...misses.flatMap(({ read, write }) => [read, write]),
+  ];
   const ranked = rankStatements(columns, central, subject);
   for (const own of columns) {
     const [write, ...later] = own.filter((each) => tookEffect(each) && isOnTables(each, subject));
