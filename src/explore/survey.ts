@@ -104,15 +104,10 @@ async function surveyRequest(
   // A timer of the service may have fired by chance.
   if (observed.statements.some(trails)) runs.push((await scene.execute([0], manner)).observed);
   const regular = regularStatements(runs);
-  const late = new Set(
-    regular
-      .filter(trails)
-      .filter(isWrite)
-      .map(({ id }) => id),
-  );
-  const isOpenEnded =
-    requests.isSettled === undefined &&
-    runs.every(({ statements }) => deferred(statements).some(({ id }) => late.has(id)));
+  const unawaited =
+    requests.isSettled === undefined
+      ? regularStatements(runs.map(({ statements }) => ({ statements: deferred(statements) })))
+      : [];
   const changesRows = changedPlaces(observed.rows, schema).length > 0;
   const usualMs = regular.some(trails) ? quietMs.promptWrites : quietMs.nothing;
   return {
@@ -121,17 +116,22 @@ async function surveyRequest(
     observed,
     changesRows,
     writes: changesRows || observed.statements.some((each) => isWrite(each) && !isSql(each)),
-    isOpenEnded,
-    quietMs: isOpenEnded ? quietMs.backgroundWork : usualMs,
+    isOpenEnded: unawaited.some(isWrite),
+    // A job that only reads here may write for another client, and must not reach the next trial.
+    quietMs: unawaited.length > 0 ? quietMs.backgroundWork : usualMs,
     unread: [...scene.unread],
   };
 }
 
-/** The statements of workers, and those that come after the response and a silence. */
+/** The statements of workers, and those that come well after the response, or after a silence. */
 function deferred(statements: readonly Statement[]): Statement[] {
+  const respondedNs = statements.findLast(({ isLate }) => !isLate)?.endedNs ?? 0;
+  const promptNs = quietMs.promptWrites * nsPerMs;
   const resumed = statements.findIndex(
     ({ isLate, arrivedNs }, at) =>
-      isLate && arrivedNs - (statements[at - 1]?.endedNs ?? 0) > quietMs.promptWrites * nsPerMs,
+      isLate &&
+      arrivedNs >
+        Math.min((statements[at - 1]?.endedNs ?? 0) + promptNs, respondedNs + 3 * promptNs),
   );
   return statements.filter(
     ({ actor }, at) => actor === undefined || (resumed >= 0 && at >= resumed),

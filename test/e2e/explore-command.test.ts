@@ -93,6 +93,14 @@ describe.runIf(hasPostgres)('as processes', () => {
     },
   );
 
+  test('logs in again if the restart has ended the sessions', full, async () => {
+    const config = readFileSync('test/fixtures/seats/dsp.config.ts', 'utf8')
+      .replace('actions: {', "login: ({ http }) => http.get('/login'), $&")
+      .replace('http.post(', "http.send('POST', ");
+    project.write('login.config.ts', config);
+    expect(await expectStatus(1, 'explore --config login.config.ts')).not.toContain('unknown');
+  });
+
   test('a crash is a finding, and the other trials still run', full, async () => {
     expect(await expectStatus(1, 'explore --only book --option mode=crash')).toContain('exited');
     const { tried, planned } = coverage()[0]!;
