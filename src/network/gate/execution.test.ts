@@ -88,3 +88,48 @@ test('a request keeps a query that a health check sends for another key', async 
   const { statements } = await execute(() => all.map((each) => ask(each)));
   expect(statements).toMatchObject([{ text: expect.stringContaining('stock:7'), actor: 0 }]);
 });
+
+/** The same with PostgreSQL. Each query leaves a transaction open, except for COMMIT. */
+function gatedSql() {
+  const gate = new RelayGate();
+  const { tap } = tapWith([], { ended: (each) => gate.ended(channel, each) });
+  const channel: Channel = new Channel(tap, () => {});
+  const message = (type: string, body: string): string =>
+    `${type}\0\0\0${String.fromCodePoint(body.length + 4)}${body}`;
+  gate.channels.set(1, channel);
+  tap.deliver(tap.fromSender(Buffer.from(message('', '\0\x03\0\0\0'))));
+  tap.fromReceiver(
+    Buffer.from(message('R', '\0\0\0\0') + message('K', '12345678') + message('Z', 'I')),
+  );
+  function ask(...texts: string[]): void {
+    for (const text of texts) {
+      const chunk = tap.fromSender(Buffer.from(message('Q', `${text}\0`)));
+      gate.execution!.forward(channel, chunk, () => tap.deliver(chunk));
+      tap.fromReceiver(
+        Buffer.from(message('C', 'OK\0') + message('Z', text === 'COMMIT' ? 'I' : 'T')),
+      );
+    }
+  }
+  return { api: gate.api, ask };
+}
+
+const [write, poll] = ['UPDATE a SET n = 1', 'SELECT n FROM b'];
+
+test.each([
+  ['stays open', [], [], write],
+  ['is taken over', ['BEGIN', poll, 'COMMIT'], [], write],
+  ['shares a query with a poller', [poll, 'COMMIT'], [], undefined],
+  ["ends before a job's begins", ['COMMIT'], ['BEGIN', write], undefined],
+])('judges a transaction that %s', async (_, afterResponse, afterWait, leaked) => {
+  const { api, ask } = gatedSql();
+  await Promise.all([api.begin(0, null), api.learn(true)]);
+  ask('BEGIN', poll, 'COMMIT');
+  await Promise.all([api.begin(0, null), api.learn(false)]);
+  await api.announce([{ actor: 0, node: link.from, usualMs: 0 }]);
+  ask('BEGIN', write);
+  await api.responded(0);
+  ask(...afterResponse);
+  await api.awaitTransactions(0);
+  ask(...afterWait);
+  expect((await api.end()).openTransaction).toBe(leaked);
+});

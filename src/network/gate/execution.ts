@@ -21,6 +21,7 @@ export class Execution {
   readonly #disturbance: Disturbance | null;
   readonly #armed: ArmedFailure | undefined;
   readonly #unread = new Set<string>();
+  #awaited: ReadonlySet<Tracked> | undefined;
 
   constructor(
     channels: ReadonlyMap<number, Channel>,
@@ -126,11 +127,20 @@ export class Execution {
     }
   }
 
+  /** A job may begin a transaction during the wait, which is then too young to be a leak. */
+  haveTransactionsEnded(): boolean {
+    const { openTransactions } = this.recording;
+    this.#awaited ??= new Set(openTransactions);
+    return openTransactions.length === 0;
+  }
+
   end(originNs: number): GateTraffic {
     if (this.turns) this.turns.isOver = true;
     this.pump();
     const { tracked, owners, takenOver, openTransactions } = this.recording;
-    const open = openTransactions.filter(({ channel }) => channel.tap.isInTransaction);
+    const open = openTransactions.filter(
+      (each) => each.channel.tap.isInTransaction && this.#awaited?.has(each) !== false,
+    );
     for (const { channel } of open) channel.cut();
     const [[first], all, leaked] = [owners, [...tracked.values()], takenOver ?? open[0]];
     if (first && !this.#disturbance)

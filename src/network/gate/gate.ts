@@ -61,7 +61,7 @@ export class RelayGate {
     },
     awaitQuiet: (ms, msMax) => until(msMax, () => this.execution?.isQuiet(ms) ?? true),
     awaitTransactions: (msMax) =>
-      until(msMax, () => !this.execution?.recording.openTransactions.length),
+      until(msMax, () => this.execution?.haveTransactionsEnded() !== false),
     end: async () => {
       const traffic = this.execution?.end(this.#originNs);
       this.execution = undefined;

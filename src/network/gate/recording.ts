@@ -66,7 +66,8 @@ export class Recording {
     if (first !== undefined) {
       const isForeign = first.owner?.respondedMs !== undefined && (isBegin || isBackground);
       if (isEnd || !isForeign) return this.#add(channel, request, first.owner);
-      if (exchange.protocol !== 'redis') this.takenOver ??= first;
+      // A job's transaction may contain a poller's query, so only another BEGIN proves a leak.
+      if (isBegin && exchange.protocol !== 'redis') this.takenOver ??= first;
       return undefined;
     }
     if (isBegin) transaction.begin = request;
