@@ -73,7 +73,7 @@ describe.runIf(canRun)('rules', () => {
     const pairs = routes.map((route) => `${route}+${route}`).join();
     expect(findingsOf(await explore('broken', pairs, 1))).toEqual([
       'safety both-accepted shows.owner',
-      'safety broken-afterwards jobs',
+      'safety broken-afterwards job_locks',
       'safety duplicate-rows posters',
       'safety duplicate-value tickets.number',
       'safety lost-update shows.notes',
@@ -127,7 +127,7 @@ describe.runIf(canRun)('doubts', () => {
         'note unstable remember',
       ]),
     );
-    await explore('fixed', subjects, 0, { explore: { settled: 'SELECT id FROM jobs' } });
+    await explore('fixed', subjects, 0, { explore: { settled: 'SELECT id FROM job_locks' } });
   });
 
   test('a workload that writes nothing is not valid', full, async () => {
