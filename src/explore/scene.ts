@@ -4,9 +4,10 @@ import { present } from '../core/data/present.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor, Disturbance, Observation, Reply } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
+import type { GateTraffic } from '../core/seams/gate.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
-import { orGiveUp, type Traffic } from './seams.ts';
+import { orGiveUp } from './seams.ts';
 
 export interface Cast {
   /** By actor. A duplicate is the same action twice. */
@@ -18,7 +19,7 @@ export interface Cast {
   readonly quietMs: number;
 }
 
-export interface Execution extends Pick<Traffic, 'hasFired'> {
+export interface Execution extends Pick<GateTraffic, 'hasFired'> {
   readonly observed: Observation;
 }
 

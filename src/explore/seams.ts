@@ -1,14 +1,8 @@
 /** The parts of an exploration that touch the cluster. */
 import { messageOf } from '../core/errors.ts';
-import type {
-  Actor,
-  Disturbance,
-  Reply,
-  RowChange,
-  Statement,
-  TableShape,
-} from '../core/model/explore.ts';
+import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
+import type { GatedRequest, GateTraffic } from '../core/seams/gate.ts';
 
 /** All databases of the cluster. Sequences are never reset. */
 export interface State extends AsyncDisposable {
@@ -26,22 +20,8 @@ export interface State extends AsyncDisposable {
   isBlocked(node: NodeId, session: number): Promise<boolean>;
 }
 
-export interface Sender {
-  readonly actor: Actor;
-  readonly node: NodeId;
-  /** How long the request takes undisturbed. */
-  readonly usualMs: number;
+export interface Sender extends GatedRequest {
   send(): Promise<Reply>;
-}
-
-export interface Traffic {
-  readonly statements: readonly Statement[];
-  /** Whether the failure was injected, or each switch was made. */
-  readonly hasFired: boolean;
-  /** A statement of a transaction that stayed open. Its connection has been reset. */
-  readonly openTransaction?: string;
-  /** The links that were used and cannot be read: `api → db (TLS)`. */
-  readonly unread: readonly string[];
 }
 
 /** Controls the statements on the links between roles. */
@@ -55,7 +35,7 @@ export interface Scheduler {
   /** Waits until no statement runs, and none was sent for `ms`. Gives up after `msMax`. */
   quiet(ms: number, msMax: number): Promise<void>;
   /** Waits up to `patienceMs` for the recorded transactions to end. */
-  end(patienceMs: number): Promise<Traffic>;
+  end(patienceMs: number): Promise<GateTraffic>;
 }
 
 /** Makes a subject `unknown`. The message gives the cause, and what to do about it. */

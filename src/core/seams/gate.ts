@@ -5,6 +5,7 @@ import type { NodeId } from '../model/ids.ts';
 export interface GatedRequest {
   readonly actor: Actor;
   readonly node: NodeId;
+  /** How long the request takes undisturbed. */
   readonly usualMs: number;
 }
 
@@ -24,8 +25,11 @@ export interface RaceStep {
 
 export interface GateTraffic {
   readonly statements: readonly Statement[];
+  /** Whether the failure was injected, or each switch was made. */
   readonly hasFired: boolean;
+  /** A statement of a transaction that stayed open. Its connection has been reset. */
   readonly openTransaction?: string;
+  /** The links that were used and cannot be read: `api → db (TLS)`. */
   readonly unread: readonly string[];
 }
 
