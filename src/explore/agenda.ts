@@ -90,7 +90,7 @@ export class Agenda {
     this.#left.push(...racesOf(disturbance, turn, other, this.#schema));
   }
 
-  /** For two requests that no two clients can be about to send at once. */
+  /** Drops all trials, for a pair whose two requests cannot both be reached. */
   clear(): void {
     this.#left = [];
   }

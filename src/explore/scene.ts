@@ -109,7 +109,7 @@ export class Scene {
     }
   }
 
-  /** Of a request and its duplicate, the reply that promises the most counts. */
+  /** A request and its duplicate are one action, which succeeded if either of them did. */
   #performed(replies: Observation['replies']): PerformedAction[] {
     const actions = this.cast.actors.map(({ action }) => action);
     return [...new Set(actions)].map((action) => {
@@ -124,7 +124,7 @@ export class Scene {
   }
 }
 
-/** Waits until the service has finished its work. False if `settled` never agreed. */
+/** Waits until the service has finished its work. False if `settled` never returned true. */
 export async function settle(context: ExploreContext, quietMs: number): Promise<boolean> {
   const { scheduler, requests, boundMs, signal } = context;
   await scheduler.quiet(quietMs, boundMs);

@@ -48,7 +48,7 @@ export class Unexplorable extends Error {
   }
 }
 
-/** A login, `prepare` or check that stops working costs its subject, and not the whole run. */
+/** If a login, `prepare` or check fails, its subject becomes unknown and the run continues. */
 export const orGiveUp = <T>(work: Promise<T>): Promise<T> =>
   work.catch((error: unknown) => {
     throw new Unexplorable('workload-failed', messageOf(error));

@@ -90,7 +90,7 @@ export class Trials {
   }
 
   /**
-   * Undefined if the disturbance does not fire. A difference with a `known` key gets no patience.
+   * Undefined if the disturbance does not fire. Waits for a repair only if a difference is new.
    */
   async make(
     disturbance: Disturbance,
