@@ -40,7 +40,10 @@ await dsp(
 );
 const checkout = join(scratch, 'checkout');
 await cp(join(root, 'examples/checkout'), checkout, { recursive: true });
-await writeFile(join(checkout, 'dsp.config.mts'), filesIn('docs/tutorial.md')('dsp.config.mts'));
+await writeFile(
+  join(checkout, 'dsp.config.mts'),
+  filesIn('docs/start/tutorial.md')('dsp.config.mts'),
+);
 await symlink(join(root, 'examples/services/node_modules'), join(checkout, 'node_modules'));
 await dsp('test --runtime sim --nemesis lost-reply --time-limit 4 --seed 1 --no-shrink', checkout);
 await dsp('shrink latest', checkout);

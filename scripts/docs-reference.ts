@@ -8,7 +8,10 @@ import { apiPage } from './reference/api-page.ts';
 import { commandsPage } from './reference/commands-page.ts';
 import { root } from './reference/pages.ts';
 
-export const generatedPages = { 'docs/commands.md': commandsPage, 'docs/api.md': apiPage };
+export const generatedPages = {
+  'docs/reference/commands.md': commandsPage,
+  'docs/reference/api.md': apiPage,
+};
 
 if (import.meta.main)
   for (const [path, generate] of Object.entries(generatedPages))

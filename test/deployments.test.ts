@@ -1,4 +1,4 @@
-/** The Kubernetes Job and the Compose file of docs/workers.md start a worker that dsp accepts. */
+/** The Kubernetes Job and the Compose file of docs/guides/workers.md start a worker that dsp accepts. */
 import { readFileSync } from 'node:fs';
 import { Parser } from '@oclif/core';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { Worker } from '../src/cli/commands/worker.ts';
 import { refuseUnknownVariables } from '../src/config/variables.ts';
 import { queueAddress } from '../src/campaign/queue/address.ts';
 
-const page = readFileSync(new URL('../docs/workers.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../docs/guides/workers.md', import.meta.url), 'utf8');
 const fileWith = (start: string): unknown =>
   parse(new RegExp(`\`\`\`yaml\n(${start}[^\`]*)`).exec(page)![1]!);
 

@@ -22,7 +22,7 @@ test.each(Object.entries(generatedPages))(
 );
 
 test('every flag is in the section of its command', async () => {
-  const sections = read('docs/commands.md').split(/^## dsp /m);
+  const sections = read('docs/reference/commands.md').split(/^## dsp /m);
   const missing = [...(await allCommands())].flatMap(([name, { flags }]) => {
     const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
     return Object.keys(flags).filter(
@@ -33,7 +33,7 @@ test('every flag is in the section of its command', async () => {
 });
 
 test('every value that the package exports has a row', () => {
-  const page = read('docs/api.md');
+  const page = read('docs/reference/api.md');
   const names = [harness, harness.generators, assertions].flatMap((each) => Object.keys(each));
   expect(names.filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
 });

@@ -98,9 +98,9 @@ test('every page or script that the source names is shipped', () => {
 });
 
 test('a message that names a missing page, heading or script is found', () => {
-  const text = `'docs/api.md#types, docs/api.md#none, dsp-harness/docs/none.md, scripts/make-images'`;
+  const text = `'docs/reference/api.md#types, docs/reference/api.md#none, dsp-harness/docs/none.md, scripts/make-images'`;
   expect(missingFiles({ path: 'a.ts', text })).toEqual([
-    'a.ts: docs/api.md#none',
+    'a.ts: docs/reference/api.md#none',
     'a.ts: docs/none.md',
     'a.ts: scripts/make-images',
   ]);

@@ -1,11 +1,11 @@
-/** The example of docs/own-models.md is the program beside it, and prints what the page says. */
+/** The example of docs/guides/custom-checkers.md is the program beside it, and prints what the page says. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 
 const program = fileURLToPath(new URL('fixtures/programs/own-model.ts', import.meta.url));
-const page = readFileSync(new URL('../docs/own-models.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../docs/guides/custom-checkers.md', import.meta.url), 'utf8');
 const blockAfter = (begin: string): string =>
   page.slice(page.indexOf(begin) + begin.length).split('\n```')[0]!;
 

@@ -1,6 +1,6 @@
 /**
  * The same campaign without a queue, and over 1, 2 and 4 workers in network namespaces. Prints the
- * table of docs/benchmarks.md. Needs an idle machine.
+ * table of docs/internals/benchmarks.md. Needs an idle machine.
  *
  * `npm run bench:queue-workers -- [RUNS]`
  */

@@ -55,7 +55,7 @@ export function actionsFrom(options: GivenOptions): NamedChecker {
 }
 
 const nothingChecked =
-  'the workload checks nothing: add once or invariants, or assert in an action (docs/actions.md)';
+  'the workload checks nothing: add once or invariants, or assert in an action (docs/guides/actions.md)';
 
 /**
  * A run without final reads has already failed to recover. `--known` can excuse that, but never a

@@ -1,6 +1,6 @@
 /**
  * The system `etcd`: an unmodified third-party server. Its members address each other by name and
- * port; each client uses the JSON gateway of one node. See docs/etcd.md.
+ * port; each client uses the JSON gateway of one node. See docs/guides/your-own-system.md.
  */
 import type { ServerNode, Role } from '../../src/core/seams/role.ts';
 import type { System } from '../../src/core/seams/system.ts';

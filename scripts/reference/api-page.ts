@@ -1,4 +1,4 @@
-/** `docs/api.md`: every exported name, with the first paragraph of its doc comment. */
+/** `docs/reference/api.md`: every exported name, with the first paragraph of its doc comment. */
 import { basename, relative } from 'node:path';
 import { type Exported, exportsOf } from './exports.ts';
 import { code, generatedNote, page, prose, table, wrapped } from './markdown.ts';

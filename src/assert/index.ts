@@ -1,6 +1,6 @@
 /**
  * `dsp-harness/assert`: assertions and failpoints for the code of a system under test. They never
- * throw. Outside dsp they do nothing, and no failpoint fires. See docs/assertions.md.
+ * throw. Outside dsp they do nothing, and no failpoint fires. See docs/guides/assertions.md.
  */
 import { fileChannel } from './file-channel.ts';
 import { misuseOf } from './misuse.ts';

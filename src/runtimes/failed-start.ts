@@ -98,10 +98,10 @@ const probeHint = "set probe to the port's protocol, such as probe: 'tls' if it 
 const listenHint =
   'it must listen on the address that it is given, listenHost, at the ports of its system';
 const portHint =
-  'check that it listens at this port, which comes from `ports` of its role or Compose service, and on 0.0.0.0 or listenHost (docs/roles.md)';
+  'check that it listens at this port, which comes from `ports` of its role or Compose service, and on 0.0.0.0 or listenHost (docs/guides/roles.md)';
 const statusHint = 'check `ready`, `status` and `clientProbe` in the system definition';
 
-const inManual = (advice: string): string => `${advice} (docs/your-own-system.md)`;
+const inManual = (advice: string): string => `${advice} (docs/guides/your-own-system.md)`;
 
 /**
  * Only servers need the advice: dsp's own programs listen at the address in their configuration.

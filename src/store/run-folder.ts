@@ -1,7 +1,7 @@
 /**
  * Creates and reads the folders of runs: `results/<system>-<workload>-<nemesis>/<UTC
  * time>-<seed>/`, with `results/latest` as a link to the newest one. A run's files and their
- * formats are documented in `docs/run-files.md`.
+ * formats are documented in `docs/reference/run-files.md`.
  */
 import {
   existsSync,

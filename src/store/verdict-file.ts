@@ -1,6 +1,6 @@
 /**
  * `verdict.json`: the result of a run. Its schema is versioned and documented in
- * `docs/run-files.md`.
+ * `docs/reference/run-files.md`.
  */
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';

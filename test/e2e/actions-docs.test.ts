@@ -1,16 +1,16 @@
-/** docs/actions.md and docs/own-checkers.md as their reader uses them. */
+/** docs/guides/actions.md and docs/guides/custom-checkers.md as their reader uses them. */
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { filesIn } from '../support/document.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
-const config = filesIn('docs/actions.md')('dsp.config.ts');
+const config = filesIn('docs/guides/actions.md')('dsp.config.ts');
 
 let project: OwnProject;
 beforeAll(async () => {
   project = await ownProject([]);
   project.write('package.json', '{ "type": "module" }');
-  project.write('numbers-grow.ts', filesIn('docs/own-checkers.md')('numbers-grow.ts'));
+  project.write('numbers-grow.ts', filesIn('docs/guides/custom-checkers.md')('numbers-grow.ts'));
 });
 afterAll(() => project[Symbol.dispose]());
 

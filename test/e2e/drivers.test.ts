@@ -1,4 +1,4 @@
-/** docs/drivers.md against real drivers and servers: what follows when one reply is lost. */
+/** docs/guides/drivers.md against real drivers and servers: what follows when one reply is lost. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -10,7 +10,7 @@ import * as servers from '../support/driver-servers.ts';
 import { installLocked } from '../support/locked-packages.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
 
-const [aboutMembers, aboutRetries] = readFileSync('docs/drivers.md', 'utf8').split(
+const [aboutMembers, aboutRetries] = readFileSync('docs/guides/drivers.md', 'utf8').split(
   '## How to turn retries off',
 ) as [string, string];
 

@@ -126,7 +126,10 @@ describe('in the simulator', () => {
     "the manual's node fails, replays only if it is named, shrinks, and passes once fixed",
     { tags: 'full' },
     async () => {
-      const page = readFileSync(join(import.meta.dirname, '../../docs/maelstrom.md'), 'utf8');
+      const page = readFileSync(
+        join(import.meta.dirname, '../../docs/guides/maelstrom.md'),
+        'utf8',
+      );
       const [, program = ''] = /```js\n([^]*?)```/.exec(page) ?? [];
       const bin = join(folder, 'broadcast.js');
       const flags = `-w broadcast --bin ${bin} --time-limit 20 --rate 10 --nemesis partition --runtime sim`;

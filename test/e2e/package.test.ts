@@ -111,7 +111,7 @@ describe('the packed package', () => {
     writeFileSync(join(project, 'server.js'), expressServer);
     writeFileSync(
       join(project, 'dsp.config.mts'),
-      filesIn('docs/your-own-system.md')('dsp.config.ts').replace('server.mjs', 'server.js'),
+      filesIn('docs/guides/your-own-system.md')('dsp.config.ts').replace('server.mjs', 'server.js'),
     );
     const args = ['test', '--config', 'dsp.config.mts', '--runtime', 'sim', '--time-limit', '3'];
     const run = inProject('npx', 'dsp', ...args, '--nodes', '2', '--json');

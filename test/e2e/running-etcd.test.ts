@@ -40,9 +40,9 @@ describe.runIf(hasSshHosts() && hasProgram('etcd', 'etcd'))('etcd on three hosts
 
   beforeAll(async () => {
     project = await ownProject([]);
-    const config = filesIn('docs/running-clusters.md')('dsp.config.ts');
+    const config = filesIn('docs/guides/running-clusters.md')('dsp.config.ts');
     project.write('package.json', '{ "type": "module" }');
-    project.write('isolate.ts', filesIn('docs/custom-faults.md')('isolate.ts'));
+    project.write('isolate.ts', filesIn('docs/guides/custom-faults.md')('isolate.ts'));
     project.write(
       'dsp.config.ts',
       `import { isolate } from './isolate.ts';\n${config.replace("system: 'staging'", '$&, nemeses: { isolate }')}`,
@@ -67,7 +67,7 @@ describe.runIf(hasSshHosts() && hasProgram('etcd', 'etcd'))('etcd on three hosts
   }
 
   test('the examples have no type errors', async () => {
-    project.write('alone.ts', filesIn('docs/running-clusters.md')('dsp.config.ts'));
+    project.write('alone.ts', filesIn('docs/guides/running-clusters.md')('dsp.config.ts'));
     expect((await project.typeErrors('alone.ts')) + (await project.typeErrors('isolate.ts'))).toBe(
       '',
     );

@@ -4,7 +4,7 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { filesIn } from '../support/document.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
-const fileOf = filesIn('docs/your-own-system.md');
+const fileOf = filesIn('docs/guides/your-own-system.md');
 
 let project: OwnProject;
 beforeAll(async () => {
@@ -22,7 +22,7 @@ async function simulated(...args: readonly string[]): Promise<VerdictFile> {
   return JSON.parse(stdout) as VerdictFile;
 }
 
-describe('the example of docs/your-own-system.md', () => {
+describe('the example of docs/guides/your-own-system.md', () => {
   test('has stale reads in a partition, and a seed repeats them byte for byte', async () => {
     const verdict = await simulated('--nemesis', 'partition', '--seed', '1', '--check-determinism');
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });

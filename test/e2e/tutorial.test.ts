@@ -1,4 +1,4 @@
-/** docs/tutorial.md, followed block by block in an empty folder, with the packed package. */
+/** docs/start/tutorial.md, followed block by block in an empty folder, with the packed package. */
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { hasDatabases } from '../support/database-project.ts';
 import { fromCache, packInto, pinVersions } from '../support/npm.ts';
 
 const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/tutorial.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/start/tutorial.md'), 'utf8');
 
 /** As in a login shell: nothing of this checkout, of npm's run, or of the tests' settings. */
 const env = {

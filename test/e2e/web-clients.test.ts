@@ -1,4 +1,4 @@
-/** Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/logins.md. */
+/** Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/logins.md. */
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
@@ -79,7 +79,7 @@ test.each([
 test.each(['bearer', 'session', 'graphql'])('the recipe works: %s', full, async (name) => {
   const config = `import base from './dsp.config.ts';
     export default { ...base, workloads: { orders: ${name} } };`;
-  project.write('recipe.config.ts', filesIn('docs/logins.md')(`${name}.ts`) + config);
+  project.write('recipe.config.ts', filesIn('docs/guides/logins.md')(`${name}.ts`) + config);
   await verdictOf('--config recipe.config.ts', 0);
 });
 

@@ -1,5 +1,5 @@
 /**
- * docs/custom-workloads.md as its reader uses it: the example is taken out of the page and run on a
+ * docs/guides/custom-workloads.md as its reader uses it: the example is taken out of the page and run on a
  * real Redis.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { filesIn } from '../support/document.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
-const fileOf = filesIn('docs/custom-workloads.md');
+const fileOf = filesIn('docs/guides/custom-workloads.md');
 const rhythm = ['--calm-seconds', '2', '--fault-seconds', '1', '--time-limit', '6'];
 const shortly = ['--nemesis', 'kill', ...rhythm, '--seed', '1', '--quiet', '--json'];
 

@@ -1,4 +1,4 @@
-/** docs/your-own-system.md as its reader lives it: its files are taken out of the page and run. */
+/** docs/guides/your-own-system.md as its reader lives it: its files are taken out of the page and run. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { filesIn } from '../support/document.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
-const fileOf = filesIn('docs/your-own-system.md');
+const fileOf = filesIn('docs/guides/your-own-system.md');
 
 /** Long enough for several partitions; which they are, the seed decides. */
 const shortly = ['--nemesis', 'partition', '--time-limit', '9', '--seed', '200'];

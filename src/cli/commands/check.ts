@@ -75,7 +75,7 @@ export class Check extends DspCommand {
       multiple: true,
       multipleNonGreedy: true,
       helpValue: 'total=100',
-      summary: 'option of the checker, KEY=VALUE (see docs/checkers.md)',
+      summary: 'option of the checker, KEY=VALUE (see docs/reference/checkers.md)',
     }),
     format: Flags.string({
       helpValue: 'jepsen-log',

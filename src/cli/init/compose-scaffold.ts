@@ -29,7 +29,7 @@ export function composeScaffold(surveyed: Survey, system: ComposeSystem): string
 ${roles}${doubtLines(system)}  clients: ${quoted(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)
-    return `${serviceHeading(surveyed, 'compose.md')}
+    return `${serviceHeading(surveyed, 'guides/compose.md')}
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
 
 ${added ? appLines(surveyed, added) : ''}const server = defineSystem({
@@ -39,7 +39,7 @@ ${fields}
 ${serviceLines(surveyed, settings, system.databases)}
 `;
   return `// How dsp starts ${surveyed.name} and speaks to it. What was not found is marked FILL IN;
-// docs/compose.md of dsp-harness explains how services become roles.
+// docs/guides/compose.md of dsp-harness explains how services become roles.
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 
 const server = defineSystem({

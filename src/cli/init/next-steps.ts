@@ -49,7 +49,7 @@ export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[]
     [
       'next',
       'edit what is marked FILL IN',
-      'node_modules/dsp-harness/docs/your-own-system.md has a complete example',
+      'node_modules/dsp-harness/docs/guides/your-own-system.md has a complete example',
     ],
     ['next', 'npx dsp test --dry-run', 'whether it can be read'],
     ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
@@ -105,7 +105,7 @@ const jobRows = (jobs: readonly SetUpJob[]): readonly Row[] =>
   jobs.map(({ name, command }) => ['job', name, command.join(' ')]);
 
 const composeClusterSteps: readonly Row[] = [
-  ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/compose.md'],
+  ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/compose.md'],
   ['next', 'npx dsp test --dry-run', 'whether it can be read'],
   ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
 ];
@@ -113,7 +113,7 @@ const composeClusterSteps: readonly Row[] = [
 const clusterRow: Row = [
   'or',
   'if it is a replicated store',
-  'see node_modules/dsp-harness/docs/your-own-system.md',
+  'see node_modules/dsp-harness/docs/guides/your-own-system.md',
 ];
 
 const stockServerRow: Row = [

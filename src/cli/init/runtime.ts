@@ -51,8 +51,8 @@ export function chooseRuntime(
   const isOption = host.hasDocker && hasImages;
   const reasons: readonly (readonly [boolean, string])[] = [
     [!host.isLinux, 'servers run as processes only on Linux'],
-    [images !== '', `for ${images}; docs/compose.md says how to run without it`],
-    [isOption && built !== '', `for ${built}; docs/compose.md says how to run without it`],
+    [images !== '', `for ${images}; docs/guides/compose.md says how to run without it`],
+    [isOption && built !== '', `for ${built}; docs/guides/compose.md says how to run without it`],
     [isOption && missing.length > 0, `${missing[0]?.title} is not installed`],
     [isOption && !host.allowsNamespaces, 'this host forbids user namespaces'],
   ];

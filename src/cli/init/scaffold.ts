@@ -13,7 +13,7 @@ export function scaffold({ name, findings }: Survey): string {
   const inContainersOnly = image !== undefined;
   const said = ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
   return `// How dsp starts ${name} and speaks to it. What was not found is marked FILL IN;
-// docs/your-own-system.md of dsp-harness explains every field with a complete example.
+// docs/guides/your-own-system.md of dsp-harness explains every field with a complete example.
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 
 const server = defineSystem({

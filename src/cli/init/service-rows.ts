@@ -27,7 +27,7 @@ const firstOf = ([first = '', ...others]: readonly string[]): string =>
 
 export const serviceSteps = ({ api }: Survey): readonly Row[] => [
   ...credentialRows(api),
-  ['next', 'check what is marked FILL IN', 'see node_modules/dsp-harness/docs/actions.md'],
+  ['next', 'check what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/actions.md'],
   ['next', 'npx dsp explore', 'tries races and failed statements; needs no invariant'],
   ['next', 'fill in once or invariants', 'until then dsp test checks nothing'],
   ['next', 'npx dsp test --nemesis none', 'whether every action can succeed'],

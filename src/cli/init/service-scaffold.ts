@@ -63,7 +63,7 @@ export function serviceScaffold(surveyed: Survey): string {
       : [fillIn(`init: 'schema.sql', unless the service creates its tables`)]),
     `${host}: ${kind}(${kind === 'mysql' ? "{ database: 'app' }" : ''}),`,
   ]);
-  return `${serviceHeading(surveyed, 'roles.md')}
+  return `${serviceHeading(surveyed, 'guides/roles.md')}
 import { ${imports.join(', ')} } from 'dsp-harness';
 
 ${appLines(surveyed, role)}const server = defineSystem({
@@ -77,4 +77,4 @@ ${serviceLines(surveyed, role.usesDocker ? ["runtime: 'docker'"] : [], databases
 
 export const serviceHeading = ({ name }: Survey, page: string): string =>
   `// How dsp starts ${name}, what its clients do, and what must hold.
-// What is left to do is marked FILL IN. See docs/${page} and docs/actions.md of dsp-harness.`;
+// What is left to do is marked FILL IN. See docs/${page} and docs/guides/actions.md of dsp-harness.`;

@@ -1,5 +1,5 @@
 /**
- * The one policy for secrets in what dsp writes (docs/host.md). A secret is recognised by its name,
+ * The one policy for secrets in what dsp writes (docs/reference/host.md). A secret is recognised by its name,
  * by its format, or by its value once that is known. Equal secrets get equal placeholders, and
  * different ones different placeholders.
  */

@@ -1,5 +1,5 @@
 /**
- * Toxics with their names in Toxiproxy's HTTP API, typed by their kind. docs/toxiproxy.md describes
+ * Toxics with their names in Toxiproxy's HTTP API, typed by their kind. docs/internals/toxiproxy.md describes
  * their effects.
  */
 

@@ -23,7 +23,7 @@ export function explanationOf({
     return [
       actions.summary.startsWith('most actions fail')
         ? 'Next: look for the cause in the logs, or lower --concurrency if the service is overloaded.'
-        : 'Next: fix the workload, or the service if it fails even for one client (more in docs/actions.md).',
+        : 'Next: fix the workload, or the service if it fails even for one client (more in docs/guides/actions.md).',
     ];
   if (
     reason === 'check-failed' &&
@@ -39,7 +39,7 @@ export function explanationOf({
 
 const nextSteps = {
   vacuous:
-    'fix the cause if one is named; if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/verdicts.md)',
+    'fix the cause if one is named; if operations failed, try --nemesis none until they succeed; otherwise try a longer --time-limit (more in docs/reference/verdicts.md)',
   undecided:
     'if the headline names a setting or asks for a claim, change or state it; if nodes or the host were too slow, lower --rate or --concurrency',
   budget: 'raise --check-budget-seconds or --check-memory-megabytes, or lower --concurrency',

@@ -49,7 +49,7 @@ const sourceHint = (): HTMLElement =>
   el(
     'caption',
     { class: 'hint' },
-    'SQL comments can tie each statement to its request and its code: docs/sql-comments.md',
+    'SQL comments can tie each statement to its request and its code: docs/reference/wire.md',
   );
 
 function leavesFirstScreen(element: HTMLElement): boolean {

@@ -30,7 +30,7 @@ interface Pending extends Request {
 const lineLengthMax = 64 * 2 ** 20;
 /** An exit and the end of stdout come in either order, and one may never come. */
 const endMsMax = 1000;
-const protocolHint = 'docs/client-programs.md describes the protocol';
+const protocolHint = 'docs/guides/client-programs.md describes the protocol';
 
 export class ClientProcess {
   /** Resolves when the process and its descendants have ended. */

@@ -34,7 +34,7 @@ export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
   if (workload.actions === undefined)
     throw usageError(
       `dsp explore needs a workload of actions, and ${workload.name} is not one`,
-      '--workload selects one; docs/actions.md shows how to write it',
+      '--workload selects one; docs/guides/actions.md shows how to write it',
     );
   if (readsLinks(plan, resolved) === false)
     throw usageError(

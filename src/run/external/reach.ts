@@ -17,7 +17,7 @@ interface Obstacle {
   readonly hint: string;
 }
 
-const useCustom = 'defineNemesis can inject it with your commands: docs/custom-faults.md';
+const useCustom = 'defineNemesis can inject it with your commands: docs/guides/custom-faults.md';
 
 /** The error for a nemesis that can target no role of the system; undefined if it can. */
 export function unreachable(nemesis: Nemesis, system: System): DspError | undefined {
@@ -93,7 +93,7 @@ function obstacleAt(
     needs.includes(need) && node.commands[fault] === undefined
       ? {
           why: `the nodes of ${role} already run, and the role has no ${fault} command`,
-          hint: `add commands: { ${fault}, ${undo} } to the role: docs/running-clusters.md`,
+          hint: `add commands: { ${fault}, ${undo} } to the role: docs/guides/running-clusters.md`,
         }
       : undefined;
   return lacks('nodes.kill', 'kill', 'start') ?? lacks('nodes.pause', 'pause', 'resume');

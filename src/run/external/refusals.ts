@@ -37,7 +37,7 @@ export function validateExternal(plan: Plan, resolved: ResolvedPlan): void {
   if (why !== undefined)
     throw usageError(
       `--workload: ${workload.name} ${why}, so dsp cannot keep it apart from the data of earlier runs`,
-      "remove that data in the system's setUp, and set keyPrefix: false: docs/running-clusters.md",
+      "remove that data in the system's setUp, and set keyPrefix: false: docs/guides/running-clusters.md",
     );
   rejectPeerLinkOptions(plan, resolved);
 }
@@ -49,7 +49,7 @@ function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
   const refuse = (option: string): never => {
     throw usageError(
       `option ${option}: dsp has no links between nodes that already run`,
-      'defineNemesis can cut them with your commands: docs/custom-faults.md',
+      'defineNemesis can cut them with your commands: docs/guides/custom-faults.md',
     );
   };
   const peers = external.map(({ name }) => `${name}:peers`);

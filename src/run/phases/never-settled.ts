@@ -12,7 +12,7 @@ export interface NeverSettled extends Unsettled {
   readonly boundSeconds: number;
 }
 
-const hint = 'status, ready and settled of the system: docs/readiness.md';
+const hint = 'status, ready and settled of the system: docs/guides/readiness.md';
 
 /**
  * Throws an environment error if only the user's status code, and not the nodes, can explain why

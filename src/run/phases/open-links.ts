@@ -40,7 +40,7 @@ export async function verifyLinks(
   if (pair !== undefined)
     throw environmentError(
       `${pair.join(' and ')} are connected directly, bypassing their links, so no partition would separate them`,
-      'a server must tell its peers its name (id), not its address: docs/networks.md',
+      'a server must tell its peers its name (id), not its address: docs/reference/networks.md',
     );
 }
 
@@ -56,7 +56,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     const more = silent.length > listedMax ? ` and ${silent.length - listedMax} more` : '';
     return environmentError(
       `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
-      'probe and ports.peers of the system say what makes a node speak, and where: docs/probes.md',
+      'probe and ports.peers of the system say what makes a node speak, and where: docs/reference/networks.md',
     );
   };
 }
@@ -78,13 +78,13 @@ async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<
   if (peerPort !== undefined)
     return environmentError(
       `no ${node} listens at port ${peerPort}, which is one of ports.peers: a partition would cut nothing there`,
-      'ports.peers names the ports at which members reach each other: docs/networks.md',
+      'ports.peers names the ports at which members reach each other: docs/reference/networks.md',
     );
   const clientPort = await closedEverywhere(links, from([clientsHost]));
   if (clientPort === undefined) return undefined;
   return environmentError(
     `no ${node} listens at port ${clientPort}, which is one of ports.others`,
-    'ports.others names more ports that clients use: docs/clients.md',
+    'ports.others names more ports that clients use: docs/guides/clients.md',
   );
 }
 

@@ -25,7 +25,7 @@ export async function setUpSystem(
       timedOut
         ? `setUp of ${system.name} did not end within ${readyTimeoutMs} ms`
         : `"${rootCauseOf(thrown)}" was thrown by setUp of ${system.name}`,
-      timedOut ? '--ready-timeout-ms gives it more time' : 'see docs/readiness.md',
+      timedOut ? '--ready-timeout-ms gives it more time' : 'see docs/guides/readiness.md',
       thrown,
     );
   } finally {

@@ -102,6 +102,6 @@ async function refuseSilent(spec: ClusterSpec, id: NodeId): Promise<void> {
   if (await isSilent(spec, id))
     throw environmentError(
       `${id} does not respond at ${roleAt(spec, id).external![id]!.endpoint}`,
-      "dsp does not start a role with addresses: check that the node runs, and that probe names its port's protocol (docs/running-clusters.md)",
+      "dsp does not start a role with addresses: check that the node runs, and that probe names its port's protocol (docs/guides/running-clusters.md)",
     );
 }

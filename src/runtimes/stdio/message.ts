@@ -24,7 +24,7 @@ export const protocolError = (
     hint,
   );
 
-export const protocolPage = 'docs/maelstrom.md describes the messages';
+export const protocolPage = 'docs/guides/maelstrom.md describes the messages';
 const quotedMax = 300;
 
 /** Throws a protocol error. */

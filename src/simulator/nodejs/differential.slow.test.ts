@@ -9,7 +9,7 @@ import { runProgram } from './simulated-program.fixture.ts';
 const folder = resolve('test/fixtures/probes');
 const files = readdirSync(folder).filter((name) => name !== 'probe.mjs');
 
-/** The probes that differ on purpose, each with its words in docs/simulator.md. */
+/** The probes that differ on purpose, each with its words in docs/guides/simulator.md. */
 const intended: Readonly<Record<string, string>> = {
   'the class of a timer': 'classes of their own',
   'an indirect eval': 'indirect `eval`',
@@ -63,6 +63,6 @@ test.each(files)('the probes of %s agree, also with split reads', async (name) =
 test('there are at least 200 probes, and the manual has each intended difference', () => {
   const source = files.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
   expect(source.match(/^ {2}'.*?': /gm)!.length).toBeGreaterThanOrEqual(200);
-  const manual = readFileSync('docs/simulator.md', 'utf8').replaceAll(/\s+/g, ' ');
+  const manual = readFileSync('docs/guides/simulator.md', 'utf8').replaceAll(/\s+/g, ' ');
   expect(Object.values(intended).filter((words) => !manual.includes(words))).toEqual([]);
 });

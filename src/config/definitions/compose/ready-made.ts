@@ -119,7 +119,7 @@ function inContainersOnly(
       if (traitsOf(runtime).usesImages) return;
       throw usageError(
         `the installed server cannot stand in for ${name}: ${why}`,
-        `use --runtime docker, or set roles.${name} to a ready-made role (docs/databases.md)`,
+        `use --runtime docker, or set roles.${name} to a ready-made role (docs/guides/databases.md)`,
       );
     },
   };
