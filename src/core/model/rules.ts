@@ -28,6 +28,7 @@ const introducedIn = {
   restartsCrashed: 8, // A crashed service starts again, by its policy or at healing.
   followsImages: 8, // Compose services get the folders, shell and settings of their images.
   wireLayer: 9, // Holds and lost replies follow the protocol readers; actions send `traceparent`.
+  parallelImports: 10, // A top-level `await` delays only the modules that import its own.
 };
 
 export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;
