@@ -4,7 +4,7 @@
  * stands between `<!-- table: NAME -->` and `<!-- end of table -->`; with a pattern behind its name
  * it has only that pattern's rows. `test/docs-tables.test.ts` fails if a table is out of date.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { nemeses } from '../nemeses/registry.ts';
 import { patterns } from '../nodes/patterns/registry.ts';
 import type { CallInfo, CallTable } from '../src/core/seams/calls.ts';
@@ -17,6 +17,7 @@ import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities
 import { type RuntimeEntry, runtimes } from '../src/run/plan/runtimes.ts';
 import { workloads } from '../workloads/registry.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';
+import { shippedPages } from './reference/pages.ts';
 
 type Row = readonly string[];
 
@@ -28,7 +29,7 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   patterns: (entries) => [
     ['pattern', 'in one sentence', 'tested in', 'workload', 'faults', 'invariants'],
     ...entries.map(([name, { description, system, workload, nemeses, invariants }]) => [
-      existsSync(pageOf(name)) ? `[${code(name)}](patterns/${name}.md)` : code(name),
+      existsSync(pageOf(name)) ? `[${code(name)}](../patterns/${name}.md)` : code(name),
       description,
       code(system),
       code(workload),
@@ -109,22 +110,13 @@ const runWith = (shows: BugTrigger, options: Pattern['options']): readonly strin
 const code = (text: string): string => `\`${text}\``;
 const codes = (texts: readonly string[]): string => texts.map(code).join(', ') || '–';
 
-const docs = new URL('../docs/', import.meta.url);
-const pages = new URL('patterns/', docs);
-const pageOf = (pattern: string): URL => new URL(`${pattern}.md`, pages);
+const root = new URL('../', import.meta.url);
+const pageOf = (pattern: string): URL => new URL(`docs/patterns/${pattern}.md`, root);
 
 /** The documents that have tables. */
-export const documents: readonly URL[] = [
-  ...[
-    'faults.md',
-    'patterns.md',
-    'workloads.md',
-    'track-record.md',
-    '../README.md',
-    'trace-files.md',
-  ].map((name) => new URL(name, docs)),
-  ...readdirSync(pages).map((name) => new URL(name, pages)),
-];
+export const documents: readonly URL[] = shippedPages()
+  .filter(({ text }) => text.includes('<!-- table: '))
+  .map(({ path }) => new URL(path, root));
 
 /** The document with each of its tables as the registry has it now. */
 export const withTables = (text: string): string =>

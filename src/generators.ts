@@ -1,5 +1,6 @@
 /**
- * The generators that workloads are built from, for workloads of one's own. See docs/guides/generators.md.
+ * The generators that workloads are built from, for workloads of one's own. See
+ * docs/guides/generators.md.
  */
 export { any } from './core/generator/any.ts';
 export { eachThread } from './core/generator/each-thread.ts';

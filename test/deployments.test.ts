@@ -1,4 +1,7 @@
-/** The Kubernetes Job and the Compose file of docs/guides/workers.md start a worker that dsp accepts. */
+/**
+ * The Kubernetes Job and the Compose file of docs/guides/workers.md start a worker that dsp
+ * accepts.
+ */
 import { readFileSync } from 'node:fs';
 import { Parser } from '@oclif/core';
 import { expect, test } from 'vitest';

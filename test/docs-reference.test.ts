@@ -38,6 +38,10 @@ test('every value that the package exports has a row', () => {
   expect(names.filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
 });
 
+test('an exported name links to the guides that use it', () => {
+  expect(read('docs/reference/api.md')).toMatch(/^\| `defineSystem` \|.*\]\(\.\.\/guides\//m);
+});
+
 function exportsIn(files: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(join(tmpdir(), 'dsp-exports-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -71,8 +75,8 @@ test('an export that cannot be listed is an error', () => {
 });
 
 test('help text is not read as markup', () => {
-  expect(prose('<id> with --dry-run, `a<b> --c` (docs/a.md)')).toBe(
-    '\\<id> with `--dry-run`, `a<b> --c` ([a.md](a.md))',
+  expect(prose('<id> with --dry-run, `a<b> --c` (docs/guides/a.md#b)')).toBe(
+    '\\<id> with `--dry-run`, `a<b> --c` ([a.md](../guides/a.md#b))',
   );
   expect(table(['a'], [['b|c']])).toContain('| b\\|c |');
   expect(wrapped(`${'a'.repeat(110)} last-word - more`)).toMatch(/a\nlast-word - more$/);

@@ -17,7 +17,7 @@ test.each(patternNames)(
     const names = documents.map((document) => document.pathname.split('/').at(-1));
     expect(names).toContain(`${name}.md`);
     expect(withTables('<!-- table: patterns -->\n<!-- end of table -->')).toContain(
-      `](patterns/${name}.md)`,
+      `](../patterns/${name}.md)`,
     );
   },
 );

@@ -2,7 +2,7 @@
  * Documents: their links lead somewhere, also in the installed package, their prose fits into a
  * terminal, and examples show the commands that `npm run examples` runs.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -11,12 +11,12 @@ import { commandOf, readExamples } from '../src/cli/init/examples.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-const pages = ['.', 'docs', 'docs/adr', 'docs/patterns', 'results', 'test/fixtures'].flatMap(
-  (folder) =>
-    readdirSync(join(root, folder))
-      .filter((name) => name.endsWith('.md'))
-      .map((name) => join(folder, name)),
-);
+const pages = readPages(
+  '*.md',
+  'docs/**/*.md',
+  '{results,test/fixtures}/*.md',
+  '{src,checkers,nodes}/**/*.md',
+).map(({ path }) => path);
 
 /** As hosts of git repositories name a heading. */
 const anchorOf = (heading: string): string =>

@@ -1,4 +1,7 @@
-/** The example of docs/guides/custom-checkers.md is the program beside it, and prints what the page says. */
+/**
+ * The example of docs/guides/custom-checkers.md is the program beside it, and prints what the page
+ * says.
+ */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';

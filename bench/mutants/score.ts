@@ -1,6 +1,7 @@
 /**
  * How many unplanted bugs a plain campaign finds: `npm run bench:mutants -- [FLAGS]`. Prints a line
- * of JSON for each mutant, and the score. docs/internals/benchmarks.md has the flags and the method.
+ * of JSON for each mutant, and the score. docs/internals/benchmarks.md has the flags and the
+ * method.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

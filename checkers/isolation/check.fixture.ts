@@ -45,8 +45,8 @@ export const judged = (
 ): Promise<CheckResult> => check(makeChecker({ checker, options }), history);
 
 /**
- * Checks `details.steps` of every finding that is a cycle against `docs/reference/isolation.md`; returns the
- * number of cycles.
+ * Checks `details.steps` of every finding that is a cycle against `docs/reference/isolation.md`;
+ * returns the number of cycles.
  */
 export function checkSteps({ findings }: CheckResult): number {
   const cycles = findings.flatMap(({ details }) => {

@@ -26,8 +26,11 @@ const measured: readonly Measured[] = [
     .map((finding) => ({ example, finding })),
 );
 
-/** Everything, for a page in `docs/`. */
-export const trackRecord = (): readonly Row[] => [header, ...measured.map(rowFrom('../examples/'))];
+/** Everything, for a page in `docs/start`. */
+export const trackRecord = (): readonly Row[] => [
+  header,
+  ...measured.map(rowFrom('../../examples/')),
+];
 
 /** What was found soonest, one finding of each of five systems, for the README. */
 export const highlights = (): readonly Row[] => {

@@ -1,7 +1,7 @@
 /** `docs/reference/api.md`: every exported name, with the first paragraph of its doc comment. */
-import { basename, relative } from 'node:path';
+import { basename } from 'node:path';
 import { type Exported, exportsOf } from './exports.ts';
-import { code, generatedNote, page, prose, table, wrapped } from './markdown.ts';
+import { code, generatedNote, linkTo, page, prose, table, wrapped } from './markdown.ts';
 import { codeBlocksOf, type Page, readPages } from './pages.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -14,7 +14,9 @@ const entryPoints = {
 const linksMax = 3;
 
 export async function apiPage(): Promise<string> {
-  const pages = readPages('docs/*.md').filter(({ path }) => !/\/(api|commands)\.md$/.test(path));
+  const pages = readPages('docs/{start,guides,reference,internals}/*.md').filter(
+    ({ path }) => !/\/(api|commands)\.md$/.test(path),
+  );
   const sections = await Promise.all(
     Object.entries(entryPoints).map(([specifier, file]) => section(specifier, file, pages)),
   );
@@ -79,7 +81,7 @@ function links(name: string, pages: readonly Page[]): string {
     .filter(({ count }) => count > 0)
     .toSorted((a, b) => b.count - a.count)
     .slice(0, linksMax)
-    .map(({ path }) => `[${basename(path, '.md')}](${relative('docs', path)})`)
+    .map(({ path }) => `[${basename(path, '.md')}](${linkTo(path)})`)
     .join(', ');
 }
 

@@ -1,4 +1,6 @@
-/** `docs/reference/commands.md`: every command with its arguments and flags, from the oclif classes. */
+/**
+ * `docs/reference/commands.md`: every command with its arguments and flags, from the oclif classes.
+ */
 import type { Command } from '@oclif/core';
 import { commands, loadCommands } from '../../src/cli/commands/index.ts';
 import { code, generatedNote, page, prose, table, wrapped } from './markdown.ts';

@@ -1,8 +1,12 @@
 /** The Markdown of generated pages. */
+import { posix } from 'node:path';
 
 export const generatedNote = '<!-- Written by `npm run docs` from the source. Do not edit. -->';
 
 export const code = (text: string): string => `\`${text}\``;
+
+/** A path in the repository as the target of a link on a generated page. */
+export const linkTo = (path: string): string => posix.relative('docs/reference', path);
 
 export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string =>
@@ -24,7 +28,10 @@ export const prose = (text: string): string =>
         : piece
             .replaceAll(/[<*]/g, '\\$&')
             .replaceAll(/(?<![\w-])--[a-z]+(-[a-z]+)*/g, code)
-            .replaceAll(/\bdocs\/([\w/-]+\.md)(#[\w-]+)?/g, '[$1]($1$2)'),
+            .replaceAll(
+              /\bdocs\/[\w/-]+\.md(#[\w-]+)?/g,
+              (path) => `[${posix.basename(path).replace(/#.*/, '')}](${linkTo(path)})`,
+            ),
     )
     .join('');
 

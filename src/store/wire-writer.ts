@@ -1,4 +1,7 @@
-/** Writes `wire.jsonl` (docs/reference/run-files.md). It redacts, so it runs where the secrets are known. */
+/**
+ * Writes `wire.jsonl` (docs/reference/run-files.md). It redacts, so it runs where the secrets are
+ * known.
+ */
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoize } from '../core/data/memoize.ts';

@@ -1,4 +1,6 @@
-/** The three ways to install of docs/start/install.md: a linked clone, the packed file, a git URL. */
+/**
+ * The three ways to install of docs/start/install.md: a linked clone, the packed file, a git URL.
+ */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

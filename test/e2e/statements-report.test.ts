@@ -23,7 +23,9 @@ describe.skipIf(!hasBrowser())('the table of statements', () => {
     const page = await openWith('1', buriedRace({ result: 'n=1, '.repeat(60) }));
     const { y, height } = (await page.getByText('reply lost').boundingBox())!;
     expect(y + height).toBeLessThanOrEqual(900);
-    expect(await page.locator('.banner').innerText()).toMatch(/log was full[^]*sql-comments\.md/);
+    expect(await page.locator('.banner').innerText()).toMatch(
+      /log was full[^]*reference\/wire\.md/,
+    );
     const rows = page.locator('.interleaving-statement:visible');
     const folded = await rows.count();
     await page.getByRole('button', { name: '40 more' }).first().click();

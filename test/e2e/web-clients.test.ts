@@ -1,4 +1,6 @@
-/** Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/logins.md. */
+/**
+ * Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/logins.md.
+ */
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';

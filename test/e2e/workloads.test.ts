@@ -1,6 +1,6 @@
 /**
- * docs/guides/custom-workloads.md as its reader uses it: the example is taken out of the page and run on a
- * real Redis.
+ * docs/guides/custom-workloads.md as its reader uses it: the example is taken out of the page and
+ * run on a real Redis.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { execa } from 'execa';

@@ -1,4 +1,7 @@
-/** docs/guides/your-own-system.md as its reader lives it: its files are taken out of the page and run. */
+/**
+ * docs/guides/your-own-system.md as its reader lives it: its files are taken out of the page and
+ * run.
+ */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

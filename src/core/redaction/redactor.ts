@@ -1,7 +1,7 @@
 /**
- * The one policy for secrets in what dsp writes (docs/reference/host.md). A secret is recognised by its name,
- * by its format, or by its value once that is known. Equal secrets get equal placeholders, and
- * different ones different placeholders.
+ * The one policy for secrets in what dsp writes (docs/reference/host.md). A secret is recognised by
+ * its name, by its format, or by its value once that is known. Equal secrets get equal
+ * placeholders, and different ones different placeholders.
  */
 import { unescape } from 'node:querystring';
 import { KnownValues } from './known-values.ts';

@@ -1,6 +1,7 @@
 /**
  * The seam of nodes that have no ports: they read messages on standard input and write them on
- * standard output, one JSON object a line, and dsp is their network. See `docs/guides/maelstrom.md`.
+ * standard output, one JSON object a line, and dsp is their network. See
+ * `docs/guides/maelstrom.md`.
  */
 import type { HostPair, NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';

@@ -1,6 +1,6 @@
 /**
- * Toxics with their names in Toxiproxy's HTTP API, typed by their kind. docs/internals/toxiproxy.md describes
- * their effects.
+ * Toxics with their names in Toxiproxy's HTTP API, typed by their kind. docs/internals/toxiproxy.md
+ * describes their effects.
  */
 
 export type ToxicSettings =

@@ -2,8 +2,9 @@
  * The embedded Toxiproxy, in this process: the HTTP API on an address, and the proxies that are
  * created through it.
  *
- * It replaces the real server if that is not installed: same API, same toxics. docs/internals/toxiproxy.md
- * lists the differences. Its randomness comes from the seed, by proxy, connection and toxic.
+ * It replaces the real server if that is not installed: same API, same toxics.
+ * docs/internals/toxiproxy.md lists the differences. Its randomness comes from the seed, by proxy,
+ * connection and toxic.
  */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';

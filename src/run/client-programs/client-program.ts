@@ -27,7 +27,8 @@ export type ProgramSession = KnownCalls &
 
 /**
  * The value of a system's `connect` for a client that reads calls from stdin and writes results to
- * stdout, one JSON line each: see docs/guides/client-programs.md. It starts in the configuration's folder.
+ * stdout, one JSON line each: see docs/guides/client-programs.md. It starts in the configuration's
+ * folder.
  */
 export function clientProgram(command: ClientCommand): () => Promise<ProgramSession> {
   const connect = () =>

@@ -1,6 +1,6 @@
 /**
- * The lines between dsp and a client program (docs/guides/client-programs.md). Results are read strictly:
- * a misspelt `value` that passed for null would be a lost write in the verdict.
+ * The lines between dsp and a client program (docs/guides/client-programs.md). Results are read
+ * strictly: a misspelt `value` that passed for null would be a lost write in the verdict.
  */
 import type { ReturnType } from '../../core/seams/calls.ts';
 import { shown } from '../../core/text/shown.ts';

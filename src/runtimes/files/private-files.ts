@@ -1,4 +1,6 @@
-/** Keeps nodes that are processes from writing to the user's files (docs/guides/compose.md#files). */
+/**
+ * Keeps nodes that are processes from writing to the user's files (docs/guides/compose.md#files).
+ */
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
