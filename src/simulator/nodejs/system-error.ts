@@ -76,3 +76,13 @@ export const codedError = (
   code: string,
   message: string,
 ): Error => Object.assign(new Kind(message), { code });
+
+export const abortError = ({ reason }: AbortSignal): Error =>
+  Object.assign(new Error('The operation was aborted', { cause: reason }), {
+    name: 'AbortError',
+    code: 'ABORT_ERR',
+  });
+
+export function throwIfAborted(signal: AbortSignal | undefined): void {
+  if (signal?.aborted === true) throw abortError(signal);
+}

@@ -3,6 +3,7 @@ import { AsyncResource } from 'node:async_hooks';
 import { promisify } from 'node:util';
 import type { Cancel } from '../../core/time.ts';
 import type { NodeJsHost } from './host.ts';
+import { abortError } from './system-error.ts';
 
 /** Longer delays are 1 ms in Node.js. */
 const delayMsMax = 2 ** 31 - 1;
@@ -208,9 +209,3 @@ function waitsOf(
     },
   };
 }
-
-const abortError = ({ reason }: AbortSignal): Error =>
-  Object.assign(new Error('The operation was aborted', { cause: reason }), {
-    name: 'AbortError',
-    code: 'ABORT_ERR',
-  });

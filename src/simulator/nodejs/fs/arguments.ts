@@ -23,6 +23,8 @@ export interface Options {
   readonly withFileTypes?: boolean;
   readonly bigint?: boolean;
   readonly throwIfNoEntry?: boolean;
+  readonly persistent?: boolean;
+  readonly interval?: number;
   readonly signal?: AbortSignal;
 }
 

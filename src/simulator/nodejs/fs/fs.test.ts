@@ -209,7 +209,7 @@ test('functions that are not simulated are refused by name, when they are called
     },
   };
   const fs = fsModuleOf(host, ownProcess) as Fs;
-  expect(() => fs.watch('f')).toThrow('refused: fs.watch');
+  expect(() => fs.symlinkSync('f', 'g')).toThrow('refused: fs.symlinkSync');
   expect(() => fs.promises.symlink('f', 'g')).toThrow('refused: fs.promises.symlink');
   expect(fs.readdirSync(folder)).toEqual([]);
 });

@@ -15,6 +15,8 @@ import { placesIn } from './places.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';
 import { callbackOf, synchronous, withBuffers, withCallbacks, withNative } from './styles.ts';
+import { watchFileCalls } from './watch-file.ts';
+import { watchCalls } from './watch.ts';
 import { wholeFileCalls } from './whole-files.ts';
 
 /** What the calls need of the program's `process`. */
@@ -24,7 +26,7 @@ export interface ProcessOfFs {
   readonly stderr: { write(text: string): unknown };
 }
 
-export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy'>;
+export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy' | 'handles'>;
 
 export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) {
   const storage: Storage = {
@@ -56,6 +58,8 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
       return false;
     }
   };
+  const { watch, iterate } = watchCalls(host, storage);
+  const promises = promisesOf({ callbacks, ofPaths, ofOpenFiles, scheduler, streams });
   const { Stats, Dirent, constants } = fs;
   return {
     Stats,
@@ -68,7 +72,9 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
     ...streams,
     existsSync,
     exists: existsBy(existsSync, host),
-    promises: promisesOf({ callbacks, ofPaths, ofOpenFiles, scheduler, streams }),
+    watch,
+    ...watchFileCalls(host, storage),
+    promises: { ...promises, watch: iterate },
   };
 }
 

@@ -3,6 +3,7 @@ import type { Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Attributes, FolderInode } from '../../../runtimes/disks/model/inodes.ts';
 import { millisecondsOf, optionsOf, pathOf } from './arguments.ts';
+import { notifyModified } from './file-events.ts';
 import { FolderReader } from './folder-reader.ts';
 import { permissionsOf } from './open-file-calls.ts';
 import { cached, type Operation } from './operation.ts';
@@ -81,7 +82,9 @@ function* changeAttributes(
 ): Operation<void> {
   const call = { syscall, path: pathOf(path) };
   yield cached;
-  change(places.existing(call.path, call).inode.attributes);
+  const place = places.existing(call.path, call);
+  change(place.inode.attributes);
+  notifyModified(place.inode, place);
 }
 
 /** The entries of a folder, and then those of the folders in it if `isRecursive`. */

@@ -5,7 +5,7 @@ import { refusing } from '../refusing.ts';
 import { fsOf, type HostOfFs, type ProcessOfFs } from './fs.ts';
 import { realFsOn } from './real-fs.ts';
 
-/** Functions that are not simulated, such as `watch`, end the run when they are called. */
+/** Functions that are not simulated, such as `symlink`, end the run when they are called. */
 export function fsModuleOf(
   host: HostOfFs & Pick<NodeJsHost, 'disk' | 'refuse' | 'await'>,
   process: ProcessOfFs,

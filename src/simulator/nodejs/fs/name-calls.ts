@@ -1,6 +1,7 @@
 /** The calls of `node:fs` that make, rename and remove names. */
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { modeOf, optionsOf, pathOf } from './arguments.ts';
+import { notifyEntry, notifyMoved } from './file-events.ts';
 import { cached, type Operation } from './operation.ts';
 import { type Call, failed, type Place } from './places.ts';
 import { type Storage, touch } from './storage.ts';
@@ -66,7 +67,9 @@ export const nameCalls = (storage: Storage, random: () => string) => ({
 
 /** Changes one name; undefined removes it. */
 function put({ disk, nowMs }: Storage, { folder, name }: Name, inode: Inode | undefined): void {
+  const unlinked = folder.entries.get(name);
   disk.tree.change({ folder, name, inode });
+  notifyEntry({ folder, name }, unlinked);
   touch(folder, nowMs());
 }
 
@@ -111,6 +114,7 @@ function rename(storage: Storage, call: Required<Call>): void {
   );
   if (from.inode.kind === 'file' && from.inode.isLoaded) from.inode.content().renamed();
   for (const { folder } of [from, to]) touch(folder, nowMs());
+  notifyMoved(from.inode, from, to);
 }
 
 function requireEmpty({ disk }: Storage, folder: FolderInode, call: Call): void {

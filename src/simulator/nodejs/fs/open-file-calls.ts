@@ -1,5 +1,6 @@
 /** The calls of `node:fs` that take the number of an open file, apart from reads and writes. */
 import { millisecondsOf, optionsOf } from './arguments.ts';
+import { notifyModified } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
 import type { Operation } from './operation.ts';
 import { statsOf } from './stats.ts';
@@ -14,13 +15,15 @@ export const openFileCalls = (files: OpenFiles) => ({
     return statsOf(yield* files.inode(fd, 'fstat'), optionsOf(options).bigint);
   },
   *futimes(fd: unknown, accessed: unknown, modified: unknown): Operation<void> {
-    const { attributes } = yield* files.inode(fd, 'futime');
-    attributes.accessedMs = millisecondsOf(accessed);
-    attributes.modifiedMs = millisecondsOf(modified);
+    const inode = yield* files.inode(fd, 'futime');
+    inode.attributes.accessedMs = millisecondsOf(accessed);
+    inode.attributes.modifiedMs = millisecondsOf(modified);
+    notifyModified(inode);
   },
   *fchmod(fd: unknown, mode: unknown): Operation<void> {
-    const { attributes } = yield* files.inode(fd, 'fchmod');
-    attributes.mode = (attributes.mode & ~0o7777) | permissionsOf(mode);
+    const inode = yield* files.inode(fd, 'fchmod');
+    inode.attributes.mode = (inode.attributes.mode & ~0o7777) | permissionsOf(mode);
+    notifyModified(inode);
   },
   *fchown(fd: unknown): Operation<void> {
     yield* files.inode(fd, 'fchown');

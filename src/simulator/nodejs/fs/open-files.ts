@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { flagsOf, invalidType, modeOf, pathOf } from './arguments.ts';
+import { notifyEntry, rememberEntry } from './file-events.ts';
 import { cached, type Operation } from './operation.ts';
 import { type Call, failed } from './places.ts';
 import { attempt, type Storage, touch } from './storage.ts';
@@ -146,6 +147,7 @@ function inodeFor(
   const creates = (flags & constants.O_CREAT) !== 0;
   if (inode !== undefined) {
     if (creates && (flags & constants.O_EXCL) !== 0) throw failed('EEXIST', call);
+    rememberEntry(inode, { folder, name });
     return inode;
   }
   if (!creates) throw failed('ENOENT', call);
@@ -154,5 +156,7 @@ function inodeFor(
   const made = tree.newFile(nowMs, mode);
   tree.change({ folder, name, inode: made });
   touch(folder, nowMs);
+  rememberEntry(made, { folder, name });
+  notifyEntry({ folder, name });
   return made;
 }

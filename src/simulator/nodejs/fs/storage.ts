@@ -1,6 +1,7 @@
 /** What the calls of `node:fs` work on: the disk of a simulated host, and its clock. */
 import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { notifyModified } from './file-events.ts';
 import { type Call, failed, type Places } from './places.ts';
 
 export interface Storage {
@@ -21,7 +22,10 @@ export function attempt<T>(call: Call, work: () => T): T {
   }
 }
 
-export function touch({ attributes }: Inode, nowMs: number): void {
+export function touch(inode: Inode, nowMs: number): void {
+  const { attributes } = inode;
   attributes.modifiedMs = nowMs;
   attributes.changedMs = nowMs;
+  // A folder's watchers get the event of the entry instead.
+  if (inode.kind === 'file') notifyModified(inode);
 }

@@ -4,6 +4,7 @@
  */
 import { constants } from 'node:fs';
 import { bytesOf, optionsOf, pathOf, textOrBytes } from './arguments.ts';
+import { notifyEntry, rememberEntry } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
 import { cached, type Operation } from './operation.ts';
 import { failed } from './places.ts';
@@ -75,7 +76,11 @@ function copy({ disk, places, nowMs }: Storage, call: CopyCall, mustBeNew: boole
   if (existing !== undefined && mustBeNew) throw failed('EEXIST', call);
   if (existing === inode) return;
   const target = existing ?? disk.tree.newFile(nowMs(), inode.attributes.mode & 0o7777);
-  if (existing === undefined) disk.tree.change({ folder, name, inode: target });
+  if (existing === undefined) {
+    disk.tree.change({ folder, name, inode: target });
+    notifyEntry({ folder, name });
+  }
+  rememberEntry(target, { folder, name });
   attempt(call, () => {
     disk.resize(target.content(), 0);
     disk.write(target.content(), 0, inode.content().content());

@@ -1,0 +1,60 @@
+/**
+ * File change notifications, modelled on inotify. Subscriptions are by inode, so a node also sees
+ * the changes of other nodes on a shared volume.
+ */
+import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { currentProcess, type NodeProcess } from '../../process/node-process.ts';
+import type { Place } from './places.ts';
+
+export type FileEventType = 'change' | 'rename';
+
+/** `name` is an entry of the watched folder, or undefined for the watched inode itself. */
+type Listener = (type: FileEventType, name?: string) => void;
+type Entry = Pick<Place, 'folder' | 'name'>;
+
+const subscriptions = new WeakMap<Inode, Map<Listener, NodeProcess | undefined>>();
+const entries = new WeakMap<Inode, Entry>();
+
+/** Returns a function that unsubscribes. The listener runs inside the call that made the change. */
+export function subscribe(inode: Inode, listener: Listener): () => void {
+  const listeners = liveListeners(inode) ?? new Map<Listener, NodeProcess | undefined>();
+  subscriptions.set(inode, listeners.set(listener, currentProcess()));
+  return () => void listeners.delete(listener);
+}
+
+/** Records the name under which the inode's folder reports changes to it. */
+export const rememberEntry = (inode: Inode, entry: Entry): void => void entries.set(inode, entry);
+
+/** Content or attributes have changed. */
+export function notifyModified(inode: Inode, entry = entries.get(inode)): void {
+  // libuv reports any event with inotify's directory bit as a rename.
+  const type = inode.kind === 'file' ? 'change' : 'rename';
+  if (entry !== undefined) notify(entry.folder, type, entry.name);
+  notify(inode, type);
+}
+
+/** An entry was created, removed or replaced. `unlinked` is the inode that it referred to. */
+export function notifyEntry({ folder, name }: Entry, unlinked?: Inode): void {
+  if (unlinked?.kind === 'file') notify(unlinked, 'change');
+  if (unlinked !== undefined && unlinked.links <= 0) notify(unlinked, 'rename');
+  notify(folder, 'rename', name);
+}
+
+export function notifyMoved(inode: Inode, from: Entry, to: Place): void {
+  rememberEntry(inode, { folder: to.folder, name: to.name });
+  notifyEntry(from);
+  notifyEntry(to, to.inode);
+  notify(inode, 'rename');
+}
+
+function notify(inode: Inode, type: FileEventType, name?: string): void {
+  for (const listener of liveListeners(inode)?.keys() ?? []) listener(type, name);
+}
+
+/** A killed program never unsubscribes, and its listeners would keep all of it in memory. */
+function liveListeners(inode: Inode): Map<Listener, NodeProcess | undefined> | undefined {
+  const listeners = subscriptions.get(inode);
+  for (const [listener, process] of listeners ?? [])
+    if (process?.state === 'dead') listeners?.delete(listener);
+  return listeners;
+}

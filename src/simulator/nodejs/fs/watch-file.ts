@@ -1,0 +1,72 @@
+/** `fs.watchFile` and `fs.unwatchFile`, which poll a path in virtual time. */
+import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { invalidType, type Options, optionsOf, pathOf } from './arguments.ts';
+import { cached } from './operation.ts';
+import { statsOf } from './stats.ts';
+import type { Storage } from './storage.ts';
+import { Watcher, type WatcherHost } from './watcher.ts';
+
+const defaultIntervalMs = 5007;
+
+export function watchFileCalls(host: WatcherHost, { places, disk }: Storage) {
+  const watchers = new Map<string, StatWatcher>();
+  return {
+    watchFile(file: unknown, second?: unknown, third?: unknown): Watcher {
+      const path = places.absolute(pathOf(file));
+      const listener = typeof second === 'object' && second !== null ? third : second;
+      if (typeof listener !== 'function')
+        throw invalidType('listener', 'of type function', listener);
+      const find = (): Inode | undefined =>
+        places.existingOr(['ENOENT', 'ENOTDIR'], path, { syscall: 'stat' })?.inode;
+      const options = optionsOf(second);
+      const missing = zeroed(statsOf(disk.tree.root, options.bigint));
+      const watcher = watchers.get(path) ?? new StatWatcher(host, options, find, missing);
+      watchers.set(path, watcher);
+      return watcher.on('change', listener as () => void);
+    },
+    unwatchFile(file: unknown, listener?: unknown): void {
+      const path = places.absolute(pathOf(file));
+      const watcher = watchers.get(path);
+      if (typeof listener === 'function') watcher?.off('change', listener as () => void);
+      else watcher?.removeAllListeners('change');
+      if (watcher?.listenerCount('change') !== 0) return;
+      watcher.stop();
+      watchers.delete(path);
+    },
+  };
+}
+
+class StatWatcher extends Watcher {
+  constructor(host: WatcherHost, options: Options, find: () => Inode | undefined, missing: object) {
+    super(host, options.persistent);
+    // As in libuv, a file that reappears is compared with its state before the removal.
+    let lastFound = missing;
+    let version: string | undefined;
+    const poll = (): void => {
+      this.schedule(Math.max(1, options.interval ?? defaultIntervalMs), poll);
+      const [inode, previous, previousVersion] = [find(), lastFound, version];
+      version = versionOf(inode);
+      if (version === previousVersion) return;
+      if (inode === undefined) return void this.emit('change', missing, previous);
+      lastFound = statsOf(inode, options.bigint);
+      if (previousVersion !== undefined) this.emit('change', lastFound, previous);
+    };
+    this.schedule(cached.ms, poll);
+  }
+
+  stop(): void {
+    this.finish('stop');
+  }
+}
+
+function versionOf(inode: Inode | undefined): string {
+  if (inode === undefined) return 'missing';
+  const { modifiedMs, changedMs, mode } = inode.attributes;
+  return [inode.number, inode.kind === 'file' && inode.size, modifiedMs, changedMs, mode].join();
+}
+
+function zeroed(stats: object): object {
+  for (const [key, value] of Object.entries(stats))
+    Reflect.set(stats, key, typeof value === 'bigint' ? 0n : 0);
+  return stats;
+}

@@ -1,0 +1,137 @@
+/** `fs.watch` and `fs.promises.watch` on a simulated disk, with the events of Linux. */
+import { on } from 'node:events';
+import { basename, join, matchesGlob } from 'node:path';
+import type { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
+import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import { throwIfAborted } from '../system-error.ts';
+import { type Options, optionsOf, pathOf, textOrBytes } from './arguments.ts';
+import { type FileEventType, subscribe } from './file-events.ts';
+import { cached } from './operation.ts';
+import type { Storage } from './storage.ts';
+import { Watcher, type WatcherHost } from './watcher.ts';
+
+type Pattern = string | RegExp | ((name: string) => boolean);
+
+interface WatchOptions extends Options {
+  readonly ignore?: Pattern | readonly Pattern[];
+}
+
+type Report = (type: FileEventType, name?: string) => void;
+
+interface WatchCalls {
+  readonly watch: (file: unknown, ...given: readonly unknown[]) => Watcher;
+  /** `fs.promises.watch`. */
+  readonly iterate: (file: unknown, options?: unknown) => AsyncGenerator<object>;
+}
+
+export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchCalls {
+  const find = (path: string, { throwIfNoEntry }: Options): Inode | undefined => {
+    try {
+      const tolerated = throwIfNoEntry === false ? (['ENOENT'] as const) : [];
+      return places.existingOr(tolerated, path, { syscall: 'watch', path })?.inode;
+    } catch (error) {
+      throw Object.assign(error as Error, { filename: path });
+    }
+  };
+  const watch = (file: unknown, ...given: readonly unknown[]): FSWatcher => {
+    const [path, options] = [pathOf(file), optionsOf(given[0])];
+    const inode = find(path, options);
+    const watcher = new FSWatcher(host, basename(path), options, (report) => {
+      if (inode === undefined) return () => {};
+      return options.recursive ? subscribeTree(disk.tree, inode, report) : subscribe(inode, report);
+    });
+    const listener = given.find((each): each is () => void => typeof each === 'function');
+    if (listener !== undefined) watcher.on('change', listener);
+    return inode === undefined ? watcher.unref() : watcher;
+  };
+  async function* iterate(file: unknown, given?: unknown): AsyncGenerator<object> {
+    const { signal } = optionsOf(given);
+    throwIfAborted(signal);
+    const watcher = watch(file, given);
+    try {
+      for await (const event of on(watcher, 'change', { signal })) {
+        const [eventType, filename] = event as unknown[];
+        yield { __proto__: null, eventType, filename };
+      }
+    } finally {
+      watcher.close();
+    }
+  }
+  return { watch, iterate };
+}
+
+class FSWatcher extends Watcher {
+  readonly #options: WatchOptions;
+  readonly #unsubscribe: () => void;
+  #lastQueued: { readonly type: FileEventType; readonly name: string } | undefined;
+
+  constructor(
+    host: WatcherHost,
+    ownName: string,
+    options: WatchOptions,
+    start: (report: Report) => () => void,
+  ) {
+    super(host, options.persistent);
+    this.#options = options;
+    this.#unsubscribe = start((type, name = ownName) => this.#enqueue(type, name));
+    if (options.signal?.aborted) process.nextTick(this.#abort);
+    else options.signal?.addEventListener('abort', this.#abort);
+  }
+
+  close(): void {
+    this.#options.signal?.removeEventListener('abort', this.#abort);
+    this.#unsubscribe();
+    this.finish('close');
+  }
+
+  readonly #abort = (): void => this.close();
+
+  #enqueue(type: FileEventType, name: string): void {
+    const last = this.#lastQueued;
+    // inotify merges a modification with an identical one that is still unread.
+    if (type === 'change' && last?.type === type && last.name === name) return;
+    const event = (this.#lastQueued = { type, name });
+    this.schedule(cached.ms, () => {
+      if (this.#lastQueued === event) this.#lastQueued = undefined;
+      const { ignore, encoding } = this.#options;
+      if ([ignore ?? []].flat().some((pattern) => matches(name, pattern))) return;
+      this.emit('change', type, textOrBytes(Buffer.from(name), { encoding: encoding ?? 'utf8' }));
+    });
+  }
+}
+
+function matches(name: string, pattern: Pattern): boolean {
+  if (typeof pattern === 'function') return pattern(name);
+  if (typeof pattern !== 'string') return pattern.test(name);
+  return matchesGlob(pattern.includes('/') ? name : basename(name), pattern);
+}
+
+/** Also follows the folders that appear later. Mounts and symbolic links can form cycles. */
+function subscribeTree(
+  tree: FileTree,
+  top: Inode,
+  report: Report,
+  visited = new Set<Inode | string>(),
+): () => void {
+  if (top.kind === 'file') return subscribe(top, report);
+  const children = new Map<string, () => void>();
+  const follow = (name: string): void => {
+    children.get(name)?.();
+    children.delete(name);
+    const child = tree.child(top, name);
+    if (child?.kind !== 'folder' || visited.has(child.real ?? child)) return;
+    const fromChild: Report = (type, below) => void (below && report(type, join(name, below)));
+    children.set(name, subscribeTree(tree, child, fromChild, visited));
+  };
+  visited.add(top.real ?? top);
+  for (const name of tree.names(top)) follow(name);
+  const unsubscribe = subscribe(top, (type, name) => {
+    if (type === 'rename' && name !== undefined) follow(name);
+    report(type, name);
+  });
+  return () => {
+    visited.delete(top.real ?? top);
+    unsubscribe();
+    for (const each of children.values()) each();
+  };
+}
