@@ -80,7 +80,7 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   const time = new VirtualTime();
   let clients: Promise<ClientsHost> | undefined;
   let network: SimulatedNetwork | undefined;
-  // Loaded when they are needed: most simulations have no such programs, and the bundler is large.
+  // Loaded when they are needed: most simulations have no such programs.
   const simulated = (): Promise<ClientsHost> =>
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
   const programsOf = async (spec: ClusterSpec): Promise<SimulatedNodes> => {

@@ -24,7 +24,7 @@ import { launchSpec } from '../runtimes/launch-spec.ts';
 import { parseCommand } from './command/command.ts';
 import { sharedFiles } from './nodejs/fs/mounts.ts';
 import { enforceLimits } from './nodejs/limits.ts';
-import { bundleFor } from './nodejs/bundles.ts';
+import { ProgramCode } from './nodejs/loader/program-code.ts';
 import { causes } from './nodejs/calls/cause.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
@@ -159,7 +159,7 @@ async function commandsOf(given: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeC
     const { entry, ...parsed } = parseCommand(call, cwd, name);
     causes.getStore()?.tracer.frames.entries.add(entry.file);
     const files = { cwd, mounts: mountsOf(id), shared, ...folders };
-    return [id, { bundle: await bundleFor(entry), ...parsed, ...files }];
+    return [id, { code: await ProgramCode.of(entry, 'node'), ...parsed, ...files }];
   });
   return new Map(await Promise.all(commands));
 }

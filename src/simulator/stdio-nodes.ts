@@ -11,7 +11,7 @@ import { asNodeCall, dataVariable, executableOf } from '../runtimes/stdio/progra
 import { virtualClock, type VirtualTime } from './clock/virtual-time.ts';
 import { parseCommand } from './command/command.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
-import { bundleFor } from './nodejs/bundles.ts';
+import { ProgramCode } from './nodejs/loader/program-code.ts';
 import { enforceLimits } from './nodejs/limits.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
@@ -102,12 +102,12 @@ async function commandsFor(command: readonly string[]): Promise<(node: NodeId) =
   }
   const cwd = process.cwd();
   const { entry, env, ...parsed } = parseCommand({ words, env: process.env }, cwd, 'the node');
-  const bundle = await bundleFor(entry);
+  const code = await ProgramCode.of(entry, 'node');
   return (node) => {
     const dataFolder = `/var/lib/${node}`;
     return {
       ...parsed,
-      bundle,
+      code,
       cwd,
       dataFolder,
       temporaryFolder: `/tmp/${node}`,

@@ -5,15 +5,14 @@ import { simulatedCounts } from '../../runtimes/coverage/simulated.ts';
 import { wantedOf } from '../../runtimes/coverage/wanted.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
-import { realpathSync } from 'node:fs';
 
 /** `folder` is the run's, if its nodes were real. */
 export async function taskCoverage(
   plan: Plan,
-  { systems, file }: Definitions,
+  { systems }: Definitions,
   folder: string | undefined,
 ): Promise<FileCoverage[]> {
   const wanted = wantedOf(systems[plan.system]!);
   if (folder !== undefined) return runCoverage(recordedCounts(folder, wanted));
-  return runCoverage(await simulatedCounts(wanted, file && realpathSync(file)));
+  return runCoverage(await simulatedCounts(wanted));
 }

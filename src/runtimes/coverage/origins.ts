@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
 import { mapOf, type Mapped, parseMap } from './source-map.ts';
-import { lineStartsOf } from './syntax.ts';
+import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
 import { textOf, withoutBom } from './text-of.ts';
 
 /** What V8 has compiled. */
@@ -15,8 +15,8 @@ export interface Script {
   readonly source?: string | undefined;
   /** As JSON. By default the one that the source names, or that lies beside it. */
   readonly map?: string | undefined;
-  /** How many characters V8's text has before the first line of the source. */
-  readonly shift?: number;
+  /** What V8's text has more than the source, or than the output that `map` describes. */
+  readonly insertions?: readonly Insertion[];
 }
 
 export interface Origin {
@@ -66,8 +66,11 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
   }));
 }
 
-export const scriptOffset = ({ lineStarts, shift = 0 }: Script, line: number, column: number) =>
-  (lineStarts[line - 1] ?? Infinity) + column + (line === 1 ? shift : 0);
+export const scriptOffset = (
+  { lineStarts, insertions = [] }: Script,
+  line: number,
+  column: number,
+) => (lineStarts[line - 1] ?? Infinity) + columnAfter(insertions, line, column);
 
 function memoized<Key, Value>(make: (key: Key) => Value): (key: Key) => Value {
   const made = new Map<Key, Value>();

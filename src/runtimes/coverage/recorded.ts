@@ -11,7 +11,7 @@ import {
   scriptCounter,
   type SourceCounts,
 } from './script-counter.ts';
-import { lineStartsOf } from './syntax.ts';
+import { lineStartsOf } from './positions.ts';
 import { withoutBom } from './text-of.ts';
 import type { Wanted } from './wanted.ts';
 

@@ -5,7 +5,7 @@ import libReport from 'istanbul-lib-report';
 import reports from 'istanbul-reports';
 import type { Point } from './points.ts';
 import type { ParsedFile } from './summary.ts';
-import { positionAt } from './syntax.ts';
+import { positionAt } from './positions.ts';
 
 export function writeReports(files: readonly ParsedFile[], folder: string): void {
   const coverageMap = libCoverage.createCoverageMap();

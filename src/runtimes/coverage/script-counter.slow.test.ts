@@ -5,7 +5,7 @@ import { pointsOf } from './points.ts';
 import { runCoverage } from './run-coverage.ts';
 import { scriptCounter } from './script-counter.ts';
 import { coverageSummary, parsedFiles } from './summary.ts';
-import { lineStartsOf } from './syntax.ts';
+import { lineStartsOf } from './positions.ts';
 import { CoverageTotals } from './totals.ts';
 
 const session = new Session();

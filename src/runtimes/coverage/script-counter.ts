@@ -4,7 +4,7 @@
  */
 import { type Origin, originsOf, type Script, scriptOffset } from './origins.ts';
 import { type Point, pointsOf } from './points.ts';
-import { countBelow, lineStartsOf, positionAt } from './syntax.ts';
+import { countBelow, lineStartsOf, positionAt } from './positions.ts';
 
 /** As V8 reports it: the first range is the whole function, and later ones lie within earlier. */
 export interface FunctionCounts {

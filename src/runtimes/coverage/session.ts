@@ -1,14 +1,10 @@
 /** V8's counters in this process. Only code that is compiled after the start has them. */
 import type { Session } from 'node:inspector/promises';
-
-/** What the simulator has compiled, which is not the text of any file. */
-export interface Compiled {
-  readonly text: string;
-  readonly map?: string;
-}
+import type { Script } from './origins.ts';
 
 let session: Session | undefined;
-const compiled = new Map<string, Compiled>();
+/** The code of simulated nodes, by V8's id: the clients may have loaded the same files. */
+const compiled = new Map<string, Script>();
 
 export async function startCounting(): Promise<void> {
   session = new (await import('node:inspector/promises')).Session();
@@ -17,11 +13,12 @@ export async function startCounting(): Promise<void> {
   await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
 }
 
-export function noteCompiled(name: string, script: Compiled): void {
-  if (session !== undefined) compiled.set(name, script);
-}
+export const isCounting = (): boolean => session !== undefined;
 
-export const compiledAs = (name: string): Compiled | undefined => compiled.get(name);
+export const noteCompiled = (scriptId: string, script: Script): void =>
+  void compiled.set(scriptId, script);
+
+export const compiledAs = (scriptId: string): Script | undefined => compiled.get(scriptId);
 
 /** The counts since the last call; none if counting has not been started. */
 export const takeCounts = async () =>

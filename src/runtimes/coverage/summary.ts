@@ -3,7 +3,7 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { textOf } from './text-of.ts';
 import { type Point, pointsOf } from './points.ts';
 import { hashOf } from './run-coverage.ts';
-import { countBelow, lineStartsOf, positionAt } from './syntax.ts';
+import { countBelow, lineStartsOf, positionAt } from './positions.ts';
 import type { CoverageTotals, FileTotals } from './totals.ts';
 
 export interface CoverageSummary {

@@ -32,26 +32,3 @@ export function calleeOf(call: SyntaxNode): string | undefined {
   const last = (callee['expressions'] as SyntaxNode[] | undefined)?.at(-1) ?? callee;
   return ((last['property'] as SyntaxNode | undefined) ?? last)['name'] as string | undefined;
 }
-
-/** Offsets of the first character of each line. */
-export const lineStartsOf = (text: string): number[] => [
-  0,
-  ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1),
-];
-
-/** The number of sorted values that are below `limit`. */
-export function countBelow(sorted: ArrayLike<number>, limit: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle]! < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** Lines count from 1, columns from 0. */
-export function positionAt(lineStarts: readonly number[], offset: number) {
-  const line = countBelow(lineStarts, offset + 1);
-  return { line, column: offset - lineStarts[line - 1]! };
-}

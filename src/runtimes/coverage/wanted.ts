@@ -18,6 +18,6 @@ export function wantedOf(system: System): Wanted {
   const has = isDemo
     ? (path: string) =>
         folders.some((folder) => path.includes(`/nodes/${folder}/`)) && !aboutNodes.test(path)
-    : (path: string) => !/\/node_modules\/|\/recorder\.cjs$|\0/.test(path) && !isDspFile(path);
+    : (path: string) => !/\/node_modules\/|\/recorder\.cjs$/.test(path) && !isDspFile(path);
   return { system: system.name, isDemo, has };
 }

@@ -7,6 +7,7 @@ import { join, relative } from 'node:path';
 import { type Assertion, assertionKey, messageLengthMax } from '../../core/model/assertions.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { textOf } from './text-of.ts';
+import { lineStartsOf, positionAt } from './positions.ts';
 import type { SyntaxNode } from './syntax.ts';
 
 const [entriesMax, fileBytesMax] = [50_000, 2 ** 20];
@@ -49,7 +50,7 @@ function entriesOf(folder: string) {
 
 async function goalsIn(path: string, source: string): Promise<Assertion[]> {
   // The parser is large, and most projects have no such file.
-  const { calleeOf, childrenOf, lineStartsOf, parse, positionAt } = await import('./syntax.ts');
+  const { calleeOf, childrenOf, parse } = await import('./syntax.ts');
   const lineStarts = lineStartsOf(source);
   const kinds = new Map<unknown, unknown>([
     ['sometimes', 'sometimes'],

@@ -47,11 +47,11 @@ test.each([
   ['npm start', 'dist/main.js', ['--port', '80', 'a b'], ['./first.js']],
 ])('%s runs %s', (line, file, given, preloads) => {
   const { entry, argv } = parsed(line);
-  expect([relative(folder, entry.file), argv.slice(2), entry.preloads]).toEqual([
-    file,
-    given,
-    preloads,
-  ]);
+  expect([
+    relative(folder, entry.file),
+    argv.slice(2),
+    entry.preloads?.map(({ name }) => name),
+  ]).toEqual([file, given, preloads]);
 });
 
 test('a later file of variables overrides an earlier one, and none what is set', () => {
@@ -59,7 +59,7 @@ test('a later file of variables overrides an earlier one, and none what is set',
     'node --env-file=a.env --env-file b.env --env-file-if-exists=c.env .',
   );
   expect(env).toMatchObject({ ONE: 'b', TWO: 'a # b', SET: 'shell' });
-  expect(entry.preloads).toEqual(['./third.js']);
+  expect(entry.preloads).toMatchObject([{ name: './third.js' }]);
   expect(parsed('npm start').env).toMatchObject({ MODE: 'live' });
 });
 

@@ -26,7 +26,14 @@ export function parseCommand(command: NodeCall, cwd: string, who: string): Parse
   const file = name === undefined ? undefined : fileNamed(resolve(cwd, name));
   if (file === undefined)
     throw usageError(`--runtime sim: ${who} has no program: ${command.words.join(' ')}`);
-  const entry = { file, preloads: all.preloads, conditions: all.conditions, cwd };
+  const entry = {
+    file,
+    preloads: all.preloads,
+    conditions: all.conditions,
+    cwd,
+    nodePath: (env['NODE_PATH']?.match(/[^:]+/g) ?? []).map((folder) => resolve(cwd, folder)),
+    hasTypeScriptLoader: call.hasTypeScriptLoader === true || all.hasTypeScriptLoader,
+  };
   return { entry, argv: [process.execPath, file, ...given], execArgv, env };
 }
 

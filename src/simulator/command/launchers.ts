@@ -8,6 +8,7 @@ export interface NodeCall {
   /** The arguments of `node`. */
   readonly words: readonly string[];
   readonly env: NodeJS.ProcessEnv;
+  readonly hasTypeScriptLoader?: boolean;
 }
 
 const packageManagers = new Set(['npm', 'pnpm', 'yarn']);
@@ -40,10 +41,19 @@ export function nodeCallOf(
     return next({ words: without(rest, /^(-y|--yes|--no(-install)?|--)$/), env });
   if (program === 'node' && rest[0] === '--run')
     return next({ words: ['npm', 'run', ...rest.slice(1)], env });
+  const hasTypeScriptLoader = program.startsWith('ts');
   if (program === 'tsx')
-    return { words: without(rest, /^(watch|--no-cache|--clear-screen.*)$/), env };
+    return {
+      words: without(rest, /^(watch|--no-cache|--clear-screen.*)$/),
+      env,
+      hasTypeScriptLoader,
+    };
   if (likeNode.has(program))
-    return { words: without(rest, /^(-T|--transpile-only|--esm|--swc|--files)$/), env };
+    return {
+      words: without(rest, /^(-T|--transpile-only|--esm|--swc|--files)$/),
+      env,
+      hasTypeScriptLoader,
+    };
   const script = packageManagers.has(program) ? undefined : programOfPackage(program, cwd);
   if (script !== undefined) return { words: [script, ...rest], env };
   if (!packageManagers.has(program) || depth === scriptsMax)

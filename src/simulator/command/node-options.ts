@@ -1,11 +1,13 @@
 /** The command line of Node.js, taken apart: its own options, the program, and its arguments. */
 import { usageError } from '../../core/errors.ts';
+import type { Preload } from '../nodejs/program-entry.ts';
 
 export interface NodeOptions {
   /** As they were given. */
   readonly execArgv: readonly string[];
   /** `--require` before `--import`, as Node.js loads them. */
-  readonly preloads: readonly string[];
+  readonly preloads: readonly Preload[];
+  readonly hasTypeScriptLoader: boolean;
   readonly conditions: readonly string[];
   readonly envFiles: readonly { readonly path: string; readonly isOptional: boolean }[];
   /** The program and its arguments. */
@@ -20,7 +22,7 @@ const harmlessWithValue =
 const harmless =
   /^--(max-(old|semi)-space-size.*|stack-(size|trace-limit)|(no-)?(warnings|deprecation|enable-source-maps|network-family-autoselection|experimental-(strip-types|transform-types|sqlite|require-module|detect-module|modules|json-modules|specifier-resolution|fetch))|pending-deprecation|trace-.*|inspect|watch(-preserve-output)?|report-.*|use-(openssl|system|bundled)-ca|openssl-legacy-provider|optimize-for-size|no-node-snapshot|unhandled-rejections)$/;
 
-/** These loaders are dropped, because the bundler compiles TypeScript itself. */
+/** These loaders are dropped, because dsp compiles TypeScript and maps stack traces itself. */
 const typeScriptLoader =
   /^(tsx|ts-node|@swc-node\/register|@oxc-node\/core|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
 
@@ -38,10 +40,15 @@ export function nodeOptionsOf(words: readonly string[], who: string): NodeOption
   }
   const valuesOf = (...names: readonly string[]): string[] =>
     given.filter(([name]) => names.includes(name)).map(([, value]) => value);
+  const preloads = [
+    ...valuesOf('-r', '--require').map((name) => ({ name, isRequired: true })),
+    ...valuesOf('--import').map((name) => ({ name, isRequired: false })),
+  ];
   return {
     execArgv: words.slice(0, at),
-    preloads: [...valuesOf('-r', '--require'), ...valuesOf('--import')].filter(
-      (name) => !typeScriptLoader.test(name),
+    preloads: preloads.filter(({ name }) => !typeScriptLoader.test(name)),
+    hasTypeScriptLoader: given.some(
+      ([, value]) => typeScriptLoader.test(value) && !value.startsWith('source-map-support'),
     ),
     conditions: valuesOf('-C', '--conditions'),
     envFiles: given

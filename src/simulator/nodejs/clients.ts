@@ -12,7 +12,7 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import { type VirtualTime, virtualEpochMs } from '../clock/virtual-time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkProcess } from '../network/medium.ts';
-import { bundleFor } from './bundles.ts';
+import { ProgramCode } from './loader/program-code.ts';
 import { withCpuTime } from './cpu-time.ts';
 import { abortSignalOf } from './globals.ts';
 import type { NodeJsHost } from './host.ts';
@@ -60,7 +60,11 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     guard: () => guardBuiltIns(time),
     async load(file) {
       time.turnAfterEveryEvent();
-      return nodeJsOn(host, { process, console }, file).start(await bundleFor({ file }));
+      return nodeJsOn(
+        host,
+        { process, console },
+        await ProgramCode.of({ file }, 'clients'),
+      ).start();
     },
     surroundings: {
       connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
@@ -68,8 +72,8 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
       timeout: (ms) => signals.timeout(ms),
       async importPackage(name) {
         const file = createRequire(import.meta.url).resolve(name);
-        const bundle = await time.await(bundleFor({ file }));
-        return nodeJsOn(host, { process, console }, file).start(bundle);
+        const code = await time.await(ProgramCode.of({ file }, 'clients'));
+        return nodeJsOn(host, { process, console }, code).start();
       },
     },
   };

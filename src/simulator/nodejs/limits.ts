@@ -49,6 +49,9 @@ const watch = `
   }, 50);
 `;
 
+/** Starts the count of busy seconds again. */
+export const noteProgress = (): void => void (state[beats]! += 1);
+
 /** Watches until it is disposed of. */
 export function enforceLimits(limits: Limits): Disposable {
   watcher ??= new Worker(watch, { eval: true, workerData: state, execArgv: [] })
@@ -59,7 +62,7 @@ export function enforceLimits(limits: Limits): Disposable {
   let listenAgain: (() => void) | undefined;
   let interrupts = 0;
   const beat = (): void => {
-    state[beats]! += 1;
+    noteProgress();
     listenAgain?.();
     listenAgain = undefined;
   };

@@ -3,9 +3,7 @@
  * program is replaced or refused; pure ones are shared. Each is made when it is first imported.
  */
 import webStreams from 'node:stream/web';
-import { pathToFileURL } from 'node:url';
 import type { NodeProcess } from '../process/node-process.ts';
-import type { Bundle, BundleHost } from './bundle.ts';
 import { cryptoOf } from './crypto.ts';
 import { dgramOf } from './dgram.ts';
 import { dnsOf } from './dns.ts';
@@ -15,6 +13,8 @@ import { fsModuleOf } from './fs/module.ts';
 import { abortSignalOf, dateOf, mathOf, simulatedNavigator, webAssemblyOf } from './globals.ts';
 import type { NodeJsHost } from './host.ts';
 import { httpOf } from './http.ts';
+import { Loader } from './loader/loader.ts';
+import type { ProgramCode } from './loader/program-code.ts';
 import { mainThread, messagesOf } from './messages.ts';
 import { netOf } from './net.ts';
 import { notSimulated } from './not-simulated.ts';
@@ -23,8 +23,6 @@ import { perfHooksOf, performanceOf } from './performance.ts';
 import { startProgram } from './realm/built-ins.ts';
 import { globalScopeWith } from './realm/global-object.ts';
 import { refusal } from './refusing.ts';
-import { importOf, type NodeModule, nodeModuleOf } from './require.ts';
-import { scoped } from './scoped-code.ts';
 import { sqliteOf } from './sqlite.ts';
 import { timersOf } from './timers.ts';
 import { vmOf } from './vm.ts';
@@ -34,17 +32,13 @@ export interface SimulatedNodeJs {
   /** The module with this name, without `node:`. */
   readonly module: (name: string) => unknown;
   /** Resolves with the exports of the program's first file. Clients have no `process`. */
-  readonly start: (bundle: Bundle, process?: NodeProcess) => Promise<object>;
+  readonly start: (process?: NodeProcess) => Promise<object>;
 }
 
 /** `process` and `console` are the program's own, and clients have the real ones. */
 type Own = Readonly<Record<'process' | 'console', object>>;
 
-/** The bundler may have rewritten it already, within a string. */
-const importCall = /(?<![.\w$])import\(|\$dsp\.import\(\$importMeta, /g;
-
-/** `file` is the program's first one. */
-export function nodeJsOn(host: NodeJsHost, own: Own, file: string): SimulatedNodeJs {
+export function nodeJsOn(host: NodeJsHost, own: Own, code: ProgramCode): SimulatedNodeJs {
   const made = new Map<string, unknown>();
   const load = (name: string): unknown => {
     if (!made.has(name)) made.set(name, makers.get(name)?.() ?? notSimulated(host, name));
@@ -52,31 +46,17 @@ export function nodeJsOn(host: NodeJsHost, own: Own, file: string): SimulatedNod
   };
   const { globals, makers } = partsOf(host, own, load);
   const scope = globalScopeWith(globals);
-  const loading = { host, builtin: load, scope };
-  const hostOf = (first: string): BundleHost => ({
-    ...scope,
-    module: load,
-    require: (load('module') as NodeModule).createRequire(first),
-    import: importLater,
-  });
-  const importLater = importOf(loading, hostOf);
-  const importHere = (name: unknown) => importLater({ url: pathToFileURL(file).href }, name);
-  const evaluate = (source: string): unknown =>
-    scoped(
-      source.replaceAll(importCall, '$dsp.import('),
-      'evaluated code',
-    )({
-      globals: scope.globals,
-      import: importHere,
-    } as typeof scope & { import: unknown });
-  makers
-    .set('module', () => nodeModuleOf(loading, importLater))
-    .set('vm', () => vmOf(host, evaluate));
+  const onMain = (mainModule: object): void => {
+    if (own.process !== process) Object.assign(own.process, { mainModule });
+  };
+  const loader = new Loader({ host, code, scope, builtin: load, onMain });
+  const evaluate = (source: string): unknown => loader.evaluate(source);
+  makers.set('module', () => loader.commonJs.Module).set('vm', () => vmOf(host, evaluate));
   return {
     module: load,
-    start: (bundle, process) =>
+    start: (process) =>
       startProgram({ process, host, evaluate, globalObject: scope.globalObject }, () =>
-        bundle.run(hostOf(file)),
+        loader.start(),
       ),
   };
 }

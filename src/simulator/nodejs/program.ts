@@ -10,7 +10,7 @@ import type { Env } from '../../../nodes/sdk/env.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import type { Bundle } from './bundle.ts';
+import type { ProgramCode } from './loader/program-code.ts';
 import { withCpuTime } from './cpu-time.ts';
 import { mountAll, type SharedFiles } from './fs/mounts.ts';
 import type { Handles } from './handles.ts';
@@ -22,7 +22,7 @@ import { withHandles } from './with-handles.ts';
 
 /** How to start the program of one node. */
 export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'env' | 'cwd'> {
-  readonly bundle: Bundle;
+  readonly code: ProgramCode;
   readonly dataFolder: string;
   readonly temporaryFolder: string;
   readonly mounts?: readonly HostMount[];
@@ -44,7 +44,7 @@ export const nodeJsProgram =
   ) =>
   async (env: Env, _: unknown, process: NodeProcess): Promise<void> => {
     const {
-      bundle,
+      code,
       dataFolder,
       temporaryFolder,
       mounts = [],
@@ -67,7 +67,7 @@ export const nodeJsProgram =
       module: (name) => (isBuiltin(name) ? nodeJs.module(name.replace(/^node:/, '')) : undefined),
     });
     if (pipes !== undefined) holdWhileRead(program.process.stdin, host.handles);
-    const nodeJs = nodeJsOn(host, program, command.argv[1]!);
+    const nodeJs = nodeJsOn(host, program, code);
     let isEvaluated = !host.rules.idleExit;
     const ending = Object.create(program.process, {
       exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettled) },
@@ -77,7 +77,7 @@ export const nodeJsProgram =
     // Many handlers only close the server. Without `idleExit`, only a signal starts the watch.
     process.onSignal = signalHandler(program.process, watchForEnd);
     if (host.rules.idleExit) host.handles.onIdle = watchForEnd;
-    const running = nodeJs.start(bundle, process);
+    const running = nodeJs.start(process);
     if (host.handles.isIdle) host.handles.onIdle?.();
     await running;
     isEvaluated = true;

@@ -7,12 +7,14 @@ import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import { usageError } from '../../core/errors.ts';
 import { handleUncaughtErrors } from '../process/uncaught-errors.ts';
 import { Simulation } from '../simulation.ts';
-import { bundleOf } from './bundle.ts';
+import { ProgramCode } from './loader/program-code.ts';
+import type { Entry } from './program-entry.ts';
 import { nodeJsProgram } from './program.ts';
 import { guardBuiltIns } from './realm/built-ins.ts';
 import { simulatedHost } from './simulated-host.ts';
 
 export interface ProgramOptions {
+  readonly entry?: Omit<Entry, 'file'>;
   readonly rules?: number;
   readonly splitShare?: number;
   readonly nodes?: number;
@@ -50,9 +52,10 @@ export async function runProgram(
     forMs = 60_000,
     rules = currentRules,
     splitShare = 0,
+    entry,
   }: ProgramOptions = {},
 ): Promise<ProgramRun> {
-  const bundle = await bundleOf({ file });
+  const code = await ProgramCode.of({ ...entry, file }, 'node');
   const members = nodeIds(nodes);
   const [ends, refused]: [string[], string[]] = [[], []];
   const over = Promise.withResolvers<void>();
@@ -69,7 +72,7 @@ export async function runProgram(
     },
     program: nodeJsProgram(
       (node) => ({
-        bundle,
+        code,
         argv: ['node', file],
         env: { NODE: node, FOLDER: '/data' },
         cwd: '/',

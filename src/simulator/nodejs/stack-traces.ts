@@ -1,22 +1,22 @@
-/** Gives stack traces of bundled programs the places of the original files. */
+/** Gives stack traces of simulated programs the lines and columns of their source files. */
 import { SourceMap, type SourceMapPayload } from 'node:module';
-import { dirname, join, relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { relative } from 'node:path';
 import { getCallSites } from 'node:util';
 import { isDspFile } from '../../core/host/origin.ts';
+import { columnBefore, type Insertion } from '../../runtimes/coverage/positions.ts';
 
-/** By the names of their scripts. A map is parsed when a trace needs it. */
-const maps = new Map<string, SourceMap | (() => SourceMapPayload)>();
+interface Changes {
+  /** The source map of compiled TypeScript. It is JSON until a trace needs it. */
+  map: SourceMap | string | undefined;
+  readonly insertions: readonly Insertion[];
+}
 
-/**
- * Returns the name for the script of a bundle. From now on, stack traces show the original places.
- * The name is a path in `folder`, because libraries resolve files from that of their caller.
- */
-export function mapStackTraces(payload: () => SourceMapPayload, folder: string): string {
-  if (maps.size === 0) install();
-  const name = join(folder, `dsp-bundle-${maps.size + 1}.js`);
-  maps.set(name, payload);
-  return name;
+/** By file. */
+const changes = new Map<string, Changes>();
+
+export function mapStackTraces(path: string, made: Changes): void {
+  if (changes.size === 0) install();
+  changes.set(path, made);
 }
 
 /** Node.js maps only modules that it loads itself. */
@@ -55,25 +55,31 @@ function headOf(error: Error): string {
 
 function textOf(frame: NodeJS.CallSite & { toString(): string }): string {
   const script = frame.getFileName() ?? '';
-  if (!maps.has(script)) return frame.toString();
+  if (!changes.has(script)) return frame.toString();
   const [line, column] = [frame.getLineNumber()!, frame.getColumnNumber()!];
   const origin = originOf(script, line, column).join(':');
   return frame.toString().replace(`${script}:${line}:${column}`, () => origin);
 }
 
-/** The file, line and column that a position in a bundle comes from. */
-export function originOf(script: string, line: number, column: number): [string, number, number] {
-  const known = maps.get(script);
-  const map = typeof known === 'function' ? new SourceMap(known()) : known;
-  if (map !== undefined) maps.set(script, map);
-  const origin = map?.findOrigin(line, column);
-  if (origin === undefined || !('fileName' in origin)) return [script, line, column];
-  const { fileName, lineNumber, columnNumber } = origin;
-  const path = fileName.startsWith('file:') ? fileURLToPath(fileName) : fileName;
-  return [resolve(dirname(script), path), lineNumber, columnNumber];
+/** The file, line and column that a position in compiled code comes from. Both count from 1. */
+export function originOf(path: string, line: number, column: number): [string, number, number] {
+  const made = changes.get(path);
+  if (made === undefined) return [path, line, column];
+  const unmoved = columnBefore(made.insertions, line, column - 1) + 1;
+  if (typeof made.map === 'string')
+    made.map = new SourceMap(JSON.parse(made.map) as SourceMapPayload);
+  const origin = made.map?.findOrigin(line, unmoved);
+  return origin && 'fileName' in origin
+    ? [path, origin.lineNumber, origin.columnNumber]
+    : [path, line, unmoved];
 }
 
 const framesMax = 100;
+
+/** The innermost file of a simulated program on the stack. */
+export const callingFile = (): string | undefined =>
+  getCallSites(framesMax, { sourceMap: false }).find(({ scriptName }) => changes.has(scriptName))
+    ?.scriptName;
 
 /**
  * Where simulated code is running: ` at server.js:4`, ` in pg, called at server.js:4`, or nothing.
@@ -82,8 +88,7 @@ const framesMax = 100;
 export function userPlace(): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
-    .filter(([path]) => path.startsWith('/') && !isDspFile(path) && !maps.has(path))
-    .filter(([path]) => !path.includes('\0'));
+    .filter(([path]) => path.startsWith('/') && !isDspFile(path));
   const ownAt = frames.findIndex(([path]) => !path.includes('/node_modules/'));
   // The outermost package is the one that the user knows.
   const [inPackage] = (ownAt === -1 ? frames : frames.slice(0, ownAt)).at(-1) ?? [];

@@ -73,7 +73,7 @@ export class ApplicationFrames {
   }
 
   #isApplication(path: string): boolean {
-    if (isDspFile(path) || path.includes('\0') || /\/dsp-bundle-\d+\.js$/.test(path)) return false;
+    if (isDspFile(path)) return false;
     const folder = packageOf(path);
     return folder === undefined || this.#isApplicationPackage(folder);
   }

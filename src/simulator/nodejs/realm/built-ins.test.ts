@@ -31,7 +31,7 @@ test.each([
   ['Object.prototype.extra = 1', '({}).extra'],
   ['Array.prototype.toJSON = () => 1', 'Number(JSON.stringify([]))'],
   ['globalThis.counter = 1', 'globalThis.counter'],
-  ['implicit = 1', 'globalThis.implicit'],
+  ["Function('implicit = 1')()", 'globalThis.implicit'],
 ])('%s stays with its node, and ends with the run', async (patch, value) => {
   await runSource('');
   const before = builtIns();

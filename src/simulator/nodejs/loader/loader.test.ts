@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { runSource } from './simulated-program.fixture.ts';
+import { runSource } from '../simulated-program.fixture.ts';
 
 let folder: string;
 beforeAll(() => {
@@ -58,11 +58,6 @@ describe('require of a name that is computed', () => {
     const uncaught = await run("require('./addon.node')");
     expect(uncaught.refused).toEqual([expect.stringMatching(/^the native add-on .*addon\.node/)]);
   });
-
-  test('of an ES module ends the run, because it is not in the bundle', async () => {
-    const { refused } = await run("require('./module.mjs')");
-    expect(refused).toEqual([expect.stringContaining('module.mjs, an ES module')]);
-  });
 });
 
 describe('import() of a name that is computed', () => {
@@ -79,6 +74,6 @@ describe('import() of a name that is computed', () => {
     const { log } = await run(
       "await import('not-' + 'installed').catch(({ code }) => console.log(code));",
     );
-    expect(log).toEqual(['n1: MODULE_NOT_FOUND']);
+    expect(log).toEqual(['n1: ERR_MODULE_NOT_FOUND']);
   });
 });

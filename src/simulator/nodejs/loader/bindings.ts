@@ -1,0 +1,93 @@
+/** What an ES module can import: the exports of other modules, as values that it follows. */
+
+export type Setter = (value: unknown) => void;
+
+export class Binding {
+  value: unknown;
+  readonly #followers: Setter[] = [];
+
+  constructor(value?: unknown) {
+    this.value = value;
+  }
+
+  set(value: unknown): void {
+    this.value = value;
+    for (const follower of this.#followers) follower(value);
+  }
+
+  follow(follower: Setter): void {
+    this.#followers.push(follower);
+    if (this.value !== undefined) follower(this.value);
+  }
+}
+
+export interface Importable {
+  /** Runs the module once. Returns a promise while a top-level `await` is pending. */
+  evaluate(): Promise<unknown> | undefined;
+  /** The export with this name, or without a name the namespace. */
+  binding(name?: string): Binding | undefined;
+}
+
+export const newNamespace = (): object =>
+  Object.defineProperty(Object.setPrototypeOf({}, null) as object, Symbol.toStringTag, {
+    value: 'Module',
+  });
+
+/** Getters, because those of CommonJS modules may load more code or warn. */
+export function addExports(
+  namespace: object,
+  names: Iterable<string>,
+  getterOf: (name: string) => (() => unknown) | undefined,
+): void {
+  for (const name of [...names].toSorted()) {
+    const get = Object.hasOwn(namespace, name) ? undefined : getterOf(name);
+    if (get !== undefined) Reflect.defineProperty(namespace, name, { enumerable: true, get });
+  }
+}
+
+/** CommonJS, JSON or a module of Node.js. Its exports are known only when it has run. */
+export class ForeignModule implements Importable {
+  readonly #load: () => unknown;
+  readonly #isRequired: boolean;
+  readonly #bindings = new Map<string | undefined, Binding>();
+  #loaded: { readonly exports: unknown } | undefined;
+
+  /** `isRequired` is for TypeScript that is compiled to CommonJS, which honours `__esModule`. */
+  constructor(load: () => unknown, isRequired = false) {
+    this.#load = load;
+    this.#isRequired = isRequired;
+  }
+
+  evaluate(): undefined {
+    if (this.#loaded !== undefined) return;
+    this.#loaded = { exports: this.#load() };
+    for (const [name, binding] of this.#bindings) binding.set(this.#valueOf(name));
+  }
+
+  binding(name?: string): Binding {
+    if (!this.#bindings.has(name))
+      this.#bindings.set(name, new Binding(this.#loaded && this.#valueOf(name)));
+    return this.#bindings.get(name)!;
+  }
+
+  names(): string[] {
+    const exports = this.#loaded?.exports;
+    return exports !== Object(exports) || Array.isArray(exports) ? [] : Object.keys(exports!);
+  }
+
+  #valueOf(name: string | undefined): unknown {
+    const exports = this.#loaded!.exports as Record<string, unknown> | null | undefined;
+    if (name === 'default' && !(this.#isRequired && exports?.['__esModule'])) return exports;
+    if (name !== undefined) return exports?.[name];
+    // Without `esModuleInterop`, TypeScript calls the result of `import * as express`.
+    if (this.#isRequired && typeof exports === 'function') return exports;
+    const namespace = newNamespace();
+    const marker = exports && Object.hasOwn(exports, '__esModule') ? ['__esModule'] : [];
+    addExports(
+      namespace,
+      [...this.names(), ...marker, 'default'],
+      (each) => () => this.#valueOf(each),
+    );
+    return Object.preventExtensions(namespace);
+  }
+}

@@ -1,0 +1,42 @@
+/** Changes to source text that keep every line, and record how they move columns. */
+import { type Insertion, lineStartsOf, positionAt } from '../../../runtimes/coverage/positions.ts';
+
+export interface Edited {
+  readonly code: string;
+  readonly insertions: readonly Insertion[];
+}
+
+export class Edits {
+  readonly source: string;
+  readonly #edits: { start: number; end: number; text: string }[] = [];
+
+  constructor(source: string) {
+    this.source = source;
+  }
+
+  /** Texts at the same offset appear in the order of the calls. */
+  insert(offset: number, text: string): void {
+    this.#edits.push({ start: offset, end: offset, text });
+  }
+
+  /** Pads `text` with white space. It must fit into the range's first line. */
+  overwrite(start: number, end: number, text: string): void {
+    const padding = this.source.slice(start + text.length, end).replace(/./g, ' ');
+    this.#edits.push({ start, end, text: text + padding });
+  }
+
+  apply(): Edited {
+    const insertions: Insertion[] = [];
+    let lineStarts: number[] | undefined;
+    let [code, copied] = ['', 0];
+    const ordered = this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end);
+    for (const { start, end, text } of ordered) {
+      code += this.source.slice(copied, start) + text;
+      copied = end;
+      if (start < end) continue;
+      lineStarts ??= lineStartsOf(this.source);
+      insertions.push({ ...positionAt(lineStarts, start), length: text.length });
+    }
+    return { code: code + this.source.slice(copied), insertions };
+  }
+}

@@ -1,0 +1,246 @@
+/** One ES module of one start of a program: its linking and evaluation (ECMA-262, 16.2.1). */
+import {
+  addExports,
+  Binding,
+  ForeignModule,
+  type Importable,
+  newNamespace,
+  type Setter,
+} from './bindings.ts';
+import { defaultName, type ModuleShape, type Reference } from './es-syntax.ts';
+
+type Pending = Promise<unknown> | undefined;
+type Getters = readonly (() => unknown)[];
+
+/**
+ * What `compile` makes of a module. Its first step is to call `link`. A generator then pauses. A
+ * module with a top-level `await` is an async function instead, and awaits what `link` returns.
+ */
+export type ModuleBody = (
+  link: (getters: Getters, setters: readonly Setter[]) => Pending,
+  update: (result: unknown, ...variables: number[]) => unknown,
+) => Generator | Promise<void>;
+
+export interface ModuleSpec {
+  readonly path: string;
+  readonly shape: ModuleShape;
+  readonly body: ModuleBody;
+  readonly dependency: (name: string) => Importable;
+  /** Compiled TypeScript may name types, which no module exports. */
+  readonly allowsMissingExports: boolean;
+  readonly parallelImports: boolean;
+}
+
+export class EsModule implements Importable {
+  readonly #spec: ModuleSpec;
+  readonly #variables: readonly Binding[];
+  readonly #resolved = new Map<string, Binding>();
+  #dependencies: readonly Importable[] = [];
+  #imports: readonly Binding[] = [];
+  #getters: Getters = [];
+  #namespace: Binding | undefined;
+  #starsFound: Stars | undefined;
+  #paused: Generator | undefined;
+  #state: 'new' | 'linked' | 'started' = 'new';
+  #pending: Pending;
+  #failure: { readonly error: unknown } | undefined;
+
+  constructor(spec: ModuleSpec) {
+    this.#spec = spec;
+    this.#variables = Array.from(spec.shape.variables, () => new Binding());
+  }
+
+  evaluate(): Pending {
+    if (this.#failure !== undefined) throw this.#failure.error;
+    if (this.#state === 'started') return this.#pending;
+    this.#link();
+    this.#state = 'started';
+    const fail = (error: unknown): never => {
+      this.#failure = { error };
+      throw error;
+    };
+    try {
+      return (this.#pending = this.#run()?.then(() => void (this.#pending = undefined), fail));
+    } catch (error) {
+      return fail(error);
+    }
+  }
+
+  /** Whether it or a module below it has a top-level `await`. */
+  isAsync(): boolean {
+    this.#link();
+    return this.#graph(() => true).some((each) => each.#spec.shape.hasTopLevelAwait);
+  }
+
+  binding(name?: string): Binding | undefined {
+    if (name !== undefined) return this.#export(name, []);
+    if (this.#namespace === undefined) {
+      this.#namespace = new Binding(newNamespace());
+      this.#fillNamespace();
+    }
+    return this.#namespace;
+  }
+
+  /** No module runs unless all files and names are found. */
+  #link(): void {
+    if (this.#state !== 'new') return;
+    const unlinked = this.#graph((each) => {
+      if (each.#state !== 'new') return false;
+      each.#dependencies = each.#spec.shape.requests.map(each.#spec.dependency);
+      return true;
+    });
+    for (const each of unlinked) each.#findImports();
+    for (const each of unlinked) {
+      each.#state = 'linked';
+      if (each.#spec.shape.hasTopLevelAwait) continue;
+      each.#paused = each.#instantiate(() => undefined) as Generator;
+      each.#paused.next();
+    }
+  }
+
+  #graph(enter: (module: EsModule) => boolean): EsModule[] {
+    const [seen, entered] = [new Set<Importable>([this]), [] as EsModule[]];
+    for (const each of seen) {
+      if (!(each instanceof EsModule) || !enter(each)) continue;
+      entered.push(each);
+      for (const dependency of each.#dependencies) seen.add(dependency);
+    }
+    return entered;
+  }
+
+  #findImports(): void {
+    const { shape, path, allowsMissingExports } = this.#spec;
+    const find = ([request, name]: Reference): Binding => {
+      const found = this.#dependencies[request]!.binding(name);
+      if (found !== undefined || allowsMissingExports) return found ?? new Binding();
+      const error = new SyntaxError(
+        `The requested module '${shape.requests[request]}' does not provide an export named '${name}'`,
+      );
+      throw Object.assign(error, { stack: `${String(error)}\n    at ${path}` });
+    };
+    this.#imports = Array.from(shape.imports.values(), find);
+    for (const each of shape.exports.values()) if (typeof each !== 'number') find(each);
+  }
+
+  #instantiate(whenLinked: () => Pending): ReturnType<ModuleBody> {
+    const { body, shape } = this.#spec;
+    const link = (getters: Getters, setters: readonly Setter[]): Pending => {
+      this.#getters = getters;
+      for (const [index, setter] of setters.entries()) this.#imports[index]!.follow(setter);
+      for (const variable of shape.hoisted) {
+        if (variable === shape.variables.get(defaultName))
+          Object.defineProperty(getters[variable]!(), 'name', { value: 'default' });
+        this.#update(variable);
+      }
+      return whenLinked();
+    };
+    return body(link, (result, ...variables) => {
+      for (const variable of variables) this.#update(variable);
+      return result;
+    });
+  }
+
+  #update(variable: number): void {
+    try {
+      this.#variables[variable]!.set(this.#getters[variable]!());
+    } catch {
+      // An inner variable with the same name was assigned, and this one is not initialized yet.
+    }
+  }
+
+  #run(): Pending {
+    const dependencies = (): Pending => after(this.#evaluateFrom(0), () => this.#fillNamespace());
+    if (this.#paused === undefined) return this.#instantiate(dependencies) as Promise<void>;
+    return after(dependencies(), () => this.#paused!.next());
+  }
+
+  /** In a cycle, a module that has started has nothing pending yet, so nothing waits for it. */
+  #evaluateFrom(first: number): Pending {
+    const waiting: Promise<unknown>[] = [];
+    for (let index = first; index < this.#dependencies.length; index++) {
+      const pending = this.#dependencies[index]!.evaluate();
+      if (pending === undefined) continue;
+      if (!this.#spec.parallelImports && !this.#isInCycle())
+        return pending.then(() => this.#evaluateFrom(index + 1));
+      // A later sibling may throw, and then nothing awaits this one.
+      pending.catch(() => {});
+      waiting.push(pending);
+    }
+    return waiting.length === 0 ? undefined : Promise.all(waiting);
+  }
+
+  #isInCycle(): boolean {
+    return this.#graph(() => true).some((each) => each.#dependencies.includes(this));
+  }
+
+  #export(name: string, path: readonly (readonly [EsModule, string])[]): Binding | undefined {
+    const own = this.#spec.shape.exports.get(name);
+    if (typeof own === 'number') return this.#variables[own];
+    const known = this.#resolved.get(name);
+    if (known !== undefined || path.some((step) => step[0] === this && step[1] === name))
+      return known;
+    const longer = [...path, [this, name] as const];
+    let found: Binding | undefined;
+    if (own !== undefined) {
+      const [from, original] = [this.#dependencies[own[0]]!, own[1]];
+      found =
+        from instanceof EsModule && original !== undefined
+          ? from.#export(original, longer)
+          : from.binding(original);
+    } else if (name !== 'default') found = this.#starExport(name, longer);
+    if (found !== undefined) this.#resolved.set(name, found);
+    return found;
+  }
+
+  #starExport(name: string, path: readonly (readonly [EsModule, string])[]): Binding | undefined {
+    const { providers, foreign } = this.#stars();
+    const provider = providers.get(name);
+    if (provider !== undefined) return provider.#export(name, path);
+    if (foreign.length === 0) return undefined;
+    const binding = new Binding();
+    for (const each of foreign)
+      each.binding(name).follow((value) => value === undefined || binding.set(value));
+    return binding;
+  }
+
+  #stars(): Stars {
+    if (this.#starsFound !== undefined) return this.#starsFound;
+    const found: Stars = { providers: new Map(), foreign: [] };
+    const modules = new Set<Importable>([this]);
+    for (const each of modules) {
+      if (each instanceof ForeignModule) found.foreign.push(each);
+      if (!(each instanceof EsModule)) continue;
+      const { exports, stars } = each.#spec.shape;
+      for (const name of exports.keys())
+        if (!found.providers.has(name)) found.providers.set(name, each);
+      for (const request of stars) modules.add(each.#dependencies[request]!);
+    }
+    return (this.#starsFound = found);
+  }
+
+  /** Called again when the dependencies have run, for the names that come from CommonJS. */
+  #fillNamespace(): void {
+    const namespace = this.#namespace?.value as object | undefined;
+    if (namespace === undefined || !Object.isExtensible(namespace)) return;
+    const { providers, foreign } = this.#stars();
+    addExports(
+      namespace,
+      [...providers.keys(), ...foreign.flatMap((each) => each.names())],
+      (name) => {
+        const binding = this.binding(name);
+        return binding && (() => binding.value);
+      },
+    );
+    if (foreign.length === 0) Object.preventExtensions(namespace);
+  }
+}
+
+/** A module with all that it reaches through `export *`. */
+interface Stars {
+  /** The nearest module that has each name. */
+  readonly providers: Map<string, EsModule>;
+  readonly foreign: ForeignModule[];
+}
+
+const after = (pending: Pending, next: () => unknown): Pending =>
+  pending === undefined ? void next() : pending.then(next);

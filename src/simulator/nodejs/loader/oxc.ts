@@ -1,0 +1,48 @@
+/** Oxc's parser, TypeScript compiler and resolver, which come with rolldown. */
+import { createRequire } from 'node:module';
+import type * as experimental from 'rolldown/experimental';
+import type * as utils from 'rolldown/utils';
+
+/**
+ * Its allocator reads these when it is loaded. By default it keeps huge pages that are nearly
+ * empty, in each worker of a campaign.
+ */
+const allocator = { MIMALLOC_ALLOW_THP: '0', MIMALLOC_PURGE_DELAY: '0' };
+
+const require = createRequire(import.meta.url);
+
+function load(): typeof utils {
+  const unset = Object.entries(allocator).filter(([name]) => process.env[name] === undefined);
+  Object.assign(process.env, Object.fromEntries(unset));
+  try {
+    return require('rolldown/utils') as typeof utils;
+  } finally {
+    for (const [name] of unset) delete process.env[name];
+  }
+}
+
+let loaded: typeof utils | undefined;
+
+export const oxc = (): typeof utils => (loaded ??= load());
+
+/** Resolves as `tsx` does: with the `paths` of `tsconfig.json`, and with `.js` for `.ts`. */
+export function typeScriptResolver(conditions: readonly string[]): experimental.ResolverFactory {
+  const { ResolverFactory } = require('rolldown/experimental') as typeof experimental;
+  return new ResolverFactory({
+    tsconfig: 'auto',
+    conditionNames: [...conditions],
+    extensions: ['.ts', '.tsx', '.js', '.jsx', '.json'],
+    extensionAlias: {
+      '.js': ['.js', '.ts', '.tsx'],
+      '.jsx': ['.jsx', '.tsx'],
+      '.mjs': ['.mjs', '.mts'],
+      '.cjs': ['.cjs', '.cts'],
+    },
+  });
+}
+
+/** Compiled decorators import these helpers, which the program's own folder does not have. */
+export const helperNamed = (name: string): string | undefined =>
+  name.startsWith('@oxc-project/runtime/helpers/') ? require.resolve(name) : undefined;
+
+export const isTypeScript = (path: string): boolean => /\.([cm]?ts|[jt]sx)$/.test(path);

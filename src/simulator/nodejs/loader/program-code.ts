@@ -1,0 +1,153 @@
+/**
+ * The files of one program during one run. Compiled code is kept for as long as dsp runs, because a
+ * campaign starts a program thousands of times; each run looks once whether a file has changed.
+ */
+import { readFileSync, statSync } from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
+import { dirname, join, relative } from 'node:path';
+import { messageOf, usageError } from '../../../core/errors.ts';
+import { inRunningCopy, isDspFile } from '../../../core/host/origin.ts';
+import { isCounting } from '../../../runtimes/coverage/session.ts';
+import { withoutBom } from '../../../runtimes/coverage/text-of.ts';
+import { noteProgress } from '../limits.ts';
+import type { Entry } from '../program-entry.ts';
+import { compile, type CompiledFile, type CompileOptions } from './compile.ts';
+import { oxc } from './oxc.ts';
+import {
+  nodeModulePaths,
+  type Resolved,
+  resolvedFile,
+  type Resolver,
+  resolverFor,
+} from './resolver.ts';
+
+const sources = new Map<string, { readonly stamp: string; readonly text: string }>();
+
+type Compilations = Map<string, { readonly text: string; readonly file: CompiledFile }>;
+
+/** By the options of the compiler. */
+const compilations = new Map<string, Compilations>();
+
+const modulesOfDsp = new Map<string, unknown>();
+
+export const isCode = (path: string): boolean => !/\.(json|node)$/.test(path);
+
+export class ProgramCode {
+  readonly entry: Entry;
+  readonly resolver: Resolver;
+  readonly preloads: Resolved[] = [];
+  readonly #options: CompileOptions;
+  readonly #compilations: Compilations;
+  readonly #texts = new Map<string, string>();
+
+  /** Throws a usage error for a missing preload, or a syntax error in a static import. */
+  static async of(entry: Entry, runsOn: 'node' | 'clients'): Promise<ProgramCode> {
+    // Loaded now, so that nothing of it is attributed to a simulated program.
+    oxc();
+    const code = new ProgramCode(entry, runsOn === 'node' && isCounting());
+    code.#findPreloads();
+    await code.#compileStaticImports();
+    return code;
+  }
+
+  private constructor(entry: Entry, isCounted: boolean) {
+    this.entry = entry;
+    this.resolver = resolverFor(entry);
+    this.#options = { hasTypeScriptLoader: entry.hasTypeScriptLoader ?? false, isCounted };
+    const key = JSON.stringify(this.#options);
+    if (!compilations.has(key)) compilations.set(key, new Map());
+    this.#compilations = compilations.get(key)!;
+  }
+
+  textOf(path: string): string {
+    const known = this.#texts.get(path);
+    if (known !== undefined) return known;
+    const { ctimeMs, size } = statSync(path);
+    const stamp = `${ctimeMs} ${size}`;
+    if (sources.get(path)?.stamp !== stamp) {
+      sources.set(path, { stamp, text: withoutBom(readFileSync(path, 'utf8'))! });
+      // Compiling a large application is not an endless loop.
+      noteProgress();
+    }
+    const { text } = sources.get(path)!;
+    this.#texts.set(path, text);
+    return text;
+  }
+
+  /** A hook in `require.extensions` may pass other text than the file has. */
+  compiled(path: string, text = this.textOf(path)): CompiledFile {
+    const known = this.#compilations.get(path);
+    if (known?.text === text) return known.file;
+    const file = compile(path, text, this.#options);
+    this.#compilations.set(path, { text, file });
+    return file;
+  }
+
+  resolve(name: string, from: string, isRequired = false): Resolved {
+    if (!isRequired) return this.resolver.import(name, from);
+    const paths = nodeModulePaths(dirname(from));
+    return resolvedFile(this.resolver.require(name, { filename: from, paths }));
+  }
+
+  /**
+   * A program gets dsp's own modules as they are, so that both have the same classes. The entry is
+   * an exception, because the mail sink is a program of dsp.
+   */
+  isOfDsp(name: string, path: string): boolean {
+    return (name === 'dsp-harness' || isDspFile(path)) && path !== this.entry.file;
+  }
+
+  moduleOfDsp(path: string): unknown {
+    return modulesOfDsp.get(path) ?? createRequire(path)(inRunningCopy(path));
+  }
+
+  #findPreloads(): void {
+    const { file, preloads = [], cwd = dirname(file) } = this.entry;
+    for (const { name, isRequired } of preloads) {
+      if (isBuiltin(name)) continue;
+      const found = this.#tryToResolve(name, join(cwd, 'package.json'), isRequired);
+      if (found === undefined) throw notLoaded(file, `its preload ${name} is not found`);
+      this.preloads.push(found);
+    }
+  }
+
+  async #compileStaticImports(): Promise<void> {
+    const paths = new Set([...this.preloads.flatMap(({ path }) => path ?? []), this.entry.file]);
+    for (const from of paths) {
+      const { shape, isTranspiled } = isCode(from) ? this.#compileOrRefuse(from) : {};
+      for (const name of shape?.requests ?? []) {
+        const path = isBuiltin(name)
+          ? undefined
+          : this.#tryToResolve(name, from, isTranspiled)?.path;
+        if (path === undefined) continue;
+        if (!this.isOfDsp(name, path)) paths.add(path);
+        // A test runner has its own copies of dsp's sources, which only `import` gives.
+        else if (!modulesOfDsp.has(path))
+          modulesOfDsp.set(path, await import(resolvedFile(inRunningCopy(path)).url));
+      }
+    }
+  }
+
+  #compileOrRefuse(path: string): CompiledFile {
+    try {
+      return this.compiled(path);
+    } catch (cause) {
+      throw notLoaded(path, messageOf(cause), cause);
+    }
+  }
+
+  #tryToResolve(name: string, from: string, isRequired?: boolean): Resolved | undefined {
+    try {
+      return this.resolve(name, from, isRequired);
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+const notLoaded = (path: string, reason: string, cause?: unknown): Error =>
+  usageError(
+    `${relative(process.cwd(), path)} cannot be loaded: ${reason}`,
+    'if Node.js runs it, try --runtime process',
+    cause,
+  );
