@@ -77,5 +77,5 @@ ${serviceLines(surveyed, role.usesDocker ? ["runtime: 'docker'"] : [], databases
 
 export const serviceHeading = ({ name }: Survey, page: string): string =>
   `// How dsp starts ${name}, what its clients do, and what must hold.
-// What is left to do is marked FILL IN. See docs/${page} and docs/guides/actions.md of
-// dsp-harness.`;
+// What is left to do is marked FILL IN.
+// See docs/${page} and docs/guides/actions.md of dsp-harness.`;
