@@ -29,6 +29,9 @@ const introducedIn = {
   followsImages: 8, // Compose services get the folders, shell and settings of their images.
   wireLayer: 9, // Holds and lost replies follow the protocol readers; actions send `traceparent`.
   parallelImports: 10, // A top-level `await` delays only the modules that import its own.
+  fileSemantics: 10, // `fs` has devices, `signal`, options for iterables, and a bare `close`.
+  pausedSockets: 10, // A socket that starts paused reads nothing, so its close is a reset.
+  indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
 };
 
 export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;

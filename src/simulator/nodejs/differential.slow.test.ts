@@ -13,8 +13,7 @@ const files = readdirSync(folder).filter((name) => name !== 'probe.mjs');
 const intended: Readonly<Record<string, string>> = {
   'the class of a timer': 'classes of their own',
   'an indirect eval': 'indirect `eval`',
-  'the constructor of a date': '`date.constructor`',
-  'the times of a File and an Event': '`File.lastModified`',
+  'a File is dated when it is created': '`File.lastModified`',
   'a module is strict': 'strict mode',
   'computing takes time': 'Computing takes no time',
   'the clock of SQLite': "SQLite's `now`",

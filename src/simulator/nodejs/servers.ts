@@ -76,7 +76,7 @@ function acceptor(host: NodeJsHost, server: ServerInside, port: number): Listene
     server._connections += 1;
     socket.server = server;
     socket._server = server;
-    if (server.pauseOnConnect === true) socket.pause();
+    if (server.pauseOnConnect === true) socket.pause()._deferReading();
     server.emit('connection', socket);
     return events;
   };

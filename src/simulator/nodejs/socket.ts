@@ -1,23 +1,16 @@
 /** `net.Socket` on a simulated host: a Duplex over a simulated connection. */
-import { AsyncResource } from 'node:async_hooks';
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
 import type { Cancel } from '../../core/time.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkConnection } from '../network/medium.ts';
-import {
-  isStreamPart,
-  type StreamEvents,
-  type StreamPart,
-  type StreamSender,
-} from '../network/stream-part.ts';
+import { isStreamPart, type StreamEvents, type StreamPart } from '../network/stream-part.ts';
 import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
 import { type NodeJsHost, outside } from './host.ts';
 import { freeParser, type WithParser } from './http-parser.ts';
 import { readInto } from './onread.ts';
 import { Segments } from './segments.ts';
-import { SendWindow } from './send-window.ts';
 import {
   bytesOf,
   connectArguments,
@@ -25,6 +18,7 @@ import {
   type SocketOptions,
   validPort,
 } from './socket-arguments.ts';
+import { Attempt, reportRead, unblock } from './socket-attempt.ts';
 import { codedError, systemError } from './system-error.ts';
 
 type Done = (error?: Error | null) => void;
@@ -35,24 +29,6 @@ const noBytes = Buffer.alloc(0);
 interface CountingServer {
   _connections: number;
   _emitCloseIfDrained(): void;
-}
-
-/** The state of one connection. A socket that is closed may connect again. */
-class Attempt {
-  readonly context = new AsyncResource('TCP');
-  readonly window = new SendWindow();
-  connection!: NetworkConnection;
-  /** Only while calls are traced. */
-  watch: SocketWatch | undefined;
-  peer: StreamSender | undefined;
-  /** Received, while the program did not want more. */
-  unreadBytes = 0;
-  hasPeerEnded = false;
-  isPeerGone = false;
-  /** A write that waits for the connection to open, or for room in the window. */
-  blocked: (() => void) | undefined;
-  /** What the program has done to the connection while it was busy. */
-  readonly outbox: (() => void)[] = [];
 }
 
 export class SimulatedSocket extends Duplex {
@@ -74,6 +50,7 @@ export class SimulatedSocket extends Duplex {
   /** Called before the program gets data. */
   _beforeData: (() => void) | undefined;
   #attempt: Attempt | undefined;
+  #hasRead = false;
   #activeMs = 0;
   #cancelTimeout: Cancel | undefined;
 
@@ -122,6 +99,7 @@ export class SimulatedSocket extends Duplex {
       unblock(attempt);
       this.emit('connect');
       this.emit('ready');
+      if (this.isPaused()) this._deferReading();
     };
     const closed = (why: string): void => {
       if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, why);
@@ -131,6 +109,11 @@ export class SimulatedSocket extends Duplex {
     attempt.connection = host.network.dial(to, port, this.#eventsOf(attempt, opened, closed));
     attempt.watch?.dialled?.(attempt.connection);
     return this;
+  }
+
+  /** libuv starts to read a socket that is paused from the start only when data is requested. */
+  _deferReading(): void {
+    if (this.#host.rules.pausedSockets && !this.#hasRead) this.#attempt!.backlog = [];
   }
 
   get pending(): boolean {
@@ -207,6 +190,9 @@ export class SimulatedSocket extends Duplex {
 
   override _read(): void {
     const attempt = this.#attempt;
+    this.#hasRead = true;
+    if (attempt?.backlog !== undefined)
+      attempt.context.runInAsyncScope(() => this.#host.after(0, () => this.#readBacklog(attempt)));
     if (attempt !== undefined && attempt.unreadBytes > 0) reportRead(attempt);
   }
 
@@ -283,6 +269,7 @@ export class SimulatedSocket extends Duplex {
   #received(attempt: Attempt, part: Frame): void {
     if (!isStreamPart(part) || !this.#isCurrent(attempt)) return;
     if (part.isReset === true) return this.#closed(attempt, 'reset');
+    if (attempt.backlog !== undefined) return void attempt.backlog.push(part);
     const { length } = part.bytes;
     this.#active();
     this.bytesRead += length;
@@ -295,6 +282,12 @@ export class SimulatedSocket extends Duplex {
     if (part.isLast) this.#ended(attempt);
   }
 
+  #readBacklog(attempt: Attempt): void {
+    const { backlog = [] } = attempt;
+    attempt.backlog = undefined;
+    for (const part of backlog) this.#received(attempt, part);
+  }
+
   #ended(attempt: Attempt): void {
     attempt.hasPeerEnded = true;
     this.push(null);
@@ -304,6 +297,7 @@ export class SimulatedSocket extends Duplex {
 
   /** The other end has closed or died, or the network has reset the connection. */
   #closed(attempt: Attempt, why: string): void {
+    this.#readBacklog(attempt);
     if (!this.#isCurrent(attempt)) return;
     attempt.isPeerGone = true;
     // An operating system resets a connection that is closed with unread data.
@@ -378,15 +372,4 @@ export class SimulatedSocket extends Duplex {
     if (this.#attempt === undefined) this.emit('timeout');
     else this.#attempt.context.runInAsyncScope(() => this.emit('timeout'));
   };
-}
-
-function unblock(attempt: Attempt): void {
-  const { blocked } = attempt;
-  attempt.blocked = undefined;
-  blocked?.();
-}
-
-function reportRead(attempt: Attempt): void {
-  attempt.peer?.wasRead(attempt.unreadBytes);
-  attempt.unreadBytes = 0;
 }

@@ -5,6 +5,7 @@ import { FileHandle, type PromiseCalls } from './file-handle.ts';
 import type { Scheduler } from './operation.ts';
 import type { Streams } from './streams.ts';
 import { type Calls, withPromises } from './styles.ts';
+import { isIterable, withIterables } from './write-iterable.ts';
 
 export interface PromiseParts {
   /** The functions with callbacks. */
@@ -13,23 +14,27 @@ export interface PromiseParts {
   readonly ofOpenFiles: Calls;
   readonly scheduler: Scheduler;
   readonly streams: Streams;
+  /** See `Rules`. */
+  readonly fileSemantics: boolean;
 }
 
 const withBuffer = ['read', 'write', 'readv', 'writev'] as const;
 
 export function promisesOf(parts: PromiseParts): object {
-  const { callbacks, ofPaths, ofOpenFiles, scheduler, streams } = parts;
+  const { callbacks, ofPaths, ofOpenFiles, scheduler, streams, fileSemantics } = parts;
   const functions = callbacks as Record<string, (...given: readonly unknown[]) => void>;
   const byPath = withPromises(ofPaths, scheduler) as PromiseCalls;
-  const calls: PromiseCalls = {
+  const plain: PromiseCalls = {
     ...byPath,
     ...withPromises(ofOpenFiles, scheduler),
     ...Object.fromEntries(withBuffer.map((name) => [name, promisify(functions[name]!)])),
   };
+  const calls = fileSemantics ? withIterables(plain) : plain;
   const open = async (...given: readonly unknown[]): Promise<FileHandle> =>
     new FileHandle(await calls['open']!(...given), calls, streams);
   const writeFile = async (file: unknown, data: unknown, options?: object): Promise<void> => {
-    if (!isIterable(data)) return calls['writeFile']!(numberOf(file), data, options);
+    if (fileSemantics || !isIterable(data))
+      return calls['writeFile']!(numberOf(file), data, options);
     const flag = 'w';
     await using handle = await open(file, { flag, ...options }.flag);
     for await (const part of data) await handle.call('writeFile', [part]);
@@ -47,10 +52,3 @@ export function promisesOf(parts: PromiseParts): object {
 
 /** A file may be given by its handle. */
 const numberOf = (file: unknown): unknown => (file instanceof FileHandle ? file.fd : file);
-
-/** Streams and generators, but not texts and buffers. */
-const isIterable = (data: unknown): data is AsyncIterable<unknown> =>
-  typeof data === 'object' &&
-  data !== null &&
-  !ArrayBuffer.isView(data) &&
-  (Symbol.asyncIterator in data || Symbol.iterator in data);

@@ -3,15 +3,18 @@ import fs from 'node:fs';
 import { promisify } from 'node:util';
 import type { SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
 import type { NodeJsHost } from '../host.ts';
+import { throwIfAborted } from '../system-error.ts';
 import { bufferCalls } from './buffer-calls.ts';
 import { promisesOf } from './fs-promises.ts';
 import { copyCalls } from './copies.ts';
+import { devicesOf } from './devices.ts';
 import { lookUpCalls } from './look-up-calls.ts';
 import { nameCalls } from './name-calls.ts';
 import { openFileCalls } from './open-file-calls.ts';
 import { OpenFiles } from './open-files.ts';
 import { type HostOfScheduler, runAtOnce, schedulerOn } from './operation.ts';
 import { placesIn } from './places.ts';
+import { specialCallbacks } from './special-callbacks.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';
 import { callbackOf, synchronous, withBuffers, withCallbacks, withNative } from './styles.ts';
@@ -29,12 +32,8 @@ export interface ProcessOfFs {
 export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy' | 'handles'>;
 
 export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) {
-  const storage: Storage = {
-    disk,
-    places: placesIn(disk.tree, () => process.cwd()),
-    nowMs: () => host.wallNow(),
-    print: (output, text) => void (output === 1 ? process.stdout : process.stderr).write(text),
-  };
+  const fileSemantics = host.rules?.fileSemantics !== false;
+  const storage = storageOf(host, disk, process, fileSemantics);
   const scheduler = schedulerOn(host);
   const files = new OpenFiles(storage);
   const ofOpenFiles = openFileCalls(files);
@@ -42,7 +41,7 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
   const whole = wholeFileCalls(storage, files);
   const ofNames = nameCalls(storage, () => lettersOf(host));
   const ofPaths = {
-    ...whole,
+    ...(fileSemantics ? wholeFileCalls(storage, files, throwIfAborted) : whole),
     ...ofNames,
     ...lookUpCalls(storage),
     ...copyCalls(storage, { ...whole, ...ofNames }),
@@ -59,22 +58,47 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
     }
   };
   const { watch, iterate } = watchCalls(host, storage);
-  const promises = promisesOf({ callbacks, ofPaths, ofOpenFiles, scheduler, streams });
+  const promises = promisesOf({
+    callbacks,
+    ofPaths,
+    ofOpenFiles,
+    scheduler,
+    streams,
+    fileSemantics,
+  });
   const { Stats, Dirent, constants } = fs;
   return {
     Stats,
     Dirent,
     constants,
     ...withNative({
-      ...synchronous({ ...others, ...ofBuffers }, (ms) => host.occupy?.(ms)),
+      ...synchronous({ ...others, ...whole, ...ofBuffers }, (ms) => host.occupy?.(ms)),
       ...callbacks,
     }),
+    ...(fileSemantics && specialCallbacks(callbacks)),
     ...streams,
     existsSync,
     exists: existsBy(existsSync, host),
     watch,
     ...watchFileCalls(host, storage),
     promises: { ...promises, watch: iterate },
+  };
+}
+
+function storageOf(
+  host: HostOfFs,
+  disk: SimulatedDisk,
+  process: ProcessOfFs,
+  hasDevices: boolean,
+): Storage {
+  const print: Storage['print'] = (output, text) =>
+    void (output === 1 ? process.stdout : process.stderr).write(text);
+  return {
+    disk,
+    places: placesIn(disk.tree, () => process.cwd()),
+    devices: hasDevices ? devicesOf(host.random.fork('devices'), print) : undefined,
+    nowMs: () => host.wallNow(),
+    print,
   };
 }
 

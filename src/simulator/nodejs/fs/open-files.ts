@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { flagsOf, invalidType, modeOf, pathOf } from './arguments.ts';
+import type { Device } from './devices.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
 import { cached, type Operation } from './operation.ts';
 import { type Call, failed } from './places.ts';
@@ -10,6 +11,7 @@ import { attempt, type Storage, touch } from './storage.ts';
 
 interface OpenFile {
   readonly inode: Inode;
+  readonly device: Device | undefined;
   /** How it was opened, as bits of `fs.constants`. */
   readonly flags: number;
   position: number;
@@ -30,13 +32,17 @@ export class OpenFiles {
     const call = { syscall: 'open', path: pathOf(path) };
     const flags = flagsOf(flagsGiven);
     yield cached;
-    const inode = inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));
+    const { devices, places, disk, nowMs } = this.#storage;
+    const device = devices?.get(places.absolute(call.path));
+    const inode = device
+      ? disk.tree.newFile(nowMs(), constants.S_IFCHR | 0o666)
+      : inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));
     if (inode.kind === 'folder' && isWritable(flags)) throw failed('EISDIR', call);
     if (inode.kind === 'file' && (flags & constants.O_TRUNC) !== 0 && inode.size > 0)
       this.#resize(inode, 0, call);
     let fd = firstNumber;
     while (this.#files.has(fd)) fd += 1;
-    this.#files.set(fd, { inode, flags, position: 0 });
+    this.#files.set(fd, { inode, device, flags, position: 0 });
     return fd;
   }
 
@@ -55,6 +61,10 @@ export class OpenFiles {
     const { inode, flags } = file;
     if (inode.kind === 'folder') throw failed('EISDIR', call);
     if ((flags & accessMode) === constants.O_WRONLY) throw failed('EBADF', call);
+    if (file.device?.read !== undefined) {
+      file.device.read(bytes);
+      return bytes.length;
+    }
     const found = inode.content().slice(position ?? file.position, bytes.length);
     bytes.set(found);
     if (position === undefined) file.position += found.length;
@@ -71,6 +81,10 @@ export class OpenFiles {
     const file = this.#at(fd, 'write');
     const { inode, flags } = file;
     if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EBADF', call);
+    if (file.device !== undefined) {
+      file.device.write?.(bytes);
+      return bytes.length;
+    }
     const content = inode.content();
     const isAtEnd = (flags & constants.O_APPEND) !== 0;
     const start = isAtEnd ? content.size : (position ?? file.position);
@@ -84,7 +98,8 @@ export class OpenFiles {
   *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
     const { disk } = this.#storage;
     yield { ...this.#workOn(fd), ms: disk.beginSync() };
-    const { inode } = this.#at(fd, syscall);
+    const { inode, device } = this.#at(fd, syscall);
+    if (device !== undefined) throw failed('EINVAL', { syscall });
     attempt({ syscall }, () =>
       inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),
     );
@@ -106,7 +121,9 @@ export class OpenFiles {
 
   /** The number of bytes from the current position to the end. */
   remaining(fd: unknown): number {
-    const { inode, position } = this.#at(fd, 'read');
+    const { inode, device, position } = this.#at(fd, 'read');
+    // Node.js reads an endless device until it runs out of memory.
+    if (device?.read !== undefined) throw failed('ENOMEM', { syscall: 'read' });
     if (inode.kind === 'folder') throw failed('EISDIR', { syscall: 'read' });
     return Math.max(0, inode.size - position);
   }

@@ -1,12 +1,15 @@
 /** What the calls of `node:fs` work on: the disk of a simulated host, and its clock. */
 import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
+import type { Device } from './devices.ts';
 import { notifyModified } from './file-events.ts';
 import { type Call, failed, type Places } from './places.ts';
 
 export interface Storage {
   readonly disk: SimulatedDisk;
   readonly places: Places;
+  /** By absolute path. */
+  readonly devices: ReadonlyMap<string, Device> | undefined;
   /** The date for new and changed files. */
   readonly nowMs: () => number;
   /** Writes to the program's standard output (1) or error output (2). */

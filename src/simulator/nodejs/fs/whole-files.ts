@@ -10,21 +10,30 @@ import { cached, type Operation } from './operation.ts';
 import { failed } from './places.ts';
 import { attempt, type Storage, touch } from './storage.ts';
 
-export const wholeFileCalls = (storage: Storage, files: OpenFiles) => ({
+type CheckSignal = (signal: AbortSignal | undefined) => void;
+
+/** Without `check`, the option `signal` is ignored, as in the synchronous calls of Node.js. */
+export const wholeFileCalls = (storage: Storage, files: OpenFiles, check?: CheckSignal) => ({
   readFile(file: unknown, given?: unknown): Operation<string | Buffer> {
     const options = optionsOf(given);
-    return withFile(files, file, [options.flag], function* (fd) {
-      const bytes = Buffer.alloc(files.remaining(fd));
-      const length = yield* files.read(fd, bytes);
-      return textOrBytes(bytes.subarray(0, length), options);
-    });
+    return withFile(
+      files,
+      file,
+      { flag: options.flag, signal: options.signal, check },
+      function* (fd) {
+        const bytes = Buffer.alloc(files.remaining(fd));
+        const length = yield* files.read(fd, bytes);
+        check?.(options.signal);
+        return textOrBytes(bytes.subarray(0, length), options);
+      },
+    );
   },
   writeFile: (file: unknown, data: unknown, options?: unknown) =>
-    write(files, file, data, options, 'w'),
+    write(files, file, data, options, { flag: 'w', check }),
   appendFile: (file: unknown, data: unknown, options?: unknown) =>
-    write(files, file, data, options, 'a'),
+    write(files, file, data, options, { flag: 'a', check }),
   truncate: (file: unknown, length?: unknown) =>
-    withFile(files, file, ['r+'], (fd) => files.resize(fd, Number(length ?? 0))),
+    withFile(files, file, { flag: 'r+' }, (fd) => files.resize(fd, Number(length ?? 0))),
   *copyFile(from: unknown, to: unknown, mode: unknown = 0): Operation<void> {
     const call = { syscall: 'copyfile', path: pathOf(from), dest: pathOf(to) };
     yield cached;
@@ -32,16 +41,29 @@ export const wholeFileCalls = (storage: Storage, files: OpenFiles) => ({
   },
 });
 
+interface FileOptions {
+  readonly flag: unknown;
+  readonly mode?: unknown;
+  readonly signal?: AbortSignal | undefined;
+  readonly check?: CheckSignal | undefined;
+}
+
 /** Uses the file at a path, or one that the program has already opened. */
 function* withFile<T>(
   files: OpenFiles,
   file: unknown,
-  [flags, mode]: readonly [flags: unknown, mode?: unknown],
+  { flag, mode, signal, check }: FileOptions,
   use: (fd: unknown) => Operation<T>,
 ): Operation<T> {
+  if (check !== undefined && signal?.aborted === true) {
+    // An error before the first step would be thrown instead of passed to the callback.
+    yield cached;
+    check(signal);
+  }
   if (typeof file === 'number') return yield* use(file);
-  const fd = yield* files.open(file, flags, mode);
+  const fd = yield* files.open(file, flag, mode);
   try {
+    check?.(signal);
     return yield* use(fd);
   } finally {
     yield* files.close(fd);
@@ -53,11 +75,11 @@ function* write(
   file: unknown,
   data: unknown,
   given: unknown,
-  flags: string,
+  { flag: defaultFlag, check }: FileOptions,
 ): Operation<void> {
-  const { flag = flags, mode, encoding, flush } = optionsOf(given);
+  const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(given);
   const bytes = bytesOf(data, encoding);
-  yield* withFile(files, file, [flag, mode], function* (fd) {
+  yield* withFile(files, file, { flag, mode, signal, check }, function* (fd) {
     if (bytes.length > 0) yield* files.write(fd, bytes);
     if (flush === true) yield* files.sync(fd);
   });

@@ -51,6 +51,10 @@ export function startProgram<T>(program: Program, evaluate: () => T): T {
   if (shared === undefined) watch();
   else collect(nodePrograms());
   addProgram(program);
+  if (program.host.rules.indirectDates) {
+    const value: unknown = Reflect.get(program.globalObject, 'Date');
+    sharedObjectOf(Date.prototype)!.define('constructor', { value }, [program]);
+  }
   try {
     return evaluate();
   } finally {

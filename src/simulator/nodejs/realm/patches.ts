@@ -31,6 +31,7 @@ export function patchBuiltIns(sharedOf: SharedOf): void {
   patch(globalThis, { Function: compile });
   patch(Atomics, simulatedAtomics());
   patch(Intl.DateTimeFormat.prototype, dateFormats());
+  defineProperty(File.prototype, 'lastModified', { get: lastModifiedGetter() });
   patch(Reflect, { defineProperty: definer(Reflect.defineProperty, sharedOf, () => true) });
   patch(Object, objectFunctions(sharedOf));
 }
@@ -86,5 +87,24 @@ function dateFormats(): object {
     formatToParts(date: unknown): unknown {
       return Reflect.apply(formatToParts.value as Method, this, [orNow(date)]);
     },
+  };
+}
+
+const realNow = Date.now;
+
+/**
+ * Node.js stamps a `File` with the real clock, also inside `FormData`, where the constructor cannot
+ * be replaced. Simulations start in the year 2000, so a date within the lifetime of this process is
+ * such a stamp. It is replaced by the program's date at the first read.
+ */
+function lastModifiedGetter(): (this: File) => number {
+  const { lastModified } = Object.getOwnPropertyDescriptors(File.prototype);
+  const stamps = new WeakMap<File, number>();
+  return function () {
+    const ms = (lastModified.get as Method).call(this) as number;
+    const host = programOf()?.host;
+    if (!host?.rules.indirectDates || ms < performance.timeOrigin || ms > realNow()) return ms;
+    if (!stamps.has(this)) stamps.set(this, Math.floor(host.wallNow()));
+    return stamps.get(this)!;
   };
 }

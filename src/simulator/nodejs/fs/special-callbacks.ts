@@ -1,0 +1,22 @@
+/** The functions whose callback style accepts more than their other styles do. */
+import type fs from 'node:fs';
+import { abortError } from '../system-error.ts';
+import { optionsOf } from './arguments.ts';
+import { callbackOf } from './styles.ts';
+
+export function specialCallbacks(callbacks: object): object {
+  const { close, stat } = callbacks as typeof fs;
+  return {
+    close: (fd: number, callback = rethrow): void => close(fd, callback),
+    stat(...all: readonly unknown[]): void {
+      const [[path, options], callback] = callbackOf(all);
+      const { signal } = optionsOf(options);
+      if (signal?.aborted === true) callback(abortError(signal));
+      else stat(path as string, options as fs.StatOptions, callback);
+    },
+  };
+}
+
+function rethrow(error: Error | null): void {
+  if (error !== null) throw error;
+}
