@@ -2,8 +2,8 @@
  * `dsp shrink`: reduces a recorded run to a smaller one that fails too, and writes its folder with
  * a report and a test for the user's suite.
  *
- * The first signal, or the time limit, ends the search; the smallest run found so far is still
- * written.
+ * The first signal ends the search, and so does the time limit, early enough to write the smallest
+ * run found so far.
  */
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
@@ -36,17 +36,27 @@ export interface ShrinkingOptions {
   readonly quiet: boolean;
 }
 
+interface TimedOptions extends ShrinkingOptions {
+  readonly budgetSeconds: number;
+  /** In `performance.now()`. */
+  readonly deadlineMs: number;
+}
+
 /** Resolves to the exit status of the smaller run, or that of the signal that ended the search. */
 export async function shrinkRecorded(
   recorded: RecordedRun,
-  options: ShrinkingOptions,
+  given: ShrinkingOptions,
 ): Promise<number> {
+  const { budgetSeconds = budgetSecondsOf(recorded.plan.runtime) } = given;
+  const options = { ...given, budgetSeconds, deadlineMs: performance.now() + budgetSeconds * 1000 };
   const failed = await failedRun(recorded.folder, recorded.plan);
   announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) => say(first ? onFirst : onSecond));
   const { explore } = failed.narrowed ?? {};
   if (explore && !options.quiet) say(`exploring ${explore.only?.join() ?? 'everything'} again`);
-  const shrunk = explore ? undefined : await search(recorded, failed, options, interruption);
+  const found = explore ? undefined : await search(recorded, failed, options, interruption);
+  // The failed step of a sweep is a result even if no candidate has failed in time.
+  const shrunk = failed.narrowed && !found?.isSmaller ? undefined : found;
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))
     return interruption.status!;
   if (shrunk === undefined && failed.narrowed === undefined)
@@ -57,7 +67,12 @@ export async function shrinkRecorded(
         : 'it fails now and then only; more --trials find it more often',
     );
   if (shrunk?.isSmaller === false) {
-    say(`nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`);
+    if (shrunk.isSmallest)
+      say(`nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`);
+    else if (!interruption.graceful.aborted)
+      say(
+        `no smaller run than ${recorded.folder} was found within ${budgetSeconds} s; raise --budget-seconds`,
+      );
     return interruption.status ?? exitStatus.invalid;
   }
   try {
@@ -78,20 +93,20 @@ const onSecond = 'stopping at once';
 const budgetSecondsOf = (runtime: string): number => (traitsOf(runtime).isVirtual ? 120 : 900);
 
 async function search(
-  { folder, plan, definitions }: RecordedRun,
+  { folder, definitions }: RecordedRun,
   failed: FailedRun,
-  { budgetSeconds = budgetSecondsOf(plan.runtime), trials, quiet }: ShrinkingOptions,
+  { budgetSeconds, deadlineMs, trials, quiet }: TimedOptions,
   interruption: Interruption,
 ): Promise<Shrunk | undefined> {
   const title = `shrinking ${folder} · ${failed.failure.finding} · at most ${budgetSeconds} s`;
   await using view = progressView(title, quiet, shrinkStatusLine);
   const beganMs = performance.now();
-  return shrinkRun(failed, {
+  return await shrinkRun(failed, {
     definitions,
     trials,
     stopNow: interruption.now,
     signal: interruption.graceful,
-    budgetMs: Math.ceil(budgetSeconds * 1000),
+    budgetMs: deadlineMs - beganMs,
     onProgress: ({ pass, candidates, smallest }) =>
       view.update({
         step: 'search',
@@ -107,7 +122,7 @@ async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
   shrunk: Shrunk | undefined,
-  { out, trials, json }: ShrinkingOptions,
+  { out, trials, json, deadlineMs }: TimedOptions,
   interruption: Interruption,
 ): Promise<number> {
   const smallest = shrunk?.smallest ?? failed.narrowed!;
@@ -115,6 +130,7 @@ async function write(
     definitions,
     outFolder: out,
     trials,
+    deadlineMs,
     stopNow: interruption.now,
   });
   const status = worstStatus([statusOf(verdict), await writeReports(folder)]);
@@ -127,7 +143,7 @@ async function write(
       before: sizeText(sizeOf(failed.start)),
       after: shrunk
         ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${how})`
-        : 'the failed step of the sweep, since its operations alone do not show the failure',
+        : 'the failed step of the sweep, since its operations alone did not show the failure',
       test,
     };
     print(closingText(run, paint, smallest.explore ? { test } : more, terminalColumns()));

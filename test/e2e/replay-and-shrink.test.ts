@@ -68,7 +68,7 @@ test("the shrunk run's test fails while the bug is there, and passes when it is 
   const vitest = join(root, 'node_modules/vitest');
   symlinkSync(vitest, join(project.folder, 'node_modules/vitest'));
   await project.dsp('test', ...bug, '--runtime', 'sim', '-q');
-  const shrunk = results((await project.dsp('shrink', '--budget-seconds', '5', '-q')).stdout);
+  const shrunk = results((await project.dsp('shrink', '-q')).stdout);
   const path = join(project.folder, shrunk, 'regression.test.ts');
   expect(await project.typeErrors(path)).toBe('');
 

@@ -41,7 +41,7 @@ describe('the smallest run', () => {
       const shrunk = (await shrinkRun(failed, {
         definitions: builtIn,
         trials: 1,
-        budgetMs: 50_000,
+        budgetMs: 120_000,
         signal: never,
         stopNow: never,
         onProgress: () => {},
@@ -73,7 +73,7 @@ test('a search that is ended keeps the smallest that it has', async () => {
   const shrunk = (await shrinkRun(failed, {
     definitions: builtIn,
     trials: 1,
-    budgetMs: 50_000,
+    budgetMs: 120_000,
     signal: interruption.signal,
     stopNow: never,
     onProgress: ({ smallest }) => {
@@ -102,7 +102,7 @@ test('one that does not fail any more is not shrunk', async () => {
   const options = {
     definitions: builtIn,
     trials: 1,
-    budgetMs: 50_000,
+    budgetMs: 120_000,
     signal: never,
     stopNow: never,
     onProgress: () => {},

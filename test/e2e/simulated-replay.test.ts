@@ -85,6 +85,12 @@ describe('dsp shrink of a simulated run', () => {
     expect([again.exitCode, once.exitCode]).toEqual([1, 1]);
   });
 
+  test('reports a limit that is too short for any run, and not that the failure is gone', async () => {
+    const { stderr, exitCode } = await shrink(run, '--budget-seconds', '0.001');
+    expect(stderr).toContain('was found within 0.001 s; raise --budget-seconds');
+    expect(exitCode).toBe(1);
+  });
+
   test('ends at Ctrl-C', async () => {
     const running = shrink(run);
     running.stderr.once('data', () => running.kill('SIGINT'));

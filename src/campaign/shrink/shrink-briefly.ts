@@ -12,9 +12,12 @@ import type { RunCounts } from '../../store/verdict-file.ts';
 import { openWorker } from '../workers/worker.ts';
 import { failsAs } from './same-failure.ts';
 import { failedRun, shrinkWith } from './shrink-run.ts';
-import { hungSeconds, limited, type WorkLimit } from './work-limit.ts';
+import { timeLimited } from './time-limit.ts';
+import { limited, type WorkLimit } from './work-limit.ts';
 
 const limit: WorkLimit = { unitsMax: 2500, cpuSecondsMax: 6 };
+/** Covers all phases. Only a very slow service or host reaches it before the limit of work. */
+const budgetMs = 120_000;
 
 /** The counts of the smaller run; undefined if none was found, or the signal aborted. */
 export async function shrinkBriefly(
@@ -24,20 +27,23 @@ export async function shrinkBriefly(
   signal: AbortSignal,
   finding?: Finding,
 ): Promise<RunCounts | undefined> {
+  const deadlineMs = performance.now() + budgetMs;
   const failed = await failedRun(folder, plan, finding);
   using scratch = temporaryFolder();
   await using worker = openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
   signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
-  const searcher = limited(worker, limit);
+  using timed = timeLimited(worker, failed.failure, deadlineMs - performance.now());
+  const searcher = limited(timed, limit);
   const shrunk = await shrinkWith(searcher, failed, {
     definitions,
     trials: 1,
-    signal: AbortSignal.any([signal, searcher.spent]),
+    signal: AbortSignal.any([signal, searcher.spent, timed.spent]),
     onProgress: () => {},
   });
   if (shrunk?.isSmaller !== true) return undefined;
+  const secondsMax = Math.ceil((deadlineMs - performance.now()) / 1000);
   const outcome = await worker.run(
-    { mode: 'run', plan: shrunk.smallest, outFolder: scratch.path, secondsMax: hungSeconds },
+    { mode: 'run', plan: shrunk.smallest, outFolder: scratch.path, secondsMax },
     signal,
   );
   if (signal.aborted) return undefined;

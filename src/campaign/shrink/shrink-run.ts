@@ -22,6 +22,7 @@ import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
+import { timeLimited } from './time-limit.ts';
 import { howOften, tryCandidate, type Trials } from './trials.ts';
 
 export interface FailedRun {
@@ -36,8 +37,8 @@ export interface FailedRun {
 export interface ShrinkRunOptions {
   readonly definitions: Definitions;
   readonly trials: number;
-  /** The time limit for trying candidates. It starts when the original run has failed again. */
-  readonly budgetMs?: number;
+  /** The time for the search and for recording its result, which is left to the caller. */
+  readonly budgetMs: number;
   /** Aborts to try no more candidates; the current one ends normally. */
   readonly signal: AbortSignal;
   /** Aborts to abandon the current candidate too. */
@@ -81,27 +82,34 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
   };
 }
 
-/** Undefined if the original run no longer fails. Leaves no process and no folder behind. */
+/**
+ * Undefined if the original run no longer fails. If the search ends before any run has failed, the
+ * result is the original. Leaves no process and no folder behind.
+ */
 export async function shrinkRun(
   failed: FailedRun,
-  { stopNow, ...options }: ShrinkRunOptions,
+  { stopNow, budgetMs, ...options }: ShrinkRunOptions,
 ): Promise<Shrunk | undefined> {
   await using worker = openWorker({ memoryMegabytes: failed.start.checkMemoryMegabytes });
-  stopNow.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
+  using timed = timeLimited(worker, failed.failure, budgetMs);
+  // A real candidate that is only signalled would still heal, recover and be judged.
+  for (const each of [stopNow, timed.spent])
+    each.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
+  const signal = AbortSignal.any([options.signal, timed.spent]);
   // The `await` is necessary, because the worker is disposed of when this function returns.
-  return await shrinkWith(worker, failed, options);
+  return await shrinkWith(timed, failed, { ...options, signal });
 }
 
 /** Shrinks a failed run on a worker that the caller owns. */
 export async function shrinkWith(
   worker: Trials['worker'],
   failed: FailedRun,
-  { definitions, trials, budgetMs, signal: ended, onProgress }: Omit<ShrinkRunOptions, 'stopNow'>,
+  { definitions, trials, signal, onProgress }: Omit<ShrinkRunOptions, 'stopNow' | 'budgetMs'>,
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
   if (leftoverTypes.some((type) => type === failure.finding)) return undefined;
   const { system, workload } = checkPlan(start, definitions);
-  const trial = { worker, failure, trials, signal: ended };
+  const trial = { worker, failure, trials, signal };
   const { isVirtual } = traitsOf(start.runtime);
   // With a database even a small run takes a second, so other seeds are spent on the guesses.
   const isSlow = hasSteppedRoles(system);
@@ -111,13 +119,13 @@ export async function shrinkWith(
   const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
   const part = isVirtual ? await failingPart(failed, asRun, isSlow, trial) : undefined;
   const often = part === undefined ? await howOften(start, trial) : 'mostly';
-  if (often === undefined) return undefined;
-  const signal =
-    budgetMs === undefined ? ended : AbortSignal.any([ended, AbortSignal.timeout(budgetMs)]);
+  if (often === undefined)
+    return signal.aborted
+      ? { smallest: start, candidates: 0, isSmaller: false, isSmallest: false }
+      : undefined;
   const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
     const failing = await tryCandidate(asRun(candidate), often, {
       ...trial,
-      signal,
       smallest,
       ...(isSlow && { seedsMore: 2 }),
     });
@@ -140,6 +148,7 @@ async function failingPart(
   trial: Trials,
 ): Promise<ScheduledPlan | undefined> {
   for (const guess of guesses(start, evidence)) {
+    if (trial.signal.aborted) break;
     const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;
     const seeds = isSlow && { seedsMore: isTiny ? 8 : 1 };
     const failing = await tryCandidate(asRun(guess), 'once', { ...trial, ...seeds });

@@ -20,7 +20,7 @@ export interface LimitedWorker extends Pick<Worker, 'run'> {
 }
 
 /** Only a candidate that hangs takes so long. */
-export const hungSeconds = 60;
+const hungSeconds = 60;
 
 export function limited(worker: Pick<Worker, 'run'>, limit: WorkLimit): LimitedWorker {
   const spent = new AbortController();

@@ -14,6 +14,8 @@ export interface WriteOptions {
   readonly definitions: Definitions;
   readonly outFolder: string;
   readonly trials: number;
+  /** In `performance.now()`. A run that passed is repeated only if another one fits before it. */
+  readonly deadlineMs?: number;
   /** Aborts to end at once, without a verdict. */
   readonly stopNow: AbortSignal;
 }
@@ -34,10 +36,14 @@ export async function writeShrunk(
   failure: Failure,
   options: WriteOptions,
 ): Promise<WrittenRun> {
-  const { trials } = options;
+  const { trials, deadlineMs = Infinity } = options;
   let runsLeft = traitsOf(plan.runtime).isVirtual || plan.explore ? 1 : trials * attemptsPerTrial;
+  let startedMs = performance.now();
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
+    const nowMs = performance.now();
+    if (nowMs + (nowMs - startedMs) > deadlineMs) break;
+    startedMs = nowMs;
     rmSync(result.folder, { recursive: true, force: true });
     result = await runOnce(plan, options);
   }

@@ -24,7 +24,7 @@ export class Shrink extends DspCommand {
   static override flags = {
     'budget-seconds': Flags.string({
       helpValue: '60',
-      summary: 'how long to search [120 under sim, else 900]',
+      summary: 'overall time limit [120 under sim, else 900]',
     }),
     trials: Flags.string({
       helpValue: '5',

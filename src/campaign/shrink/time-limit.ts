@@ -1,0 +1,47 @@
+/**
+ * Ends a search early enough to record its result within the same time limit. The time that this
+ * needs is estimated from the search's own runs, so it grows on a busy host.
+ */
+import { timerMsMax } from '../../judge/child.ts';
+import type { Worker } from '../workers/worker.ts';
+import { failsAs, type Failure } from './same-failure.ts';
+import type { LimitedWorker } from './work-limit.ts';
+
+/** The first run includes a cold start. The recording, its judge and its report each have one. */
+const coldStarts = 3;
+/** A simulated result is replayed up to twice for its wire log; a real one may need retries. */
+const finalRuns = 3;
+
+/** The reserve until a run has failed, and its maximum, as shares of the limit. */
+const [initialShare, shareMax] = [1 / 3, 2 / 3];
+
+export function timeLimited(
+  worker: Pick<Worker, 'run'>,
+  failure: Failure,
+  budgetMs: number,
+): LimitedWorker & Disposable {
+  const deadlineMs = performance.now() + budgetMs;
+  const spent = new AbortController();
+  let timer: NodeJS.Timeout | undefined;
+  let firstSeconds: number | undefined;
+  const reserve = (ms: number): void => {
+    const leftMs = deadlineMs - Math.min(ms, budgetMs * shareMax) - performance.now();
+    clearTimeout(timer);
+    if (leftMs <= 0) spent.abort();
+    else timer = setTimeout(() => spent.abort(), Math.min(leftMs, timerMsMax));
+  };
+  reserve(budgetMs * initialShare);
+  return {
+    spent: spent.signal,
+    async run(task, signal) {
+      const outcome = await worker.run(task, signal);
+      firstSeconds ??= outcome.wallSeconds;
+      // Every real run starts its processes, so its own time includes a cold start.
+      const coldSeconds = task.mode === 'simulate' ? firstSeconds : outcome.wallSeconds;
+      if (outcome.how === 'judged' && failsAs(failure, outcome.verdict))
+        reserve((coldStarts * coldSeconds + finalRuns * outcome.wallSeconds) * 1000);
+      return outcome;
+    },
+    [Symbol.dispose]: () => clearTimeout(timer),
+  };
+}
