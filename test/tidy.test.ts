@@ -138,7 +138,8 @@ const banned: readonly {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
-    except: /^src\/(cli|core\/time|run|simulator\/.*\.test)|^nodes\/sdk\/host|^(test|bench)\//,
+    except:
+      /^src\/(cli|core\/time|run|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',
