@@ -32,7 +32,7 @@ export async function shrinkBriefly(
   using scratch = temporaryFolder();
   await using worker = openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
   signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
-  using timed = timeLimited(worker, failed.failure, deadlineMs - performance.now());
+  using timed = timeLimited(worker, failed, deadlineMs - performance.now());
   const searcher = limited(timed, limit);
   const shrunk = await shrinkWith(searcher, failed, {
     definitions,

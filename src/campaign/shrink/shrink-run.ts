@@ -91,7 +91,7 @@ export async function shrinkRun(
   { stopNow, budgetMs, ...options }: ShrinkRunOptions,
 ): Promise<Shrunk | undefined> {
   await using worker = openWorker({ memoryMegabytes: failed.start.checkMemoryMegabytes });
-  using timed = timeLimited(worker, failed.failure, budgetMs);
+  using timed = timeLimited(worker, failed, budgetMs);
   // A real candidate that is only signalled would still heal, recover and be judged.
   for (const each of [stopNow, timed.spent])
     each.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });

@@ -2,6 +2,7 @@
  * Ends a search early enough to record its result within the same time limit. The time that this
  * needs is estimated from the search's own runs, so it grows on a busy host.
  */
+import type { Plan } from '../../core/model/plan.ts';
 import { timerMsMax } from '../../judge/child.ts';
 import type { Worker } from '../workers/worker.ts';
 import { failsAs, type Failure } from './same-failure.ts';
@@ -12,12 +13,12 @@ const coldStarts = 3;
 /** A simulated result is replayed up to twice for its wire log; a real one may need retries. */
 const finalRuns = 3;
 
-/** The reserve until a run has failed, and its maximum, as shares of the limit. */
-const [initialShare, shareMax] = [1 / 3, 2 / 3];
+/** The reserve until a candidate has failed, and its maximum, as shares of the limit. */
+const [initialShare, shareMax] = [1 / 3, 1 / 2];
 
 export function timeLimited(
   worker: Pick<Worker, 'run'>,
-  failure: Failure,
+  { failure, start }: { readonly failure: Failure; readonly start: Plan },
   budgetMs: number,
 ): LimitedWorker & Disposable {
   const deadlineMs = performance.now() + budgetMs;
@@ -38,7 +39,7 @@ export function timeLimited(
       firstSeconds ??= outcome.wallSeconds;
       // Every real run starts its processes, so its own time includes a cold start.
       const coldSeconds = task.mode === 'simulate' ? firstSeconds : outcome.wallSeconds;
-      if (outcome.how === 'judged' && failsAs(failure, outcome.verdict))
+      if (task.plan !== start && outcome.how === 'judged' && failsAs(failure, outcome.verdict))
         reserve((coldStarts * coldSeconds + finalRuns * outcome.wallSeconds) * 1000);
       return outcome;
     },
