@@ -14,7 +14,6 @@ const intended: Readonly<Record<string, string>> = {
   'the class of a timer': 'classes of their own',
   'an indirect eval': 'indirect `eval`',
   'a File is dated when it is created': '`File.lastModified`',
-  'a module is strict': 'strict mode',
   'computing takes time': 'Computing takes no time',
   'the clock of SQLite': "SQLite's `now`",
 };
