@@ -30,6 +30,7 @@ import { WireRecording } from './recording/record-wire.ts';
 import { setUpSystem } from './phases/set-up-system.ts';
 import { settle, type Unsettled } from './phases/settle.ts';
 import type { RunContext } from './phases/run-context.ts';
+import { isFailedStart, suggestProcesses } from './simulated-start.ts';
 import { userSystem } from './clients/user-system.ts';
 
 export interface LiveRun {
@@ -68,6 +69,26 @@ export const historyHeader = (runtime: Runtime): HistoryHeader => ({
  * harness failed.
  */
 export async function liveRun(
+  plan: Plan,
+  resolved: ResolvedPlan,
+  runtime: Runtime,
+  run: LiveRun,
+): Promise<void> {
+  let areNodesReady = false;
+  const onStart: LiveRun['onStart'] = (interpreter, cluster) => {
+    areNodesReady = true;
+    run.onStart(interpreter, cluster);
+  };
+  try {
+    await startAndRun(plan, resolved, runtime, { ...run, onStart });
+  } catch (error) {
+    if (runtime.isVirtual && !usesEnv(resolved.system) && isFailedStart(error, areNodesReady))
+      suggestProcesses(error);
+    throw error;
+  }
+}
+
+async function startAndRun(
   plan: Plan,
   resolved: ResolvedPlan,
   runtime: Runtime,

@@ -146,6 +146,8 @@ function openBackend(
   programs.join(simulation, resources);
   resources.defer(() => simulation.network.over());
   resources.use(handleUncaughtErrors());
+  // A failed start skips `beforeStop`.
+  resources.defer(turnOfEventLoop);
   resources.defer(time.start());
   const emptyDisk = async (node: NodeId) =>
     databases?.byNode.get(node)?.emptyDisk() ?? simulation.replaceDisk(node);

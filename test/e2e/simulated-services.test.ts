@@ -1,7 +1,7 @@
 /**
  * Services on common frameworks, unchanged, under the simulator. `DSP_TEST_SIZE=50` makes 50 seeds.
  */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { builtPackage } from '../support/built.ts';
@@ -36,6 +36,10 @@ test("a transport of pino writes to the node's log", async () => {
 });
 
 test('a native add-on is refused with its package, its line and a way around it', async () => {
+  // Install scripts are off, so the binary is missing. A refused one is never read.
+  const build = 'node_modules/better-sqlite3/build';
+  mkdirSync(join(project.folder, build), { recursive: true });
+  project.write(`${build}/better_sqlite3.node`, '');
   const { exitCode, stdout, stderr } = await run('--system native --nemesis none');
   expect(stdout + stderr).toMatch(
     /native add-on of better-sqlite3, loaded at native.js:3, is not simulated\n.*node:sqlite/,

@@ -28,6 +28,8 @@ const introducedIn = {
   restartsCrashed: 8, // A crashed service starts again, by its policy or at healing.
   followsImages: 8, // Compose services get the folders, shell and settings of their images.
   wireLayer: 9, // Holds and lost replies follow the protocol readers; actions send `traceparent`.
+  addOns: 10, // The native add-ons of bcrypt and Argon2 load, and `process.report` exists.
+  abortsBySignal: 10, // `process.abort` ends a node with SIGABRT, not with exit code 134.
   parallelImports: 10, // A top-level `await` delays only the modules that import its own.
   fileSemantics: 10, // `fs` has devices, `signal`, options for iterables, and a bare `close`.
   pausedSockets: 10, // A socket that starts paused reads nothing, so its close is a reset.

@@ -15,6 +15,7 @@ import {
 } from '../../core/host/user-code.ts';
 import { uncaughtListener } from '../../core/host/uncaught-listeners.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
+import { currentProcess } from '../../simulator/process/node-process.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import { originOf } from '../../core/host/origin.ts';
 
@@ -75,6 +76,8 @@ export function interceptUncaughtErrors(): Disposable {
 }
 
 const listen = uncaughtListener((_, thrown) => {
+  // Work that a simulated node gave to real threads may finish after its cluster has stopped.
+  if (currentProcess()?.state === 'dead') return true;
   const isUserError = isOfUserCode(thrown);
   if (isUserError) currentErrorSink()!(thrown);
   return isUserError;

@@ -13,6 +13,7 @@ import { nemesesIn, systemsIn, workloadsIn } from '../../config/definitions/defi
 import { maelstrom } from '../../config/maelstrom/system.ts';
 import { maelstromWorkloads } from '../../config/maelstrom/workloads/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
+import { suggestProcesses } from '../simulated-start.ts';
 
 export interface Definitions {
   readonly systems: Readonly<Record<string, System>>;
@@ -105,6 +106,11 @@ export async function definitionsIn(
   const { file } = definitions;
   if (runtime.simulated === undefined || file === undefined || isBuiltIn(plan)) return definitions;
   const simulated = await runtime.simulated();
-  const loaded = await loadConfig(file, '.', (path) => simulated.load(path));
-  return definitionsWith(loaded, simulated.surroundings);
+  try {
+    const loaded = await loadConfig(file, '.', (path) => simulated.load(path));
+    return definitionsWith(loaded, simulated.surroundings);
+  } catch (error) {
+    suggestProcesses(error);
+    throw error;
+  }
 }

@@ -1,6 +1,105 @@
-/** Native add-ons of simulated programs. */
-import { nativeAddOn } from './ending.ts';
+/**
+ * Native add-ons of simulated programs. Native code bypasses the simulated clock, disk and network,
+ * so only add-ons that are known to do nothing but compute are loaded.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { setImmediate } from 'node:timers/promises';
+import { clientsHost } from '../../core/model/ids.ts';
+import { type Binding, type NativeCall, seededArgon2, seededBcrypt } from './add-on-salts.ts';
 import type { NodeJsHost } from './host.ts';
+import { wayAround } from './refusal-error.ts';
+import { userPlace } from './stack-traces.ts';
 
-/** The exports of a `.node` file. */
-export const loadAddOn = (_host: NodeJsHost, file: string): unknown => nativeAddOn(file);
+/** By package: the functions to replace. The first two get their salts from `node:crypto`. */
+const supported = new Map<string, (real: Binding, salt: () => Buffer) => Binding>([
+  ['bcrypt', () => ({})],
+  ['argon2', () => ({})],
+  ['@node-rs/bcrypt', seededBcrypt],
+  ['@node-rs/argon2', seededArgon2],
+]);
+
+const saltBytes = 16;
+/** Hashing is slow, which opens races such as two sign-ups with one name. */
+const durationMsMax = 20;
+
+const refused = new WeakMap<NodeJsHost['network'], Set<string>>();
+
+/** Descriptions of the add-ons that this program has failed to load. */
+export const refusedAddOns = (host: NodeJsHost): string[] => [...(refused.get(host.network) ?? [])];
+
+/** The exports of a `.node` file. Many packages catch the error, and fall back to JavaScript. */
+export function loadAddOn(host: NodeJsHost, file: string): unknown {
+  const replacements = supported.get(packageOf(file));
+  // The clients' code is loaded before the rules are known.
+  const isEnabled = host.rules.addOns || host.id === clientsHost;
+  if (replacements === undefined || !isEnabled) {
+    const place = userPlace().replace(/^ in [^,]+(, called)?/, '');
+    const what = `${describeAddOn(file)}${place && `, loaded${place},`}`;
+    refused.set(host.network, new Set([...refusedAddOns(host), what]));
+    // A framework may log only this message, and exit.
+    const message = `${what} is not simulated${isEnabled ? `: ${wayAround(what)}` : ''}`;
+    throw Object.assign(new Error(message), { code: 'ERR_DLOPEN_FAILED' });
+  }
+  const real = createRequire(file)(file) as Binding;
+  const salt = (): Buffer =>
+    Buffer.from(Array.from({ length: saltBytes }, () => host.random.integer(0, 255)));
+  return inVirtualTime(host, { ...real, ...replacements(real, salt) });
+}
+
+export const describeAddOn = (file: string): string => `the native add-on of ${packageOf(file)}`;
+
+/** Without the suffix of a package for one platform. The folder's name may be an alias. */
+function packageOf(file: string): string {
+  const [folder, alias] = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file) ?? [];
+  if (alias === undefined) return file;
+  const manifest = `${folder}/package.json`;
+  const text = existsSync(manifest) ? readFileSync(manifest, 'utf8') : '{}';
+  const { name = alias } = JSON.parse(text.trim()) as { readonly name?: string };
+  return name.replace(/-(linux|darwin).*/, '');
+}
+
+function inVirtualTime(host: NodeJsHost, binding: Binding): object {
+  const deliver = host.id === clientsHost ? inCallOrder(host) : asEvents(host);
+  const wrap =
+    (call: NativeCall): NativeCall =>
+    (...given) => {
+      // Whether an abort comes in time would depend on real threads, so it is always too late.
+      const values = given.map((value) => ('aborted' in Object(value) ? undefined : value));
+      const callback = values.at(-1);
+      if (typeof callback !== 'function') {
+        const result = call(...values);
+        return result instanceof Promise ? deliver(result) : result;
+      }
+      const { promise, resolve } = Promise.withResolvers<unknown[]>();
+      call(...values.slice(0, -1), (...results: unknown[]) => resolve(results));
+      return void deliver(promise).then((results) => process.nextTick(callback, ...results));
+    };
+  return Object.fromEntries(
+    Object.entries(binding).map(([name, value]) => [
+      name,
+      typeof value === 'function' ? wrap(value) : value,
+    ]),
+  );
+}
+
+/** Passes on the result of the real thread pool at a point that is the same in every run. */
+type Deliver = <T>(work: Promise<T>) => Promise<T>;
+
+/** A paused node gets the result when it resumes, and a killed one never. */
+const asEvents =
+  (host: NodeJsHost): Deliver =>
+  (work) => {
+    void host.await(Promise.allSettled([work]));
+    const durationMs = host.random.integer(1, durationMsMax);
+    return new Promise((resolve) => void host.after(durationMs, () => resolve(work)));
+  };
+
+/** Takes no virtual time, which has not started while a configuration is being loaded. */
+function inCallOrder(host: NodeJsHost): Deliver {
+  let last: Promise<unknown> = Promise.resolve();
+  return (work) => {
+    last = Promise.allSettled([last, work]).then(() => setImmediate());
+    return host.await(last).then(() => work);
+  };
+}

@@ -4,6 +4,7 @@
  */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
+import { clientsHost } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
 import { generateKeyPair, type KeySource, likeGenerated, setPrivateKey } from './crypto-keys.ts';
 import type { NodeJsHost } from './host.ts';
@@ -49,9 +50,17 @@ export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
   };
 }
 
+/** No event runs during that, so a top-level `await bcrypt.hash(…)` would never get its salt. */
+const isLoadingConfig = (host: NodeJsHost): boolean =>
+  host.id === clientsHost && !host.rules.eventLoop && host.monotonicNow() === 0;
+
 function randomnessOf(host: NodeJsHost) {
-  const later = <T>(value: T, callback: Callback | undefined): T | undefined =>
-    callback === undefined ? value : void host.after(0, () => callback(null, value));
+  const later = <T>(value: T, callback: Callback | undefined): T | undefined => {
+    if (callback === undefined) return value;
+    if (isLoadingConfig(host)) process.nextTick(callback, null, value);
+    else host.after(0, () => callback(null, value));
+    return undefined;
+  };
   const randomBytes = (size: number, callback?: Callback): Buffer | undefined =>
     later(filled(host.random, Buffer.alloc(size)), callback);
   const randomFillSync = <T extends ArrayBufferView | ArrayBuffer>(

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { describe, expect, test } from 'vitest';
 import { usageError } from '../../core/errors.ts';
-import { endingOf, Exited, nativeAddOn } from './ending.ts';
+import { endingOf, Exited } from './ending.ts';
 
 /** A program that records how it ends. */
 function startProgram() {
@@ -12,7 +12,11 @@ function startProgram() {
   const ending = endingOf(process, {
     log: (line) => void log.push(line),
     exit: (status) => void statuses.push(status),
-    refuse: (what) => void refused.push(what),
+    refuse(what) {
+      refused.push(what);
+      throw usageError(what);
+    },
+    refusedAddOns: () => ['the native add-on of x'],
   });
   return { process, log, statuses, refused, ...ending };
 }
@@ -52,6 +56,13 @@ describe('an uncaught error', () => {
     expect(statuses).toEqual([7]);
   });
 
+  test('ends only the program if the exit listener throws too', () => {
+    const { process, uncaught, statuses } = startProgram();
+    for (const event of ['uncaughtException', 'exit']) process.on(event, () => JSON.parse(''));
+    uncaught(new Error('first'));
+    expect(statuses).toEqual([7]);
+  });
+
   test('of dsp is not the program’s', () => {
     const { uncaught, statuses } = startProgram();
     uncaught(usageError('a worker thread is not simulated'));
@@ -59,13 +70,15 @@ describe('an uncaught error', () => {
   });
 });
 
-test('a refusal that the program does not catch ends the run, not the program', () => {
+const notLoaded = new Error('the native add-on of x is not simulated');
+
+test.each([
+  notLoaded,
+  new Error('no binding', { cause: [new Error('no file'), notLoaded] }),
+  new Error(`cannot load x: ${notLoaded.message}`),
+])('an uncaught refusal ends the run, not the program: %s', (error) => {
   const { uncaught, refused, statuses } = startProgram();
-  try {
-    nativeAddOn('/app/node_modules/x/build/x.node');
-  } catch (error) {
-    uncaught(error);
-  }
+  uncaught(error);
   expect(refused).toEqual([expect.stringContaining('the native add-on of x')]);
   expect(statuses).toEqual([]);
 });

@@ -6,31 +6,10 @@ import type { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { DspError } from '../../core/errors.ts';
 import type { OnUncaught } from '../process/node-process.ts';
-import { userPlace } from './stack-traces.ts';
 
 /** Thrown by `process.exit`, which never returns. The node is dead then, so nothing handles it. */
 export class Exited extends Error {
   override readonly name = 'Exited';
-}
-
-/** Ends the run if the program does not catch it: what it wanted is not simulated. */
-class UncaughtRefusal extends Error {
-  readonly code = 'ERR_DLOPEN_FAILED';
-  readonly what: string;
-
-  constructor(what: string) {
-    super(`${what} is not simulated`);
-    this.what = what;
-  }
-}
-
-/**
- * Many packages catch this, and use code in JavaScript instead. `file` is the add-on or loads it.
- */
-export function nativeAddOn(file: string): never {
-  const name = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? file;
-  const place = userPlace().replace(/^ in [^,]+(, called)?/, '');
-  throw new UncaughtRefusal(`the native add-on of ${name}${place && `, loaded${place},`}`);
 }
 
 interface EndingProcess extends EventEmitter {
@@ -43,12 +22,18 @@ interface EndingSpec {
   readonly exit: (status: number) => void;
   /** Ends the run. */
   readonly refuse: (what: string) => void;
+  readonly refusedAddOns: () => readonly string[];
 }
 
 /** The status of a program whose `uncaughtException` listener throws. */
 const listenerFailed = 7;
+const causesMax = 10;
 
-export function endingOf(process: EndingProcess, { log, exit, refuse }: EndingSpec) {
+/** The run or the node has already ended with this error, so the program cannot handle it. */
+const isFinal = (error: unknown): boolean => error instanceof DspError || error instanceof Exited;
+
+export function endingOf(process: EndingProcess, spec: EndingSpec) {
+  const { log, exit, refuse, refusedAddOns } = spec;
   let isExiting = false;
   const exitWith = (status: number): void => {
     process.exitCode = status;
@@ -63,10 +48,13 @@ export function endingOf(process: EndingProcess, { log, exit, refuse }: EndingSp
     for (const line of `Uncaught ${inspect(error)}`.split('\n')) log(line);
     exitWith(status);
   };
-  const uncaught: OnUncaught = (thrown, rejected) => {
-    // The run ends with this error, and the program can do nothing about it.
-    if (thrown instanceof DspError || thrown instanceof Exited) return;
-    if (thrown instanceof UncaughtRefusal) return refuse(thrown.what);
+  const handle: OnUncaught = (thrown, rejected) => {
+    if (isFinal(thrown)) return;
+    // Loaders wrap the error, as a cause or in their own message.
+    const addOn = refusedAddOns().find((what) =>
+      inspect(thrown, { depth: causesMax }).includes(`${what} is not simulated`),
+    );
+    if (addOn !== undefined) return refuse(addOn);
     try {
       if (rejected !== undefined && process.emit('unhandledRejection', thrown, rejected)) return;
       const origin = rejected === undefined ? 'uncaughtException' : 'unhandledRejection';
@@ -74,7 +62,15 @@ export function endingOf(process: EndingProcess, { log, exit, refuse }: EndingSp
       process.emit('uncaughtExceptionMonitor', error, origin);
       if (!process.emit('uncaughtException', error, origin)) fail(error, 1);
     } catch (error) {
-      if (!(error instanceof Exited)) fail(error, listenerFailed);
+      if (!isFinal(error)) fail(error, listenerFailed);
+    }
+  };
+  // This runs in dsp's own listener for uncaught errors, where an exception would end dsp.
+  const uncaught: OnUncaught = (thrown, rejected) => {
+    try {
+      handle(thrown, rejected);
+    } catch (error) {
+      if (!isFinal(error)) exit(listenerFailed);
     }
   };
   return {

@@ -24,7 +24,7 @@ describe('a call of what is not simulated', () => {
     ["http2.connect('http://n1')", 'http2.connect'],
     ["vm.runInNewContext('1')", 'vm.runInNewContext'],
     ["new WebSocket('ws://n1')", 'the global WebSocket'],
-    ["process.dlopen({}, 'x.node')", 'process.dlopen'],
+    ["process.dlopen({}, 'x.node')", 'process.dlopen of the native add-on of x.node'],
     ["net.connect('/run/x.sock')", 'a Unix socket, /run/x.sock'],
     ["net.connect(80, 'db')", 'a connection out of the cluster, to db,'],
     ["dgram.createSocket('udp4').send('x', 80, 'db')", 'a datagram out of the cluster, to db,'],

@@ -5,6 +5,9 @@ import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { parseEnv } from 'node:util';
+import { currentProcess } from '../process/node-process.ts';
+import { describeAddOn, refusedAddOns } from './add-ons.ts';
+import { processReportOf } from './process-report.ts';
 import { codedError } from './system-error.ts';
 import { consoleOf, lineWriter } from './console.ts';
 import { endingOf, Exited } from './ending.ts';
@@ -69,15 +72,27 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
       },
       kill: killOf(host, raise),
       exit: (status?: unknown): never => ending.exit(status),
-      abort(): never {
-        exit(134);
-        throw new Exited('process.abort');
-      },
+      abort: () => abort(host, exit),
+      dlopen: (_: unknown, file: string) => host.refuse(`process.dlopen of ${describeAddOn(file)}`),
+      ...(host.rules.addOns && { report: processReportOf(host) }),
     },
   ) as unknown as SimulatedProcess;
   own.on('warning', ({ name, message }: Error) => log(`${name}: ${message}`));
-  const ending = endingOf(own, { log, exit, refuse: (what) => host.refuse(what) });
+  const ending = endingOf(own, {
+    log,
+    exit,
+    refuse: (what) => host.refuse(what),
+    refusedAddOns: () => refusedAddOns(host),
+  });
   return { process: own, console: consoleOf(host, stdout, stderr), uncaught: ending.uncaught };
+}
+
+/** No listener is called, neither for `exit` nor for the signal. */
+function abort(host: NodeJsHost, exit: ProcessSpec['exit']): never {
+  const node = currentProcess();
+  if (host.rules.abortsBySignal && node !== undefined) node.endBySignal('SIGABRT');
+  else exit(134);
+  throw new Exited('process.abort');
 }
 
 export interface SimulatedProcess extends EventEmitter {

@@ -7,6 +7,14 @@ const insteadHint = '--runtime process runs the same programs with everything th
 const waysAround: readonly (readonly [RegExp, string])[] = [
   [/^cluster\./, 'start the worker directly, and raise the number of nodes'],
   [/sqlite/i, "node:sqlite works with ':memory:', and node:fs on the simulated disk"],
+  [/add-on of (libpq|pg-native)\b/, 'use pg without pg.native'],
+  [/add-on of (\.prisma|@prisma\/)/, "use Prisma with a driver adapter and engineType = 'client'"],
+  [/add-on of (node-rdkafka|@confluentinc\/kafka)/, 'use the package kafkajs'],
+  [/add-on of sodium-native\b/, 'use the package sodium-javascript or libsodium-wrappers'],
+  [/add-on of (@img\/)?sharp\b/, 'import sharp only where it is used, or use the package jimp'],
+  [/add-on of re2\b/, 'use the package re2js'],
+  [/add-on of (classic-level|leveldown)\b/, 'use the package memory-level'],
+  [/add-on of (@datadog|@newrelic|@sentry)/, 'turn off profiling and native metrics for this test'],
   [/native add-on/, 'use a package in plain JavaScript or WebAssembly for this test'],
   [/TLS|^tls\.|https|http2|HTTP\/2/, 'use plain HTTP/1 or TCP for this test'],
   [
@@ -22,9 +30,12 @@ const waysAround: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+export const wayAround = (what: string): string | undefined =>
+  waysAround.find(([pattern]) => pattern.test(what))?.[1];
+
 /** To be called while the refused call is on the stack. */
 export function refusalError(what: string, prefix = ''): DspError {
-  const [, way] = waysAround.find(([pattern]) => pattern.test(what)) ?? [];
+  const way = wayAround(what);
   const hint = way === undefined ? insteadHint : `${way}; or ${insteadHint}`;
   return usageError(`${prefix}${what} is not simulated${userPlace()}`, hint);
 }

@@ -1,5 +1,5 @@
 /** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
-import { usageError } from '../../../core/errors.ts';
+import { environmentError, usageError } from '../../../core/errors.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
@@ -60,9 +60,9 @@ export function mysqlService(
     readyMade: true,
     dataFolder: '/var/lib/mysql',
     ...fromTemplate(given, stepped, async ({ isSimulated, signal, confine, ...run }) => {
-      const server = findMysql(given.image);
-      if (isSimulated) refuseUnsteppable(server);
+      const server = findMysql(isSimulated ? 'mariadb' : given.image);
       const version = shortVersion(await versionOf(server, signal), 'MySQL');
+      if (isSimulated) refuseUnsimulated(server, version);
       const standIn =
         run.followsImages === false ? undefined : standInFor(image, version, run.settings);
       run.note?.(standIn?.note ?? `${version} stands in for ${image}`);
@@ -95,6 +95,16 @@ export function mysqlService(
     url: (address) => urlOf('mysql', address, { ...other, database }),
     adminUrl: (address) => urlOf('mysql', address, { user: 'root', password: rootPassword }),
   };
+}
+
+/** MySQL spins at its start when it is stepped, and uses `ppoll` and POSIX timers. */
+function refuseUnsimulated(server: string, version: string): void {
+  if (!version.startsWith('MariaDB'))
+    throw environmentError(
+      `--runtime sim cannot run ${version}, and MariaDB is not installed`,
+      'install MariaDB to stand in for it (apt-get install mariadb-server), or use --runtime process',
+    );
+  refuseUnsteppable(server);
 }
 
 /** Each simulated run copies the template, and starts the server. */
