@@ -1,6 +1,6 @@
 /**
  * The globals that depend on time, randomness or the network, on a simulated host. They are
- * parameters of the program's bundle, and so hide the global ones there.
+ * variables around the program's code, and so hide the global ones there.
  */
 import type { Random } from '../../core/random.ts';
 import type { NodeJsHost } from './host.ts';

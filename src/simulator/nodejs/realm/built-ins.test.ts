@@ -57,3 +57,12 @@ test('a replaced function stays with its node, and freezing is refused', async (
   expect(refused).toEqual(['Object.freeze(Object.prototype)']);
   expect(Object.isFrozen(Object.prototype)).toBe(false);
 });
+
+test("a program's deprecation warnings do not reach dsp's terminal", async () => {
+  const warnings: string[] = [];
+  const note = ({ message }: Error): void => void warnings.push(message);
+  process.on('warning', note);
+  await runSource(`import { deprecate } from 'node:util'; deprecate(() => {}, 'outdated')();`);
+  process.off('warning', note);
+  expect(warnings).toEqual([]);
+});

@@ -34,6 +34,19 @@ export function patchBuiltIns(sharedOf: SharedOf): void {
   defineProperty(File.prototype, 'lastModified', { get: lastModifiedGetter() });
   patch(Reflect, { defineProperty: definer(Reflect.defineProperty, sharedOf, () => true) });
   patch(Object, objectFunctions(sharedOf));
+  hideDeprecations();
+}
+
+/**
+ * `util.deprecate` reports to the real process, and so to dsp's terminal. It does so only once for
+ * each code, so a run would not repeat if the node got the warning.
+ */
+function hideDeprecations(): void {
+  const emit = process.emitWarning.bind(process);
+  process.emitWarning = (...given: unknown[]): void => {
+    if (given[1] !== 'DeprecationWarning' || currentProcess() === undefined)
+      Reflect.apply(emit, undefined, given);
+  };
 }
 
 /** A property that is not configurable could never be removed again. */
