@@ -31,6 +31,7 @@ const numbers = {
 
 const split = 'sim.split-share';
 const hold = 'sim.hold-share';
+const fileDelay = 'sim.file-delay-ms';
 const busy = 'sim.busy-seconds';
 const memory = 'sim.memory-megabytes';
 const [usualSplitShare, usualHoldShare, usualBusySeconds] = [0.05, 0.05, 10];
@@ -49,6 +50,8 @@ export const simOptions: Options = {
   ),
   [split]: `the share of a Node.js program's reads that get only a part of what has arrived (${usualSplitShare}; calm: 0)`,
   [hold]: `the share of a database's writes and statements in transactions that are held back for up to 0.2 s (${usualHoldShare}; calm: 0)`,
+  [fileDelay]:
+    "the longest random delay of a Node.js program's file calls (0.5); with 0 they keep their order",
   [busy]: `how long a Node.js program or a database may compute without a pause, in processor time (${usualBusySeconds})`,
   [memory]: 'how much memory a run of Node.js programs may take (by the limit of the heap)',
 };
@@ -56,6 +59,9 @@ export const simOptions: Options = {
 export const splitShareOf = (options: Options): number => shareOf(split, options, usualSplitShare);
 
 export const holdShareOf = (options: Options): number => shareOf(hold, options, usualHoldShare);
+
+export const fileDelayOf = ({ [fileDelay]: text }: Options): number | undefined =>
+  text === undefined ? undefined : numberOf(fileDelay, text, 60_000, 0);
 
 function shareOf(name: string, options: Options, usual: number): number {
   const text = options[name];
@@ -75,6 +81,7 @@ export function limitsOf(options: Options): Limits {
 export function conditionsOf(options: Options, seed: string): Conditions {
   splitShareOf(options);
   holdShareOf(options);
+  fileDelayOf(options);
   limitsOf(options);
   const given = Object.entries(numbers).flatMap(([name, { field, max }]) =>
     options[name] === undefined

@@ -29,7 +29,7 @@ import { causes } from './nodejs/calls/cause.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
-import { limitsOf, splitShareOf } from './options.ts';
+import { fileDelayOf, limitsOf, splitShareOf } from './options.ts';
 import {
   simulatedHost,
   type SimulatedPlace,
@@ -59,6 +59,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     nodeNamed,
     rules,
     splitShare,
+    fileDelayMs: fileDelayOf(spec.options),
     refuse(what) {
       const error = refusalError(what, '--runtime sim: ');
       lost.abort(error);

@@ -16,7 +16,7 @@ import { enforceLimits } from './nodejs/limits.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { simulatedHost, type SimulatedPlace } from './nodejs/simulated-host.ts';
-import { limitsOf } from './options.ts';
+import { fileDelayOf, limitsOf } from './options.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -44,6 +44,7 @@ export async function stdioNodes(
     members: spec.topology.nodes,
     nodeNamed: () => undefined,
     rules: rulesOf(spec),
+    fileDelayMs: fileDelayOf(spec.options),
     refuse(what) {
       refused.abort(refusalError(what, '--runtime sim: '));
       return refused.signal.reason as ReturnType<typeof refusalError>;

@@ -28,11 +28,14 @@ const refused = new WeakMap<NodeJsHost['network'], Set<string>>();
 /** Descriptions of the add-ons that this program has failed to load. */
 export const refusedAddOns = (host: NodeJsHost): string[] => [...(refused.get(host.network) ?? [])];
 
+/** The clients' code is loaded before the rules are known. */
+export const loadsAddOns = (host: NodeJsHost): boolean =>
+  host.rules.addOns || host.id === clientsHost;
+
 /** The exports of a `.node` file. Many packages catch the error, and fall back to JavaScript. */
 export function loadAddOn(host: NodeJsHost, file: string): unknown {
   const replacements = supported.get(packageOf(file));
-  // The clients' code is loaded before the rules are known.
-  const isEnabled = host.rules.addOns || host.id === clientsHost;
+  const isEnabled = loadsAddOns(host);
   if (replacements === undefined || !isEnabled) {
     const place = userPlace().replace(/^ in [^,]+(, called)?/, '');
     const what = `${describeAddOn(file)}${place && `, loaded${place},`}`;

@@ -68,3 +68,11 @@ test.each([
 ])('with nothing left to wait for, %s ends with %i', async (source, status) => {
   expect(await endOf(source)).toBe(`n1: exit code ${status}`);
 });
+
+test('without a file delay, concurrent calls end in the order of their start', async () => {
+  const source = `import { stat } from 'node:fs'; const order = [];
+    for (let n = 0; n < 8; n++) stat('/data', () => order.push(n));
+    process.on('exit', () => console.log(order.join('')));`;
+  expect((await runSource(source)).log).not.toEqual(['n1: 01234567']);
+  expect((await runSource(source, { fileDelayMs: 0 })).log).toEqual(['n1: 01234567']);
+});

@@ -21,6 +21,8 @@ export interface NodeJsHost {
   readonly rules: Rules;
   /** Undefined if the program uses the real files. */
   readonly disk?: SimulatedDisk;
+  /** The longest time that a file call waits for a thread. Undefined for the default. */
+  readonly fileDelayMs?: number | undefined;
   /** The date according to this host. */
   wallNow(): number;
   /** Milliseconds since an arbitrary moment; never goes back. */

@@ -8,7 +8,7 @@ import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
 
 /** What a program shares with the rest of its simulation. */
-export interface SimulatedPlace extends Pick<NodeJsHost, 'rules'> {
+export interface SimulatedPlace extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'> {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
   /** Resolves the names of roles and their aliases too. */
@@ -22,13 +22,14 @@ type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'd
 
 export function simulatedHost(
   process: NetworkProcess,
-  { network, members, nodeNamed, rules, splitShare = 0, refuse }: SimulatedPlace,
+  { network, members, nodeNamed, rules, fileDelayMs, splitShare = 0, refuse }: SimulatedPlace,
   own: Own,
 ): NodeJsHost {
   return {
     ...own,
     id: process.host,
     rules,
+    fileDelayMs,
     network: { ...networkOf(process, network, members, nodeNamed), splitShare },
     await: (work) => network.time.await(work),
     refuse(what) {

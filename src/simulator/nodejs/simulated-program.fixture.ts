@@ -17,6 +17,7 @@ export interface ProgramOptions {
   readonly entry?: Omit<Entry, 'file'>;
   readonly rules?: number;
   readonly splitShare?: number;
+  readonly fileDelayMs?: number;
   readonly nodes?: number;
   readonly seed?: number;
   /** How long it runs if it does not end by itself. */
@@ -52,6 +53,7 @@ export async function runProgram(
     forMs = 60_000,
     rules = currentRules,
     splitShare = 0,
+    fileDelayMs,
     entry,
   }: ProgramOptions = {},
 ): Promise<ProgramRun> {
@@ -82,7 +84,14 @@ export async function runProgram(
       (env, process) =>
         simulatedHost(
           process,
-          { network: simulation.network, members, refuse, splitShare, rules: rulesOf({ rules }) },
+          {
+            network: simulation.network,
+            members,
+            refuse,
+            splitShare,
+            fileDelayMs,
+            rules: rulesOf({ rules }),
+          },
           { ...env, disk: simulation.disk(env.node), occupy: (ms) => process.occupy(ms) },
         ),
     ),

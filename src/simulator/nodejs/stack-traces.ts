@@ -88,7 +88,8 @@ export const callingFile = (): string | undefined =>
 export function userPlace(): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
-    .filter(([path]) => path.startsWith('/') && !isDspFile(path));
+    // Line 0 is the loader's wrapper.
+    .filter(([path, line]) => line > 0 && path.startsWith('/') && !isDspFile(path));
   const ownAt = frames.findIndex(([path]) => !path.includes('/node_modules/'));
   // The outermost package is the one that the user knows.
   const [inPackage] = (ownAt === -1 ? frames : frames.slice(0, ownAt)).at(-1) ?? [];

@@ -35,10 +35,10 @@ export interface Scheduler {
 }
 
 /** Most calls find a free thread at once; some are overtaken by later ones. */
-const threadDelayMs = (fraction: number): number => fraction ** 4 / 2;
+const threadDelayMs = (fraction: number, msMax = 0.5): number => fraction ** 4 * msMax;
 
 export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'random'> &
-  Partial<Pick<NodeJsHost, 'rules'>>;
+  Partial<Pick<NodeJsHost, 'rules' | 'fileDelayMs'>>;
 
 export function schedulerOn(host: HostOfScheduler): Scheduler {
   const freeAtMs = new WeakMap<SimulatedFile, number>();
@@ -51,7 +51,7 @@ export function schedulerOn(host: HostOfScheduler): Scheduler {
   };
   const wait = (step: Work, next: () => void): void => {
     if (threads === undefined) return work(step, next);
-    const delayMs = threadDelayMs(threads.fraction());
+    const delayMs = threadDelayMs(threads.fraction(), host.fileDelayMs);
     if (step.file === undefined) work({ ms: delayMs + step.ms }, next);
     else host.after(delayMs, () => work(step, next));
   };

@@ -1,6 +1,7 @@
 /** The module cache of one start of a program, which `require` and `import` share. */
 import { isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
+import { loadAddOn, loadsAddOns } from '../add-ons.ts';
 import type { NodeJsHost } from '../host.ts';
 import { callingFile } from '../stack-traces.ts';
 import { codedError } from '../system-error.ts';
@@ -27,6 +28,9 @@ type Wrapper<Result> = (...variables: unknown[]) => Result;
 
 /** pino's package for worker threads has a stand-in. */
 const isProvided = (name: string): boolean => isBuiltin(name) || name === 'thread-stream';
+
+/** Older runs replay only if these fail at once, without the time that their search takes. */
+const addOnFinder = /^(bindings|node-gyp-build(-optional-packages)?)$/;
 
 export class Loader {
   readonly commonJs: CommonJs;
@@ -69,6 +73,9 @@ export class Loader {
   }
 
   #provided(name: string): unknown {
+    const { host } = this.#spec;
+    if (!loadsAddOns(host) && addOnFinder.test(name))
+      return () => loadAddOn(host, callingFile() ?? name);
     if (!isProvided(name)) return undefined;
     if (isBuiltin(name)) return this.#spec.builtin(name.replace(/^node:/, ''));
     return (this.#threadStream ??= threadStreamWith(this.#importFrom(this.#spec.code.entry.file)));
