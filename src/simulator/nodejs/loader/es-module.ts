@@ -242,5 +242,5 @@ interface Stars {
   readonly foreign: ForeignModule[];
 }
 
-const after = (pending: Pending, next: () => unknown): Pending =>
-  pending === undefined ? void next() : pending.then(next);
+const after = (pending: Pending, step: () => unknown): Pending =>
+  pending === undefined ? void step() : pending.then(step);
