@@ -83,7 +83,7 @@ export async function liveRun(
     await startAndRun(plan, resolved, runtime, { ...run, onStart });
   } catch (error) {
     if (runtime.isVirtual && !usesEnv(resolved.system) && isFailedStart(error, areNodesReady))
-      suggestProcesses(error);
+      suggestProcesses(error, plan);
     throw error;
   }
 }

@@ -1,15 +1,28 @@
 /** Advice for a system that does not start in the simulator, which may itself be the cause. */
 import { DspError, firstFailure } from '../core/errors.ts';
 import { StartError } from '../core/host/start-error.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { conditionsOf } from '../simulator/options.ts';
 
 const advice = 'try --runtime process, to see whether only the simulator fails';
 
 /** Extends the hint in place, because callers compare errors and test their classes. */
-export function suggestProcesses(thrown: unknown): void {
+export function suggestProcesses(thrown: unknown, plan?: Plan): void {
   const error = firstFailure(thrown);
   if (!(error instanceof DspError)) return;
   if (`${error.message} ${error.hint}`.includes('--runtime process')) return;
-  Object.assign(error, { hint: error.hint === undefined ? advice : `${error.hint}; ${advice}` });
+  const isTimeout = plan !== undefined && error.message.includes(' within ');
+  const hints = [error.hint, isTimeout && slowNetworkHint(plan), advice];
+  Object.assign(error, { hint: hints.filter(Boolean).join('; ') });
+}
+
+/** From here on, the hundreds of statements of a migration or an ORM take seconds. */
+const slowMs = 5;
+
+function slowNetworkHint({ options, seed }: Plan): string | undefined {
+  const { latencyMsMax } = conditionsOf(options, seed);
+  if (latencyMsMax < slowMs) return undefined;
+  return `messages take up to ${Math.round(latencyMsMax)} ms in this run, which --option sim.latency-ms=0.1-1 shortens`;
 }
 
 /** Other usage errors, such as an invalid init file, are the same in every runtime. */

@@ -1,5 +1,5 @@
 /** Simulated programs that never pause, take all memory, or are started with options. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
@@ -74,6 +74,18 @@ test('a preload that is missing is named', async () => {
   expect(stdout + stderr).toContain(
     'server.mjs cannot be loaded: its preload ./first.mjs is not found',
   );
+  expect(exitCode).toBe(64);
+});
+
+test('a configuration that awaits a timer is refused instead of hanging', async () => {
+  using other = await ownProject([]);
+  const config = readFileSync(join(project.folder, 'dsp.config.ts'), 'utf8');
+  writeFileSync(
+    join(other.folder, 'dsp.config.ts'),
+    `await new Promise((done) => setTimeout(done, 1));\n${config}`,
+  );
+  const { exitCode, stdout, stderr } = await other.dsp('test', '--quiet');
+  expect(stdout + stderr).toMatch(/top-level await of a timer[^]*--runtime process/);
   expect(exitCode).toBe(64);
 });
 

@@ -40,6 +40,7 @@ const directly = '.direct';
 
 export function clientsHostIn(time: VirtualTime): ClientsHost {
   let joined: SimulatedPlace | undefined;
+  let hasTimers = false;
   const plain = hostOn(time, () => joined);
   const timed = withCpuTime(plain);
   // The rules of the run are known only when the configuration has been loaded.
@@ -51,7 +52,10 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     },
     wallNow: () => current().wallNow(),
     monotonicNow: () => current().monotonicNow(),
-    after: (delayMs, callback) => current().after(delayMs, callback),
+    after(delayMs, callback) {
+      hasTimers = true;
+      return current().after(delayMs, callback);
+    },
     isBusy: () => current().isBusy?.() === true,
   };
   const signals = abortSignalOf(timersOf(host).timers);
@@ -60,11 +64,10 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
     guard: () => guardBuiltIns(time),
     async load(file) {
       time.turnAfterEveryEvent();
-      return nodeJsOn(
-        host,
-        { process, console },
-        await ProgramCode.of({ file }, 'clients'),
-      ).start();
+      return unlessStuck(
+        nodeJsOn(host, { process, console }, await ProgramCode.of({ file }, 'clients')).start(),
+        () => hasTimers,
+      );
     },
     surroundings: {
       connect: (address) => new SimulatedSocket(host, {}).connect(address) as unknown as Socket,
@@ -77,6 +80,20 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
       },
     },
   };
+}
+
+const loadMsMax = 20_000;
+
+/** Virtual time starts after the configuration is loaded, so no timer can fire before that. */
+async function unlessStuck(loading: Promise<object>, hasTimers: () => boolean): Promise<object> {
+  const stuck = Promise.withResolvers<never>();
+  using _ = setTimeout(() => {
+    if (hasTimers())
+      stuck.reject(
+        refusalError('a top-level await of a timer in the configuration', '--runtime sim: '),
+      );
+  }, loadMsMax);
+  return await Promise.race([loading, stuck.promise]);
 }
 
 function hostOn(time: VirtualTime, joined: () => SimulatedPlace | undefined): NodeJsHost {
