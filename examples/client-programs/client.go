@@ -1,3 +1,6 @@
+// Keeps this file out of `./...` in a Go module that has dsp in node_modules.
+//go:build ignore
+
 // A Redis client for dsp: a request on each line of stdin, its result on a line of stdout.
 package main
 

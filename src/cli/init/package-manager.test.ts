@@ -65,6 +65,17 @@ test.each<[string, Files, string]>([
   expect(found(files, 'apps/api').folder).toBe(folder);
 });
 
+test.each<[string[], string, string]>([
+  [['go.mod'], '', 'dsp-harness-*.tgz'],
+  [['dsp-harness-0.9.0.tgz', 'dsp-harness-0.10.0.tgz'], '', 'dsp-harness-0.10.0.tgz'],
+  [['dsp-harness-0.2.0.tgz', 'api/dsp-harness-0.1.0.tgz'], 'api', 'dsp-harness-0.1.0.tgz'],
+])('without a package.json, %j installs the packed file', (names, folder, file) => {
+  expect(found(Object.fromEntries(names.map((name) => [name, ''])), 'api')).toMatchObject({
+    folder,
+    install: `npm install --prefix . --no-save ./${file}`,
+  });
+});
+
 test('Yarn is told if only the root of the workspace has dsp', () => {
   const dependent = { workspaces: ['apps/*'], devDependencies: { 'dsp-harness': '*' } };
   const files = { ...berryLock, ...member, 'package.json': dependent };

@@ -1,5 +1,5 @@
 /** Finds a project's package manager, and the commands with which CI installs and runs dsp. */
-import { existsSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { join, matchesGlob, normalize, relative } from 'node:path';
 import { parseYaml } from '../../config/compose/yaml.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
@@ -12,6 +12,8 @@ export interface Installation extends Commands {
   /** Where `install` runs: the package, or the root of its workspace. */
   readonly folder: string;
   readonly lockFile: string | undefined;
+  /** The packed dsp, if the project has no package.json. */
+  readonly tarball?: string;
 }
 
 interface Commands {
@@ -50,6 +52,7 @@ export function installation(root: string, folder: string): Installation {
     managers.find((each) => lockIn(home, each)) ??
     (has(home, pnpmWorkspace) ? 'pnpm' : 'npm');
   const lockFile = lockIn(home, manager);
+  if (lockFile === undefined && !has(home, 'package.json')) return fromTarball(root, tested);
   const hasDsp = (each: string): boolean => dependenciesIn(packageIn(each)).includes('dsp-harness');
   return {
     manager,
@@ -62,6 +65,25 @@ export function installation(root: string, folder: string): Installation {
       isInsideMember: tested !== own && own !== home,
       nodeLinker: fieldsOf(yamlIn(join(home, '.yarnrc.yml')))['nodeLinker'],
     }),
+  };
+}
+
+const tarballs = 'dsp-harness-*.tgz';
+
+/** Takes the newest version in the nearest folder. Without one, CI's shell expands the pattern. */
+function fromTarball(root: string, tested: string): Installation {
+  const newestIn = (cwd: string): string | undefined =>
+    globSync(tarballs, { cwd }).toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
+  const home = foldersUp(tested, root).find(newestIn) ?? root;
+  const file = newestIn(home);
+  return {
+    manager: 'npm',
+    folder: relative(root, home),
+    lockFile: undefined,
+    tarball: relative(root, join(home, file ?? tarballs)),
+    setUp: [],
+    install: `npm install --prefix . --no-save ./${file === undefined ? tarballs : quoted(file)}`,
+    dsp: npx(false),
   };
 }
 

@@ -28,9 +28,10 @@ const apt: unknown[] = [
 test('a new project gets a configuration, and a workflow that uploads failed runs too', () => {
   const { init, read } = project({});
   expect(init('github')).toEqual(['dsp.config.mts', '.github/workflows/dsp.yml']);
+  const install = { run: 'npm install --prefix . --no-save ./dsp-harness-*.tgz' };
   const upload = expect.objectContaining({ if: 'always()', uses: 'actions/upload-artifact@v7' });
   expect(read('.github/workflows/dsp.yml')).toMatchObject({
-    jobs: { dsp: { steps: expect.arrayContaining([{ run: 'npm install' }, upload]) } },
+    jobs: { dsp: { steps: expect.arrayContaining([install, upload]) } },
   });
 });
 

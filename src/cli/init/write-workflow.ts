@@ -73,7 +73,9 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
     ...(service === 'gitlab' && usesDocker(config) ? [runnerRow] : []),
     ...(packages.isPlugAndPlay ? [linkerRow] : []),
     ['next', `edit ${path}`, 'build or install your server there'],
-    ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository'],
+    packages.tarball === undefined
+      ? ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository']
+      : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
   ];
 }
 
