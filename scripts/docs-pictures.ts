@@ -1,16 +1,16 @@
 /**
  * Takes the pictures of the documents from real reports: `node scripts/docs-pictures.ts`.
  * It makes a simulated run with a planted bug, shrinks it, and photographs parts of the reports in
- * a headless Chromium. Seeds are fixed, so the pictures change only when runs or reports do.
+ * a headless Chromium. Seeds are fixed, so only the UUIDs of the tutorial differ between two calls.
  */
-import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium } from 'playwright-core';
-import { filesIn } from '../test/support/document.ts';
 import { installShop } from '../test/support/shop.ts';
+import { applyDiff, blocksOf } from '../test/support/walkthrough.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const scratch = await mkdtemp(join(tmpdir(), 'dsp-pictures-'));
@@ -40,13 +40,11 @@ await dsp(
 );
 const checkout = join(scratch, 'checkout');
 await cp(join(root, 'examples/checkout'), checkout, { recursive: true });
-await writeFile(
-  join(checkout, 'dsp.config.mts'),
-  filesIn('docs/start/tutorial.md')('dsp.config.mts'),
-);
 await symlink(join(root, 'examples/services/node_modules'), join(checkout, 'node_modules'));
-await dsp('test --runtime sim --nemesis lost-reply --time-limit 4 --seed 1 --no-shrink', checkout);
-await dsp('shrink latest', checkout);
+await dsp('init', checkout);
+const action = blocksOf('docs/start/tutorial.md').find(({ language }) => language === 'diff');
+applyDiff(action!.lines, checkout);
+await dsp('explore', checkout);
 
 const pictures: readonly (readonly [name: string, report: string, part: string])[] = [
   ['stale-read', 'run/latest/report.html', '.counterexample'],

@@ -1,4 +1,4 @@
-/** A checkout that books a charge for an order. docs/start/tutorial.md finds its bug. */
+/** A checkout that books a charge for an order. docs/start/tutorial.md finds its two bugs. */
 import { randomUUID } from 'node:crypto';
 import express from 'express';
 import pg from 'pg';

@@ -1,6 +1,4 @@
-/**
- * The three ways to install of docs/start/install.md: a linked clone, the packed file, a git URL.
- */
+/** The ways to install of docs/start/install.md: a linked clone, a git URL, the packed file. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +6,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasDatabases } from '../support/database-project.ts';
 import { fromCache, packInto, pinVersions } from '../support/npm.ts';
+import { blocksOf, runLine } from '../support/walkthrough.ts';
 
 const root = join(import.meta.dirname, '../..');
 const modules = join(root, 'node_modules');
@@ -131,11 +130,44 @@ async function gitUrl(): Promise<string> {
   return `git+file://${repository}`;
 }
 
+/** Runs the commands of a section of the page, in a new project with the packed file. */
+async function follow(heading: string, files: Readonly<Record<string, string>>): Promise<string> {
+  const project = fs.mkdtempSync(join(folder, 'project-'));
+  for (const [name, text] of Object.entries(files)) fs.writeFileSync(join(project, name), text);
+  await packInto(project);
+  pinVersions(project);
+  const { lines } = blocksOf('docs/start/install.md').find(({ section }) => section === heading)!;
+  const [installation, ...others] = lines;
+  await runLine(installation!, project);
+  fs.rmSync(join(project, 'package-lock.json'));
+  for (const line of others) await runLine(line, project);
+  return project;
+}
+
+const slow = { timeout: 900_000 };
+
 test.runIf(canSimulate).each([
-  ['the packed file', () => packInto(folder)],
-  ['a git URL', gitUrl],
-])('%s has types and simulates a database', { timeout: 900_000 }, async (_, source) => {
-  const project = await install(await source());
+  [
+    'the packed file',
+    () => follow('With a package.json', { 'package.json': '{}', 'dsp.config.mts': config }),
+  ],
+  ['a git URL', async () => install(await gitUrl())],
+])('%s has types and simulates a database', slow, async (_, installed) => {
+  const project = await installed();
   await expectTypes(project);
   await expectSimulation(project);
 });
+
+test.runIf(canSimulate)(
+  'a project needs no package.json, and neither does its CI job',
+  slow,
+  async () => {
+    const project = await follow('Without a package.json', { 'go.mod': 'module shop\n' });
+    await expectTypes(project);
+    const job = fs.readFileSync(join(project, '.github/workflows/dsp.yml'), 'utf8');
+    await runLine(/npm install.*/.exec(job)![0], project);
+    fs.writeFileSync(join(project, 'dsp.config.mts'), config);
+    await expectSimulation(project);
+    expect(fs.globSync('package*.json', { cwd: project })).toEqual([]);
+  },
+);

@@ -1,68 +1,86 @@
 /** docs/start/tutorial.md, followed block by block in an empty folder, with the packed package. */
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hasDatabases } from '../support/database-project.ts';
-import { fromCache, packInto, pinVersions } from '../support/npm.ts';
+import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
+import { packInto, pinVersions } from '../support/npm.ts';
+import { applyDiff, blocksOf, runLine } from '../support/walkthrough.ts';
 
-const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/start/tutorial.md'), 'utf8');
+const [installation, ...steps] = blocksOf('docs/start/tutorial.md');
+const docker = await dockerForTests();
+const timeout = 900_000;
 
-/** As in a login shell: nothing of this checkout, of npm's run, or of the tests' settings. */
-const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|DSP_|VITEST|NODE_ENV)/.test(name)),
-  ),
-  ...fromCache,
-  PATH: process.env['PATH']!.split(':')
-    .filter((folder) => !folder.includes('node_modules'))
-    .join(':'),
-};
+let folder: string;
+beforeAll(async () => {
+  folder = fs.mkdtempSync(join(tmpdir(), 'dsp-tutorial-'));
+  const project = join(folder, 'checkout');
+  fs.mkdirSync(project);
+  await packInto(project);
+  pinVersions(project);
+  for (const line of installation!.lines) await runLine(line, project);
+}, timeout);
+afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-async function run(line: string, cwd: string): Promise<string> {
-  const expected = Number(/# exit status (\d)/.exec(line)?.[1] ?? 0);
-  const options = {
-    cwd,
-    env,
-    extendEnv: false,
-    all: true,
-    reject: false,
-    stdin: 'ignore',
-  } as const;
-  const { exitCode, all } = await execa('bash', ['-c', line], options);
-  expect(exitCode, `${line}\n${all}`).toBe(expected);
-  return all;
+/** The copies share one installation through hard links. */
+async function copyProject(name: string): Promise<string> {
+  const filter = (path: string): boolean => !path.endsWith('node_modules');
+  fs.cpSync(join(folder, 'checkout'), join(folder, name), { recursive: true, filter });
+  await runLine(`cp -al checkout/node_modules ${name}`, folder);
+  return join(folder, name);
 }
 
-function applyDiff(diff: string, path: string): void {
-  const side = (sign: string): string =>
-    diff
-      .split('\n')
-      .flatMap((line) => (line.startsWith(sign) ? [line.slice(1)] : []))
-      .join('\n');
-  const source = readFileSync(path, 'utf8');
-  expect(source).toContain(side('-'));
-  writeFileSync(path, source.replace(side('-'), side('+')));
+/** Runs only the step that finds the bug, and waits less for the lost payments. */
+const shortSweep = { DSP_OPTION: 'sweep.only=kill:db', DSP_RECOVERY_BOUND_SECONDS: '10' };
+
+const withoutNumbers = (text: string): string => text.replaceAll(/\d[\d,.]*/g, 'N');
+
+/** The first line of each output on the page must be in the real output. */
+async function follow(project: string, envOf: (line: string) => NodeJS.ProcessEnv): Promise<void> {
+  let output = '';
+  for (const { language, lines } of steps) {
+    if (language === 'diff') applyDiff(lines, project);
+    else if (language === 'sh')
+      for (const line of lines) output = await runLine(line, project, envOf(line));
+    else expect(withoutNumbers(output)).toContain(withoutNumbers(lines[0]!));
+  }
 }
 
-test.runIf(hasDatabases())(
-  'the tutorial finds the double charge, pins it, and passes after its fix',
-  { timeout: 900_000 },
-  async () => {
-    using project = mkdtempDisposableSync(join(tmpdir(), 'dsp-tutorial-'));
-    await packInto(project.path);
-    pinVersions(project.path);
-    for (const [, language, text = ''] of page.matchAll(/^```(\w*)\n([^]*?)^```/gm)) {
-      if (language === 'ts') writeFileSync(join(project.path, 'dsp.config.mts'), text);
-      if (language === 'diff') applyDiff(text, join(project.path, 'server.mjs'));
-      for (const line of language === 'sh' ? text.trim().split('\n') : []) {
-        const output = await run(line, project.path);
-        if (line.endsWith('# exit status 1')) expect(output).toMatch(/pay \d+ took effect twice/);
-      }
-    }
-    const verdict = readFileSync(join(project.path, 'results/latest/verdict.json'), 'utf8');
-    expect(JSON.parse(verdict)).toMatchObject({ verdict: 'valid' });
-  },
-);
+const lastPlan = (project: string): unknown =>
+  JSON.parse(fs.readFileSync(join(project, 'results/latest/plan.json'), 'utf8'));
+
+test.runIf(hasDatabases())('finds and fixes both bugs as processes', { timeout }, async () => {
+  const project = await copyProject('processes');
+  await follow(project, (line) => (/dsp test +# exit status 1/.test(line) ? shortSweep : {}));
+  expect(lastPlan(project)).toMatchObject({ runtime: 'process' });
+});
+
+/** The local base image has no npm, so the packages are installed outside of it. */
+async function buildWithoutRegistry(project: string, base: string): Promise<void> {
+  const [path, packages] = [join(project, 'Dockerfile'), join(project, 'packages')];
+  const dockerfile = fs.readFileSync(path, 'utf8');
+  const [run, install] = /^RUN (.*)/m.exec(dockerfile)!;
+  fs.mkdirSync(packages);
+  pinVersions(packages);
+  await runLine(`npm init --yes && ${install}`, packages);
+  fs.writeFileSync(
+    path,
+    dockerfile.replace(/^FROM .*/, `FROM ${base}`).replace(run, 'COPY packages .'),
+  );
+}
+
+test.runIf(docker)('finds and fixes both bugs in containers', { timeout }, async () => {
+  const project = await copyProject('containers');
+  if (imagesForTests['base']) await buildWithoutRegistry(project, imagesForTests['base']);
+  const images = Object.entries({ ...imagesForTests, db: process.env['DSP_TEST_POSTGRES_IMAGE'] })
+    .flatMap(([name, image]) => (image ? [`${name}=${image}`] : []))
+    .join(',');
+  await follow(project, (line) => ({
+    DSP_RUNTIME: 'docker',
+    ...(images !== '' && { DSP_IMAGE: images }),
+    ...(line.includes('dsp test') && shortSweep),
+  }));
+  expect(lastPlan(project)).toMatchObject({ runtime: 'docker' });
+  expect(await leftInDocker(docker!, project)).toEqual([]);
+});
