@@ -1,8 +1,8 @@
 /** Real processes, one of them in a group of its own, as PostgreSQL's backends are. */
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
-import { expect, test, vi } from 'vitest';
-import { groupState, membersOf, signalNode } from './group.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { groupState, membersOf, signalLeader, signalNode } from './group.ts';
 
 const server = `
   const { spawn } = require('node:child_process');
@@ -32,6 +32,20 @@ test.runIf(process.platform === 'linux')(
     }
   },
 );
+
+test.runIf(process.platform === 'linux').each([
+  ['reaches a server behind unshare', 'exec unshare --fork "$@"', [7, null]],
+  ['does not reach a server behind a shell', '"$@"; exit', [null, 'SIGTERM']],
+])('the stop signal %s', async (_, script, exit) => {
+  const graceful = `process.on('SIGTERM', () => process.exit(7)); console.log(); process.stdin.resume();`;
+  const leader = spawn('sh', ['-c', script, 'sh', process.execPath, '-e', graceful], {
+    detached: true,
+  });
+  onTestFinished(() => void signalNode(leader.pid!, 'SIGKILL'));
+  await once(leader.stdout, 'data');
+  signalLeader(leader.pid!, 'SIGTERM');
+  expect(await once(leader, 'exit')).toEqual(exit);
+});
 
 test('there is nobody to signal in a group that is gone', async () => {
   const child = spawn(process.execPath, ['-e', ''], { detached: true });

@@ -20,8 +20,14 @@ export function signalNode(leader: number, signal: NodeJS.Signals): readonly num
   return members;
 }
 
-/** Sends a signal to the leader alone. */
-export const signalLeader = (leader: number, signal: NodeJS.Signals): void => send(leader, signal);
+/**
+ * Sends a signal to the leader alone. If that is `unshare --fork`, as for PostgreSQL, its child
+ * gets the signal, because `unshare` ignores SIGINT and SIGTERM and forwards nothing.
+ */
+export function signalLeader(leader: number, signal: NodeJS.Signals): void {
+  const members = fromProc(leader)?.name === 'unshare' ? membersOf(leader) : [];
+  send(members.find((pid) => parentOf(pid) === leader) ?? leader, signal);
+}
 
 function stopAll(leader: number): readonly number[] {
   send(-leader, 'SIGSTOP');
@@ -117,20 +123,24 @@ interface ProcessStatus {
   readonly start: string;
 }
 
+interface LinuxStatus extends ProcessStatus {
+  readonly name: string;
+  readonly parent: string;
+  readonly group: string;
+  readonly cpuTicks: number;
+}
+
 /**
  * proc(5): the command's name in parentheses is followed by the state (field 3), the parent (4),
  * the group (5), CPU times (14 to 17) and the start in ticks (22).
  */
-function fromProc(
-  pid: number,
-):
-  | (ProcessStatus & { readonly parent: string; readonly group: string; readonly cpuTicks: number })
-  | undefined {
+function fromProc(pid: number): LinuxStatus | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const cpuTicks = fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0);
     return {
+      name: stat.slice(stat.indexOf('(') + 1, stat.lastIndexOf(')')),
       state: fields[0]!,
       parent: fields[1]!,
       group: fields[2]!,
