@@ -37,7 +37,7 @@ test.each([
   const before = builtIns();
   for (const when of [patch, `setTimeout(() => { ${patch} }, 1)`].slice(
     0,
-    patch.startsWith('implicit') ? 1 : 2,
+    patch.includes('implicit') ? 1 : 2,
   )) {
     const source = `
       if (process.env.NODE === 'n1') ${when};
