@@ -16,6 +16,8 @@ import type { Workload } from '../src/core/seams/workload.ts';
 import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from '../src/run/plan/runtimes.ts';
 import { workloads } from '../workloads/registry.ts';
+import { readApplications } from './applications/manifest.ts';
+import { defectsTable, passesTable } from './applications/tables.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
 
@@ -83,6 +85,8 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
       ),
     ),
   ],
+  applicationDefects: () => defectsTable(readApplications()),
+  applicationPasses: () => passesTable(readApplications()),
   trackRecord,
   highlights,
 };
@@ -133,6 +137,7 @@ function tableOf(name: string, pattern: string | undefined): string {
   return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
 
-if (import.meta.main)
-  for (const document of documents)
-    writeFileSync(document, withTables(readFileSync(document, 'utf8')));
+export const writeTables = (document: URL): void =>
+  writeFileSync(document, withTables(readFileSync(document, 'utf8')));
+
+if (import.meta.main) for (const document of documents) writeTables(document);

@@ -9,7 +9,7 @@ const folders = readdirSync(folder).filter((name) => name !== 'README.md');
 
 test('every example says what it shows, but for those that end-to-end tests run', () => {
   const examples = readExamples(folder);
-  const others = new Set(['checkout', 'client-programs', 'services', 'tutorial']);
+  const others = new Set(['applications', 'checkout', 'client-programs', 'services', 'tutorial']);
   expect(folders.filter((name) => !examples.has(name) && !others.has(name))).toEqual([]);
 });
 
