@@ -63,7 +63,7 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
   nemeses: () => [
-    ['nemesis', 'what it does', 'options', 'of any server', "of dsp's own"],
+    ['nemesis', 'what it does', 'options', 'your servers', 'demo systems'],
     ...Object.entries<Nemesis>(nemeses).map(([name, { description, options, needs }]) => [
       code(name),
       description,
