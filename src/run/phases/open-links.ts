@@ -56,7 +56,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     const more = silent.length > listedMax ? ` and ${silent.length - listedMax} more` : '';
     return environmentError(
       `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
-      'probe and ports.peers of the system say what makes a node speak, and where: docs/reference/networks.md',
+      'set probe to the protocol of the peers, or list the client port first in ports.peers: docs/reference/networks.md',
     );
   };
 }
