@@ -48,13 +48,15 @@ export function messagesFrom(given: GivenOptions): NamedChecker {
       );
       const operations = pair(eachEntry(history)).operations;
       const servers = counted && numberIn(counted, 'servers');
+      const clients = (counted && numberIn(counted, 'clients')) ?? 0;
       const latency = stable
         ? stableLatency(operations, endingOf(history), meterOf(budget))
         : undefined;
       const figures = {
         ...(servers !== undefined && {
           messagesBetweenServers: servers,
-          messagesPerOperation: Number((servers / Math.max(1, operations.length)).toFixed(2)),
+          messagesPerOperation: perOperation(servers, operations),
+          messagesPerOperationWithClients: perOperation(servers + clients, operations),
           messagesDropped: numberIn(counted!, 'dropped') ?? 0,
         }),
         ...latency,
@@ -81,6 +83,9 @@ export function messagesFrom(given: GivenOptions): NamedChecker {
 }
 
 const messageFigures = 'message-figures';
+
+const perOperation = (messages: number, { length }: readonly Operation[]): number =>
+  Number((messages / Math.max(1, length)).toFixed(2));
 
 function untestedIn(
   history: History,
@@ -117,6 +122,7 @@ function stableLatency(operations: readonly Operation[], ending: Ending, meter: 
 function sentenceOf(figures: Readonly<Partial<Record<string, number>>>): string {
   const {
     messagesPerOperation,
+    messagesPerOperationWithClients,
     messagesBetweenServers = 0,
     messagesDropped = 0,
     stableMsMedian,
@@ -126,7 +132,7 @@ function sentenceOf(figures: Readonly<Partial<Record<string, number>>>): string 
     ...(messagesPerOperation === undefined
       ? []
       : [
-          `${messagesPerOperation} messages per operation (${grouped(messagesBetweenServers)} between servers, ${grouped(messagesDropped)} dropped)`,
+          `${messagesPerOperation} messages per operation between servers (${grouped(messagesBetweenServers)} in total), ${messagesPerOperationWithClients} including clients; ${grouped(messagesDropped)} dropped`,
         ]),
     ...(stableMsMedian === undefined
       ? []

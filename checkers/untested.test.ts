@@ -63,3 +63,13 @@ test('a follower in lin-kv may refuse every request', () => {
     verdict: { verdict: 'valid' },
   });
 });
+
+test("counts messages per operation with and without the clients' messages", async () => {
+  const value = { clients: 4, servers: 7, dropped: 1 };
+  const counts: RecordedEntry[] = [{ process: 'phase', type: 'info', f: 'messages', value }];
+  expect(await resultOf('lin-kv', [ok('write'), ok('read'), counts])).toMatchObject({
+    summary:
+      '3.5 messages per operation between servers (7 in total), 5.5 including clients; 1 dropped',
+    figures: { messagesPerOperation: 3.5, messagesPerOperationWithClients: 5.5 },
+  });
+});

@@ -26,6 +26,7 @@ const end = (more = {}): Mark => [
   { coverage: coverage(2), seconds: 3, hasWritten: true, restless: [], ...more },
 ];
 const doubt: Mark = ['doubt', { subject: 'c', type: 'not-fired', why: 'no hit' }];
+const interrupted: Mark = ['doubt', { type: 'interrupted', why: 'it was interrupted' }];
 const confirmed = [open(), trial(1), open(true), trial(1, true)];
 
 async function check(marks: readonly Mark[]) {
@@ -46,6 +47,7 @@ test.each<[string, string, Mark[]]>([
   ['unknown (undecided)', 'was suspected', [open(true), trial(2, true), end()]],
   ['unknown (undecided)', 'c: no hit', [doubt, end()]],
   ['unknown (budget)', '1 trial of a+b', [end({ coverage: coverage(1) })]],
+  ['unknown (undecided)', 'was interrupted', [interrupted, end({ coverage: coverage(1) })]],
   ['unknown (vacuous)', 'no request wrote', [end({ hasWritten: false })]],
   ['unknown (torn)', 'did not finish', [open(), trial(2)]],
   ['unknown (torn)', 'damaged', [trial(2), end()]],

@@ -177,9 +177,11 @@ class Review {
     );
     if (left.length > listedMax)
       which.splice(listedMax, Infinity, `and those of ${left.length - listedMax} more`);
-    // If a subject was given up, the cause makes the better headline.
+    // An interruption, or the reason why a subject was given up, makes the better headline.
     const doubted = new Set(this.#doubts.values().map((doubt) => doubt.note.title));
-    const reason = left.every(({ subject }) => doubted.has(subject)) ? 'undecided' : 'budget';
+    const isInterrupted = this.#doubts.values().some((doubt) => doubt.note.type === 'interrupted');
+    const isExplained = isInterrupted || left.every(({ subject }) => doubted.has(subject));
+    const reason = isExplained ? 'undecided' : 'budget';
     if (left.length > 0) this.#doubt(reason, 'trials-left', `left to try: ${which.join(', ')}`);
     const summary = `not compared, because they change while the service is idle: ${restless.join(', ')}`;
     if (restless.length > 0) this.#omissions.set(summary, note('tables-left-out', '', summary));

@@ -1,5 +1,9 @@
 /** Help with examples first, because users copy them; the list of flags follows. */
 import { CommandHelp, Help, type Command } from '@oclif/core';
+import { type CommandName, summaries } from './commands/summaries.ts';
+import { print } from './output.ts';
+import { paint } from './paint.ts';
+import { wrappedTable } from './table.ts';
 
 class ExamplesFirst extends CommandHelp {
   protected override sections(): ReturnType<CommandHelp['sections']> {
@@ -17,26 +21,74 @@ class ExamplesFirst extends CommandHelp {
 
 const rank = (header: string): number => (header === 'EXAMPLES' ? 0 : 1);
 
-const examples = [
-  ['test five nodes under network partitions', 'test --nemesis partition'],
-  ['find a planted bug', 'test --nemesis partition --bug quorum/half-is-enough'],
-  ['a thousand simulated runs in minutes', 'campaign --runtime sim --nemesis all --seeds 1000'],
-  ['find the smallest run that still fails', 'shrink results/latest'],
-  ['check a recorded run again', 'check latest'],
-  ['list systems, workloads, faults and planted bugs', 'list'],
-] as const;
+const examples = {
+  'TEST YOUR SERVICE': [
+    ['init', 'write dsp.config.ts for this project'],
+    ['explore', 'try every race and every failed statement'],
+    ['test --nemesis sweep', 'try every fault, one at a time'],
+  ],
+  'TEST A CLUSTER (a five-node demo, unless you configure your own)': [
+    ['test --nemesis partition', 'one run of 30 s'],
+    ['campaign --runtime sim --nemesis kill --seeds 20', '20 simulated runs'],
+  ],
+} as const;
+
+/** In the order of the help. A record, so that a new command cannot be left out. */
+const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
+  init: 'SET UP',
+  doctor: 'SET UP',
+  list: 'SET UP',
+  explore: 'RUN TESTS',
+  test: 'RUN TESTS',
+  campaign: 'RUN TESTS',
+  maelstrom: 'RUN TESTS',
+  show: 'INVESTIGATE A RUN',
+  open: 'INVESTIGATE A RUN',
+  replay: 'INVESTIGATE A RUN',
+  shrink: 'INVESTIGATE A RUN',
+  check: 'INVESTIGATE A RUN',
+  report: 'INVESTIGATE A RUN',
+  clean: 'OTHER COMMANDS',
+  worker: 'OTHER COMMANDS',
+  selftest: 'OTHER COMMANDS',
+  toxiproxy: 'OTHER COMMANDS',
+  autocomplete: 'OTHER COMMANDS',
+  help: 'OTHER COMMANDS',
+};
+
+const allSummaries: Readonly<Record<string, string>> = {
+  ...summaries,
+  autocomplete: 'set up completion in your shell',
+  help: "print a command's flags and examples, like dsp COMMAND --help",
+};
 
 export class DspHelp extends Help {
   protected override CommandHelpClass = ExamplesFirst;
 
-  override formatRoot(): string {
-    const body = examples
-      .map(([purpose, command]) => `${purpose}\n  $ dsp ${command}`)
-      .join('\n\n');
-    return [
-      this.config.pjson.description ?? '',
-      this.section('EXAMPLES', body),
-      this.section('USAGE', '$ dsp COMMAND [FLAGS]    (dsp COMMAND --help for its flags)'),
-    ].join('\n\n');
+  protected override async showRootHelp(): Promise<void> {
+    const section = (title: string, rows: readonly string[][]): string[] => [
+      '',
+      paint('bold', title),
+      ...wrappedTable(rows, this.opts.maxWidth, '  '),
+    ];
+    const nameWidth = Math.max(...Object.keys(tasks).map(({ length }) => length));
+    const sections = [
+      wrappedTable([[this.config.pjson.description ?? '']], this.opts.maxWidth),
+      ...Object.entries(examples).map(([title, rows]) =>
+        section(
+          title,
+          rows.map(([command, purpose]) => [`$ dsp ${command}`, purpose]),
+        ),
+      ),
+      ...Array.from(
+        Map.groupBy(Object.entries(tasks), ([, task]) => task),
+        ([task, commands]) =>
+          section(
+            task,
+            commands.map(([name]) => [name.padEnd(nameWidth), allSummaries[name]!]),
+          ),
+      ),
+    ];
+    print(sections.flat());
   }
 }

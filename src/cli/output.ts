@@ -13,6 +13,9 @@ export type Lines = string | readonly string[];
 export const terminalColumns = (): number =>
   process.stdout.columns > 0 ? process.stdout.columns : Infinity;
 
+/** The width for lists, which are unreadable as one line even in a file. */
+export const listColumns = (): number => process.stdout.columns || 80;
+
 /** Writes data. */
 export const print = (lines: Lines): void => void process.stdout.write(formatLines(lines));
 

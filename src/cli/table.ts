@@ -3,6 +3,7 @@
  * with `cut`.
  */
 import { stripVTControlCharacters } from 'node:util';
+import { wrapAtWords } from '../report/gate/wrap.ts';
 import { terminalLine } from './paint.ts';
 
 /**
@@ -18,6 +19,28 @@ export function table(rows: readonly (readonly string[])[], indent = ''): string
   return rows
     .map((row) => indent + row.map((cell, column) => pad(cell, widths[column]!)).join('  '))
     .map((line) => line.trimEnd());
+}
+
+/** Narrower text is harder to read than lines that the terminal breaks. */
+const wrappedWidthMin = 16;
+
+/** Wraps the last column, which must have no colours, so that the table fits into `columns`. */
+export function wrappedTable(
+  rows: readonly (readonly string[])[],
+  columns: number,
+  indent = '',
+): string[] {
+  const [marked = ''] = table(
+    rows.map((row) => row.toSpliced(-1, 1, '|')),
+    indent,
+  );
+  const room = Math.max(wrappedWidthMin, columns - width(marked) + 1);
+  const wrapped = rows.flatMap((row) =>
+    wrapAtWords(row.at(-1)!, room, '').map((line, at) =>
+      (at === 0 ? row : row.map(() => '')).toSpliced(-1, 1, line),
+    ),
+  );
+  return table(wrapped, indent);
 }
 
 const width = (cell: string): number => stripVTControlCharacters(terminalLine(cell)).length;

@@ -19,7 +19,7 @@ export const fields: Readonly<Record<ConfigKey, Field>> = {
   system: { kind: 'text', expects: 'the name of a system', example: 'replicated-log' },
   workload: { kind: 'text', expects: 'the name of a workload', example: 'register' },
   nemesis: { kind: 'list', expects: 'a list of fault families', example: 'partition,kill' },
-  runtime: { kind: 'text', expects: 'the name of a runtime', example: 'process' },
+  runtime: { kind: 'text', expects: 'process, docker or sim', example: 'process' },
   nodes: { kind: 'number', expects: 'a whole number', example: '5' },
   concurrency: {
     kind: 'number',
@@ -28,7 +28,11 @@ export const fields: Readonly<Record<ConfigKey, Field>> = {
   },
   rate: { kind: 'number', expects: 'a number of operations a second, or max', example: '100' },
   timeLimit: { kind: 'number', expects: 'a number of seconds', example: '30' },
-  seed: { kind: 'text', expects: 'a string of 1 to 100 characters', example: '42' },
+  seed: {
+    kind: 'text',
+    expects: 'a whole number, or a string of 1 to 100 characters',
+    example: '42',
+  },
   bug: { kind: 'list', expects: 'a list of planted bugs', example: 'quorum/half-is-enough' },
   toxiproxy: { kind: 'text', expects: 'auto, embedded or a path', example: 'auto' },
   network: { kind: 'text', expects: 'auto, own or host', example: 'host' },

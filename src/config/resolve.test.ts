@@ -113,6 +113,16 @@ describe('how a setting is written as text', () => {
     ]);
   });
 
+  test.each([0, 42, -1])('the numeric seed %d equals its text', async (seed) => {
+    const overrides = [{ place: String, values: { seed } }];
+    expect(await from({ overrides })).toEqual(await from({ flags: { seed: [String(seed)] } }));
+  });
+
+  test.each([1.5, Number.NaN, 2 ** 53, '', true])('rejects the seed %s', async (seed) => {
+    const { message } = await refusal({ overrides: [{ place: String, values: { seed } }] });
+    expect(message).toMatch(/^seed is .+; it must be (a whole number, or a string|at most)/);
+  });
+
   test('a seed of digits stays text, for 007 is not 7', async () => {
     expect((await from({ flags: { seed: ['007'] } })).seed).toBe('007');
   });

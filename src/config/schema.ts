@@ -23,7 +23,9 @@ export const configSchema = z.strictObject({
   nemesis: names
     .default([])
     .describe('kinds of faults, comma-separated; none for no faults (dsp list nemeses)'),
-  runtime: name.default('process').describe('where nodes run'),
+  runtime: name
+    .default('process')
+    .describe('where nodes run: process, docker, or sim for the simulator'),
   nodes: z.int().min(1).max(100).default(5).describe('how many nodes'),
   concurrency: z
     .union([z.int().min(1).max(10_000), z.string().regex(/^[1-9]\d{0,2}n$/)])
@@ -34,7 +36,10 @@ export const configSchema = z.strictObject({
     .default(100)
     .describe('operations per second of all clients together; max for no limit'),
   timeLimit: seconds.default(30).describe('seconds of load with faults'),
-  seed: name.max(100).optional().describe('seed of all random choices [a new one for each run]'),
+  seed: z
+    .union([name.max(100), z.int().transform(String)])
+    .optional()
+    .describe('seed of all random choices [a new one for each run]'),
   bug: names.default([]).describe('planted bugs, comma-separated or repeated (dsp list bugs)'),
   toxiproxy: name
     .default('auto')

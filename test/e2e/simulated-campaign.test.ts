@@ -68,7 +68,7 @@ describe('dsp campaign', () => {
     const { stdout, stderr, exitCode } = await campaign(20, flags);
     expect(exitCode, stdout).toBe(0);
     expect(stdout).toMatch(/^valid: 4 runs: 4 valid; at 95 % confidence fewer than 53 %/);
-    expect(stderr).toMatch(/^seed 1 · 2 cells, 2 seeds: 4 runs/);
+    expect(stderr).toMatch(/^4 runs \(2 cells × 2 seeds\)\nseed 1 · /);
     const rows = rowsIn(newest());
     expect(rows.map(({ seed }) => seed)).toEqual(['1', '1', '2', '2']);
     expect(readdirSync(newest()).toSorted()).toEqual(

@@ -4,7 +4,7 @@
  */
 import { hasTimeLimit } from '../../core/model/plan.ts';
 import { basename, dirname, resolve } from 'node:path';
-import { runsPlanned, type Campaign } from '../../campaign/campaign.ts';
+import type { Campaign } from '../../campaign/campaign.ts';
 import { campaignAnnotations } from '../../campaign/annotations.ts';
 import { kindsOfRun } from '../../campaign/groups.ts';
 import type { Policy } from '../../campaign/policy.ts';
@@ -22,6 +22,7 @@ import { statusOf } from '../verdict-status.ts';
 import { campaignClosing } from './closing.ts';
 import type { Origin } from './origin.ts';
 import { manyRunsLine } from './progress.ts';
+import { sizeLine, totalRuns } from './size.ts';
 
 export interface ConductOptions {
   readonly folder: string;
@@ -38,6 +39,8 @@ const progressMs = 500;
 export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
   const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
   say(Array.from(new Set(warnings), (line) => `warning: ${line}`));
+  // Not in the title of the progress, which a terminal truncates and finally clears.
+  if (!options.quiet) say(sizeLine(campaign));
   const { summary, interruptedBy, failure } = await followed(campaign, options);
   if (options.json) printJson(summary);
   else print(campaignClosing(summary, options.folder, options.origin.resumeFlags));
@@ -66,7 +69,7 @@ async function followed(campaign: Campaign, options: ConductOptions): Promise<En
   await using view = progressView(titleOf(campaign, options), options.quiet, manyRunsLine);
   using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
   const beganMs = performance.now();
-  const planned = plannedOf(campaign);
+  const planned = totalRuns(campaign);
   const seen = new Set<string>();
   let madeNow = 0;
   let active: number | undefined;
@@ -114,21 +117,13 @@ async function followed(campaign: Campaign, options: ConductOptions): Promise<En
 const onFirst = 'interrupted: no new runs will start; press Ctrl-C again to abort';
 const onSecond = 'stopping at once';
 
-const plannedOf = (campaign: Campaign): number =>
-  [...runsPlanned(campaign).values()].reduce((sum, runs) => sum + runs, 0);
-
 /** Begins with the seed, so that it is visible even if the campaign is interrupted. */
 function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string {
-  const { cells, seeds, shard } = campaign;
-  const part = shard === undefined ? '' : `, shard ${shard.index} of ${shard.of}`;
+  const { cells, seeds } = campaign;
   const { plan } = cells[0]!;
   return [
     `seed ${seeds.first}`,
-    `${count(cells.length, 'cell')}, ${count(seeds.count, 'seed')}${part}: ${count(plannedOf(campaign), 'run')}`,
     `${describeCluster(plan)}, ${hasTimeLimit(plan) ? `${plan.timeLimitSeconds} s` : 'no time limit'}, ${plan.runtime}, ${origin.name}`,
     folder,
   ].join(' · ');
 }
-
-const count = (number: number, word: string): string =>
-  `${number} ${word}${number === 1 ? '' : 's'}`;

@@ -61,7 +61,7 @@ export const poolFlags = {
 export const campaignFlags = {
   seeds: Flags.string({
     helpValue: '1000',
-    summary: 'how many seeds, counting up from --seed [100]',
+    summary: 'how many seeds each cell runs, counting up from --seed [100]',
   }),
   shard: Flags.string({
     helpValue: '1/4',

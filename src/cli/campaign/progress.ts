@@ -30,9 +30,10 @@ export function manyRunsLine(_: ManyRuns | undefined, now: ManyRuns): string {
   ].join(' · ');
 }
 
-/** `45 s`, `12 min`, `3 h 5 min`. */
-function duration(seconds: number): string {
+/** `45 s`, `12 min`, `3 h 5 min`, `84 h`. */
+export function duration(seconds: number): string {
   const minutes = Math.round(seconds / 60);
   if (seconds < 100) return `${Math.round(seconds)} s`;
+  if (minutes >= 600) return `${Math.round(minutes / 60)} h`;
   return minutes < 100 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }

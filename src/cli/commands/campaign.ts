@@ -4,7 +4,7 @@ import { campaignFlags, matrixFlags, poolFlags, settingFlagsWithout } from '../c
 import { coordinatorFlags } from '../campaign/queue-flags.ts';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
-import { printJson } from '../output.ts';
+import { printJson, say } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -12,18 +12,19 @@ import { summaries } from './summaries.ts';
 export class Campaign extends DspCommand {
   static override summary = summaries.campaign;
   static override description =
-    'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each is an entry of the matrix. ' +
+    'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each combination is a cell, and every cell runs every seed. ' +
+    '--nemesis all makes a cell for each kind of fault, so 10 seeds can mean about 200 runs. ' +
     '--resume continues an interrupted campaign. With --queue, dsp worker executes the runs on other machines. Exits with the worst status of its runs: 1 invalid, 70 or 69 error, 2 unknown, 0 valid; ' +
     '64 usage, 130 or 143 interrupted.';
   static override usage = 'campaign [FLAGS]';
   static override examples = [
-    'dsp campaign --runtime sim --nemesis partition --seeds 1000',
-    'dsp campaign --runtime sim --nemesis all --seeds 2000 --stop-at-first',
+    'dsp campaign --runtime sim --nemesis partition --seeds 100',
+    'dsp campaign --runtime sim --nemesis all --seeds 10 --stop-at-first',
     'dsp campaign --runtime sim --nemesis partition --nemesis kill,pause --seed 1 --shard 1/4',
     'dsp campaign --runtime sim --nemesis all --seeds 10 --coverage',
     'dsp campaign --resume latest',
     'dsp campaign --merge shards/',
-    'dsp campaign --runtime sim --nemesis all --seeds 100000 --queue redis://queue.internal:6379',
+    'dsp campaign --runtime sim --nemesis all --seeds 1000 --queue redis://queue.internal:6379',
   ];
   static override flags = {
     pattern: patternFlag(
@@ -48,6 +49,8 @@ export class Campaign extends DspCommand {
     const opened = await openCampaign(flags);
     if (flags['dry-run']) {
       printJson(opened.campaign);
+      const { sizeLine } = await import('../campaign/size.ts');
+      if (process.stderr.isTTY) say(sizeLine(opened.campaign));
       return exitStatus.valid;
     }
     const { conduct } = await import('../campaign/conduct.ts');

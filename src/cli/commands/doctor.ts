@@ -1,9 +1,9 @@
 /** `dsp doctor`: what this machine can do, and the remedy for what it cannot. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { print, printJson } from '../output.ts';
+import { listColumns, print, printJson, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
-import { table } from '../table.ts';
+import { wrappedTable } from '../table.ts';
 import { withSays } from '../../core/model/described.ts';
 import { exitStatus } from '../../core/errors.ts';
 import type { Diagnosis } from '../doctor/doctor.ts';
@@ -34,7 +34,12 @@ export class Doctor extends DspCommand {
     });
     const diagnoses = await examine({ outFolder: config.out, images: config.image });
     if (flags.json) printJson(diagnoses.map(withSays));
-    else print(table(diagnoses.flatMap(rows)));
+    else {
+      const { faultTable } = await import('../doctor/runtimes.ts');
+      print(wrappedTable(diagnoses.flatMap(rows), terminalColumns()));
+      for (const { faults } of diagnoses)
+        if (faults) print(['', ...faultTable(faults, listColumns())]);
+    }
     const failed = diagnoses.some(({ status }) => status === 'fail');
     return failed ? exitStatus.environment : exitStatus.valid;
   }

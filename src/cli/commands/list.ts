@@ -2,7 +2,7 @@
 import { Args, Flags } from '@oclif/core';
 import type { Listed } from '../catalogue.ts';
 import { DspCommand } from '../command.ts';
-import { print, printJson } from '../output.ts';
+import { listColumns, print, printJson } from '../output.ts';
 import { outFlag } from '../run-argument.ts';
 import { sections } from '../sections.ts';
 import { table } from '../table.ts';
@@ -22,7 +22,7 @@ export class List extends DspCommand {
   static override args = {
     section: Args.string({
       options: [...sections, 'runs'],
-      description: 'what to list [everything but runs]',
+      description: 'what to list [an overview; with --json, everything but runs]',
       ignoreStdin: true,
     }),
   };
@@ -46,19 +46,22 @@ export class List extends DspCommand {
     }
     const { catalogue } = await import('../catalogue.ts');
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const all = catalogue(definitionsWith(await loadConfig(flags.config, process.cwd())));
+    const defined = definitionsWith(await loadConfig(flags.config, process.cwd()));
+    const all = catalogue(defined);
     const wanted = sections.filter((name) => args.section === undefined || name === args.section);
     if (flags.json) {
       const listed = wanted.map((name) => [name, all[name].map(withSays)] as const);
       printJson(args.section === undefined ? Object.fromEntries(listed) : listed[0]![1]);
       return exitStatus.valid;
     }
-    const lines = wanted.flatMap((name, at) => {
-      const rows = all[name].map((each) => [each.name, sentence(each)]);
-      const options = args.section === undefined ? [] : optionsOf(all[name]);
-      return (at === 0 ? [] : ['']).concat(name, table(rows, '  '), options);
-    });
-    print(lines);
+    if (args.section === undefined) {
+      const { catalogueSummary } = await import('../catalogue-summary.ts');
+      print(catalogueSummary(defined, listColumns()));
+      return exitStatus.valid;
+    }
+    const listed = all[wanted[0]!];
+    const rows = listed.map((each) => [each.name, sentence(each)]);
+    print([args.section, ...table(rows, '  '), ...optionsOf(listed)]);
     return exitStatus.valid;
   }
 }

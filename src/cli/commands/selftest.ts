@@ -37,7 +37,7 @@ export class Selftest extends DspCommand {
       multiple: true,
       multipleNonGreedy: true,
       helpValue: 'sim',
-      summary: 'where nodes run [sim]',
+      summary: 'where nodes run: process, docker or sim [sim]',
     }),
     seed: Flags.string({
       multiple: true,

@@ -1,14 +1,14 @@
 /**
- * One line about each command, in the order of the help. Kept apart from the commands, so that a
- * list of them needs none of their code.
+ * One line about each command, kept apart from the commands so that a list of them
+ * needs none of their code.
  */
 export const summaries = {
   test: 'run a system under faults and check what its clients saw',
-  explore: "try every race and every failed statement of a service's requests",
+  explore: "try every race and failed statement of a service's requests",
   campaign: 'make many runs: systems × workloads × nemeses × seeds',
-  worker: 'make runs for the campaigns in a queue, on any number of machines',
-  maelstrom: 'run a node that was written for Maelstrom or Gossip Glomers, in any language',
-  selftest: 'check that dsp finds every planted bug, and no bug in correct systems',
+  worker: 'execute the runs of campaigns from a queue',
+  maelstrom: 'test a Maelstrom or Gossip Glomers node, in any language',
+  selftest: 'check that dsp finds every planted bug, with no false alarms',
   check: 'check runs again, or histories recorded by other tools',
   replay: 'repeat a recorded run',
   shrink: 'find a smaller run that fails in the same way',
@@ -16,9 +16,9 @@ export const summaries = {
   open: "open a run's report in the browser",
   report: "render a run's report again and print its path",
   list: 'list systems, patterns, workloads, nemeses, checkers, bugs, runs',
-  init: 'write a first dsp.config.ts, for your own server or a stock database',
-  doctor: 'say what this machine can do: Node, Toxiproxy, Docker, disk, …',
-  clean: 'remove processes, disks, containers, networks and volumes that killed runs left behind',
+  init: 'write a dsp.config.ts for your service or a stock database',
+  doctor: 'check which runtimes and faults work on this host',
+  clean: 'remove what killed runs left: processes, containers, disks, …',
   toxiproxy: 'serve the embedded Toxiproxy until SIGINT or SIGTERM',
 };
 

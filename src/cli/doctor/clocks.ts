@@ -1,14 +1,22 @@
-/** Whether the clocks of servers that run as processes can be skewed. */
+/** Whether the clocks of servers can be skewed. */
 import { noClockSkew } from '../../runtimes/clocks/try.ts';
 import type { Probe } from './probe.ts';
 
 export const probeClocks: Probe = async () => {
   const obstacle = await noClockSkew();
-  return obstacle === undefined
-    ? { status: 'ok', description: 'servers that run as processes can have clock skew' }
+  if (obstacle !== undefined)
+    return {
+      status: 'warn',
+      unavailableIn: ['process', 'docker'],
+      description: `${obstacle.why}, so --nemesis clock does not work for servers`,
+      remedy: `${obstacle.remedy}; clock skew works everywhere for dsp's own systems`,
+    };
+  const description = 'servers can have clock skew';
+  return process.getuid?.() === 0
+    ? { status: 'ok', description }
     : {
-        status: 'warn',
-        description: `${obstacle.why}, so --nemesis clock does not work for servers`,
-        remedy: `${obstacle.remedy}; clock skew works everywhere for dsp's own systems`,
+        status: 'ok',
+        unavailableIn: ['docker'],
+        description: `${description}; not in containers, because dsp does not run as root`,
       };
 };

@@ -31,6 +31,7 @@ export const probeDocker: Probe = async ({ images }) => {
   } catch (thrown) {
     return {
       status: 'warn',
+      unavailableIn: ['docker'],
       description: `${messageOf(thrown)}; --runtime docker needs Docker`,
       remedy:
         (thrown instanceof DspError ? thrown.hint : undefined) ?? 'install Docker and start it',

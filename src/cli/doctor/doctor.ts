@@ -14,10 +14,12 @@ import { probeNetworks } from './networks.ts';
 import { probeNode } from './node.ts';
 import { probeDocker } from './docker.ts';
 import { probeNpm, probeToxiproxy } from './programs.ts';
-import { probeRuntimes } from './runtimes.ts';
+import { diagnoseRuntimes, type FaultSupport } from './runtimes.ts';
 
 export interface Diagnosis extends Finding {
   readonly name: string;
+  /** Only for `runtimes`. */
+  readonly faults?: FaultSupport;
 }
 
 const probes: Readonly<Record<string, Probe>> = {
@@ -32,12 +34,16 @@ const probes: Readonly<Record<string, Probe>> = {
   clocks: probeClocks,
   disks: probeServedDisks,
   databases: probeDatabases,
-  runtimes: probeRuntimes,
 };
 
-/** Returns one diagnosis per probe, in the order of the list. */
-export const examine = (context: ProbeContext): Promise<Diagnosis[]> =>
-  Promise.all(Object.entries(probes).map(([name, probe]) => diagnose(name, probe, context)));
+/** Returns one diagnosis per probe, in the order of the list, and then `runtimes`. */
+export async function examine(context: ProbeContext): Promise<Diagnosis[]> {
+  const found = await Promise.all(
+    Object.entries(probes).map(([name, probe]) => diagnose(name, probe, context)),
+  );
+  const byName = Object.fromEntries(found.map((each) => [each.name, each]));
+  return [...found, { name: 'runtimes', ...diagnoseRuntimes(byName) }];
+}
 
 async function diagnose(name: string, probe: Probe, context: ProbeContext): Promise<Diagnosis> {
   try {

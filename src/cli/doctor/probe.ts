@@ -1,4 +1,5 @@
 /** One check of `dsp doctor`, and its result. */
+import type { RuntimeName } from '../../core/seams/role.ts';
 
 /** Checks one requirement; an error that it throws counts as `fail`. */
 export type Probe = (context: ProbeContext) => Promise<Finding>;
@@ -15,4 +16,6 @@ export interface Finding {
   readonly status: 'ok' | 'warn' | 'fail';
   readonly description: string;
   readonly remedy?: string;
+  /** The runtimes in which the checked feature does not work. */
+  readonly unavailableIn?: readonly RuntimeName[];
 }

@@ -3,12 +3,11 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { runtimes } from '../../run/plan/runtimes.ts';
 import { probeDisk } from './disk.ts';
 import { probeNode } from './node.ts';
 import type { Probe } from './probe.ts';
-import { probeNpm, probeToxiproxy } from './programs.ts';
-import { probeRuntimes } from './runtimes.ts';
+import { probeNpm, probeToxiproxy, programVersion } from './programs.ts';
+import { diagnoseRuntimes, faultTable } from './runtimes.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-probes-'))));
@@ -52,12 +51,24 @@ describe('programs', () => {
   });
 
   test.each([
-    ['is missing', undefined],
-    ['fails', 'echo 11.2.3; exit 1'],
-    ['prints nothing', 'true'],
-  ])('an npm that %s is a warning with a remedy', async (_, script) => {
+    ['is missing', undefined, 'no npm on PATH'],
+    ['fails', 'echo 11.2.3; exit 1', 'npm --version failed'],
+    ['prints nothing', 'true', 'npm --version printed nothing'],
+  ])('an npm that %s is a warning with a remedy', async (_, script, description) => {
     if (script !== undefined) install('npm', script);
-    expect(await run(probeNpm)).toMatchObject({ status: 'warn', remedy: expect.any(String) });
+    expect(await run(probeNpm)).toMatchObject({
+      status: 'warn',
+      description,
+      remedy: expect.any(String),
+    });
+  });
+
+  test('a program that hangs is not reported as missing', async () => {
+    install('npm', 'exec /bin/sleep 1000');
+    expect(await programVersion('npm', '--version', 10)).toMatchObject({
+      status: 'warn',
+      description: 'npm --version did not finish within 0.01 s',
+    });
   });
 
   test('Toxiproxy is reported with its version', async () => {
@@ -83,8 +94,31 @@ test('the Node that runs the tests is new enough', async () => {
   });
 });
 
-test('every runtime is listed with its faults', async () => {
-  const { description } = await run(probeRuntimes);
-  for (const [name, { capabilities }] of Object.entries(runtimes))
-    expect(description).toMatch(new RegExp(`\\b${name}\\b[^:]*: ${[...capabilities].join(', ')}`));
+describe('faults by runtime', () => {
+  test.each([
+    ['nothing', [], 'kill', 'yes yes yes'],
+    ['nothing', [], 'upgrade', 'yes yes no'],
+    ['nothing', [], 'lost-message', 'maelstrom no maelstrom'],
+    ['docker', ['docker'], 'kill', 'yes no yes'],
+    ['servers', ['process'], 'kill', 'demo yes yes'],
+    ['servers', ['process'], 'upgrade', 'no yes no'],
+    ['clocks', ['process', 'docker'], 'clock', 'demo demo yes'],
+    ['clocks', ['process', 'docker'], 'kill', 'yes yes yes'],
+    ['disks', ['docker'], 'power-loss', 'yes demo Node.js'],
+    ['databases', [], 'kill', 'yes yes Node.js'],
+  ] as const)('with %s missing in %j, %s is: %s', (probe, unavailableIn, fault, cells) => {
+    const { faults, description } = diagnoseRuntimes({
+      databases: { status: 'ok' },
+      [probe]: { status: 'warn', unavailableIn },
+    });
+    expect(Object.values(faults[fault]!).join(' ')).toBe(cells);
+    expect(description.includes('docker')).toBe(probe !== 'docker');
+  });
+
+  test('the table names every fault within 80 columns', () => {
+    const { faults } = diagnoseRuntimes({});
+    const lines = faultTable(faults, 80);
+    expect(lines.join(' ').split(/[ ,]+/)).toEqual(expect.arrayContaining(Object.keys(faults)));
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  });
 });

@@ -1,38 +1,47 @@
-/**
- * Optional programs, and their versions.
- */
+/** Optional programs, and their versions. */
 import { execa } from 'execa';
-import type { Probe } from './probe.ts';
-
-const timeoutMs = 5000;
+import type { Finding, Probe } from './probe.ts';
 
 /** npm installs dsp and its pinned Node. */
-export const probeNpm: Probe = async () => {
-  const version = await answer('npm', '--version');
-  return version === undefined
-    ? { status: 'warn', description: 'no npm on PATH', remedy: 'install Node, which includes npm' }
-    : { status: 'ok', description: `npm ${version}` };
-};
+export const probeNpm: Probe = async () =>
+  (await programVersion('npm', '--version')) ?? {
+    status: 'warn',
+    description: 'no npm on PATH',
+    remedy: 'install Node, which includes npm',
+  };
 
 /** The real Toxiproxy serves the links where it is found. */
-export const probeToxiproxy: Probe = async () => {
-  const version = await answer('toxiproxy-server', '-version');
-  return version === undefined
-    ? {
-        status: 'ok',
-        description: 'no toxiproxy-server on PATH; dsp uses its embedded one',
-        remedy: 'for the real one, install Toxiproxy 2.12 or give --toxiproxy PATH',
-      }
-    : { status: 'ok', description: `toxiproxy-server ${version.replace(/^.*version /, '')}` };
-};
+export const probeToxiproxy: Probe = async () =>
+  (await programVersion('toxiproxy-server', '-version')) ?? {
+    status: 'ok',
+    description: 'no toxiproxy-server on PATH; dsp uses its embedded one',
+    remedy: 'for the real one, install Toxiproxy 2.12 or give --toxiproxy PATH',
+  };
 
-/** The first line of the program's output; undefined if it is missing, fails or does not answer. */
-async function answer(program: string, ...args: readonly string[]): Promise<string | undefined> {
-  const { failed, stdout } = await execa(program, args, {
+/** Undefined only if the program is missing. One that is slow or broken is a warning. */
+export async function programVersion(
+  program: string,
+  flag: string,
+  timeoutMs = 10_000,
+): Promise<Finding | undefined> {
+  const { failed, timedOut, code, stdout } = await execa(program, [flag], {
     timeout: timeoutMs,
     reject: false,
     stdin: 'ignore',
   });
+  if (code === 'ENOENT') return undefined;
+  if (timedOut)
+    return {
+      status: 'warn',
+      description: `${program} ${flag} did not finish within ${timeoutMs / 1000} s`,
+      remedy: 'the host may be overloaded; run dsp doctor again',
+    };
   const line = stdout.trim().split('\n', 1)[0] ?? '';
-  return failed || line === '' ? undefined : line;
+  if (failed || line === '')
+    return {
+      status: 'warn',
+      description: `${program} ${flag} ${failed ? 'failed' : 'printed nothing'}`,
+      remedy: `run it to see why, or reinstall ${program}`,
+    };
+  return { status: 'ok', description: `${program} ${line.replace(/^.*version /, '')}` };
 }

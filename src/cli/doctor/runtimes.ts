@@ -1,28 +1,71 @@
-/** Which faults can be injected here, by runtime. */
-import type { Capability } from '../../core/seams/runtime.ts';
-import { runtimes, type RuntimeEntry } from '../../run/plan/runtimes.ts';
-import type { Probe } from './probe.ts';
+/** Which faults work under which runtime on this host, given what the probes found. */
+import { nemeses } from '../../../nemeses/registry.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { RuntimeName } from '../../core/seams/role.ts';
+import {
+  missingCapabilities,
+  type NodeKind,
+  runtimeProfiles,
+} from '../../runtimes/capabilities.ts';
+import { wrappedTable } from '../table.ts';
+import type { Finding } from './probe.ts';
 
-export const probeRuntimes: Probe = async () => {
-  const byFaults = Map.groupBy(Object.entries<RuntimeEntry>(runtimes), ([, runtime]) =>
-    faultsOf(runtime),
-  );
-  const each = [...byFaults].map(
-    ([faults, alike]) => `${alike.map(([name]) => name).join(', ')}: ${faults}`,
-  );
-  return { status: 'ok', description: each.join('; ') };
+const legend = {
+  demo: "for dsp's demo systems, but not for your servers on this host",
+  'Node.js': 'for Node.js services and the demo systems, but not for databases',
+  maelstrom: 'only with dsp maelstrom',
 };
 
-const faultsOf = ({
-  capabilities,
-  serverCapabilities,
-  programCapabilities,
-}: RuntimeEntry): string =>
-  [
-    [...capabilities].join(', '),
-    ...also('for servers', serverCapabilities),
-    ...also("for dsp's own systems", programCapabilities),
-  ].join('; ');
+type Support = 'yes' | 'no' | keyof typeof legend;
 
-const also = (what: string, capabilities: ReadonlySet<Capability>): readonly string[] =>
-  capabilities.size === 0 ? [] : [`${what} also ${[...capabilities].join(', ')}`];
+/** By nemesis, then by runtime. */
+export type FaultSupport = Readonly<Record<string, Readonly<Record<string, Support>>>>;
+
+/** By the name of the probe. */
+type Findings = Readonly<Record<string, Pick<Finding, 'status' | 'unavailableIn'>>>;
+
+const runtimeNames = Object.keys(runtimeProfiles) as RuntimeName[];
+
+export function diagnoseRuntimes(findings: Findings): Finding & { readonly faults: FaultSupport } {
+  const faults = Object.fromEntries(
+    Object.entries<Nemesis>(nemeses).map(([name, nemesis]) => [
+      name,
+      Object.fromEntries(runtimeNames.map((each) => [each, supportOf(nemesis, each, findings)])),
+    ]),
+  );
+  const usable = runtimeNames.filter((name) =>
+    Object.values(faults).some((row) => row[name] !== 'no'),
+  );
+  return { status: 'ok', description: usable.join(', '), faults };
+}
+
+function supportOf({ needs }: Nemesis, runtime: RuntimeName, findings: Findings): Support {
+  const profile = runtimeProfiles[runtime];
+  const lacks = (probe: string): boolean =>
+    findings[probe]?.unavailableIn?.includes(runtime) === true;
+  const uses = (area: string): boolean => needs.some((need) => need.startsWith(`${area}.`));
+  const suits = (kind: NodeKind): boolean => missingCapabilities(profile, kind, needs).length === 0;
+  if (lacks('docker')) return 'no';
+  if (uses('messages')) return profile.usesImages ? 'no' : 'maelstrom';
+  const isBlocked = lacks('servers') || ['clocks', 'disks'].filter(uses).some(lacks);
+  if (isBlocked || !suits('server')) return suits('program') ? 'demo' : 'no';
+  // A simulated database writes to the real disk.
+  const suitsDatabases = findings['databases']?.status === 'ok' && !uses('disks');
+  return profile.isVirtual && !suitsDatabases ? 'Node.js' : 'yes';
+}
+
+/** Faults with the same support share a row. */
+export function faultTable(faults: FaultSupport, columns: number): string[] {
+  const cellsOf = (name: string): string[] => runtimeNames.map((each) => faults[name]![each]!);
+  const groups = Map.groupBy(Object.keys(faults), (name) => cellsOf(name).join());
+  const rows = Array.from(groups.values(), (names) => cellsOf(names[0]!).concat(names.join(', ')));
+  const notes = Object.entries(legend).filter(([word]) => rows.some((row) => row.includes(word)));
+  return [
+    ...wrappedTable([[...runtimeNames, 'faults (--nemesis)'], ...rows], columns),
+    '',
+    ...wrappedTable(
+      notes.map(([word, meaning]) => [`${word}:`, meaning]),
+      columns,
+    ),
+  ];
+}

@@ -8,20 +8,24 @@ export const probeServedDisks: Probe = async () => {
   if (why !== undefined)
     return {
       status: 'warn',
+      unavailableIn: ['process', 'docker'],
       description: `${why}; needed for faults of servers' disks`,
       remedy: 'run dsp as root, in a container with --device /dev/fuse --cap-add SYS_ADMIN',
     };
+  const whyProcessesOnly = await noDisksInContainers();
+  const limits = whyProcessesOnly === undefined ? {} : { unavailableIn: ['docker'] as const };
   const whyBlind = noPageHolder();
   if (whyBlind !== undefined)
     return {
       status: 'warn',
       description: `servers' disks do not notice sync and syncfs, because ${whyBlind}; power-loss loses what only they have synced`,
       remedy: 'install perl, on x64 or arm64',
+      ...limits,
     };
-  const whyProcessesOnly = await noDisksInContainers();
   const description = 'power failures and bad disks of any server, by /dev/fuse';
   return {
     status: 'ok',
+    ...limits,
     description:
       whyProcessesOnly === undefined
         ? description

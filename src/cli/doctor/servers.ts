@@ -14,6 +14,7 @@ export const probeServers: Probe = async () => {
       }
     : {
         status: 'warn',
+        unavailableIn: ['process'],
         description: why,
         remedy: 'servers such as etcd run under --runtime docker',
       };

@@ -2,6 +2,8 @@
 
 export const sweepName = 'sweep';
 
+export const sweepKeepGoing = 'sweep.keep-going';
+
 /** What a sweep derives unless the user sets it: the plan's fields, by configuration key. */
 export const derivedSettings = {
   concurrency: 'concurrency',

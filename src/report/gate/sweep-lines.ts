@@ -10,6 +10,8 @@ import {
   type StepResult,
   stepSigns,
 } from '../../core/findings/sweep-table.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf } from './wrap.ts';
 
@@ -20,7 +22,12 @@ const colourOf = ({ outcome }: StepResult) =>
   outcome in colours ? colours[outcome as keyof typeof colours] : 'yellow';
 
 /** Rows in which nothing ran are only counted. */
-export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: number): string[] {
+export function sweepLines(
+  steps: readonly StepResult[],
+  options: Plan['options'],
+  paint: Paint,
+  columns: number,
+): string[] {
   const calm = steps.find(isCalm);
   if (calm === undefined) return [];
   const width = Number.isFinite(columns) ? columns : 80;
@@ -53,8 +60,7 @@ export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: 
   const notes = [
     grids.length > 0 &&
       '✓ passed  ✗ violation  ! warning; then failed requests / seconds to recover',
-    notRun > 0 &&
-      `${notRun} not run; --option sweep.keep-going=true continues if the service recovers`,
+    notRun > 0 && `${notRun} not run; ${notRunHint(steps, options)}`,
   ];
   return [
     '',
@@ -65,6 +71,11 @@ export function sweepLines(steps: readonly StepResult[], paint: Paint, columns: 
     '',
   ];
 }
+
+const notRunHint = (steps: readonly StepResult[], options: Plan['options']): string =>
+  options[sweepKeepGoing] !== 'true' && steps.some(({ outcome }) => outcome === 'violation')
+    ? `--option ${sweepKeepGoing}=true continues if the service recovers`
+    : `--option sweep.only=${steps.find(({ outcome }) => outcome === 'not-run')?.id} runs the next step`;
 
 const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));
 

@@ -62,7 +62,7 @@ export function closingText(
   if (verdict.verdict === 'valid')
     return [
       ...opening,
-      ...noteLines(verdict, paint),
+      ...noteLines(verdict, paint, columns),
       ...notTriedLines(verdict, paint, columns),
       ...fieldLines(more, paint),
       `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
@@ -73,7 +73,7 @@ export function closingText(
       : { 're-check': verdict.recheck };
   return [
     ...opening,
-    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint),
+    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
       { ...first, ...more, ...stepField(verdict), repeat: verdict.replay, report },
@@ -131,7 +131,7 @@ function openingLines(
   return [
     ...head,
     ...interleavingLines(verdict, columns),
-    ...sweepLines(verdict.sweep ?? [], paint, columns),
+    ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [
           field(
@@ -201,7 +201,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
   const nemeses = plan.nemeses.join(', ') || 'none';
   return [
     ...openingLines(run, paint, columns, explanationOf(verdict)),
-    ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint) : []),
+    ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint, columns) : []),
     ...notTriedLines(verdict, paint, columns),
     ...fieldLines(stepField(verdict), paint),
     field('seed', verdict.seed, paint),
@@ -236,7 +236,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
 }
 
 /** The checks that judged the run, those that did not, and their notes. */
-function whatWasJudged(verdict: VerdictFile, paint: Paint): string[] {
+function whatWasJudged(verdict: VerdictFile, paint: Paint, columns: number): string[] {
   const { checks } = verdict;
   const judged = checks.filter((check) => check.verdict.verdict === 'valid');
   const names = judged.slice(0, checksMax).map(({ checker }) => checker);
@@ -247,17 +247,18 @@ function whatWasJudged(verdict: VerdictFile, paint: Paint): string[] {
     ...checks
       .filter((check) => check.verdict.verdict !== 'valid')
       .map(({ checker, summary }) => field('not judged', `${checker}: ${summary}`, paint)),
-    ...noteLines(verdict, paint),
+    ...noteLines(verdict, paint, columns),
   ];
 }
 
 /** The figures of messages are what the user of `dsp maelstrom` is waiting for. */
-const noteLines = ({ findings }: VerdictFile, paint: Paint): string[] =>
+const noteLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
   findings
     .filter((finding) => !isWarning(finding) && !isUnreadNote(finding))
     .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
     .slice(0, notesMax)
-    .map(({ summary }) => field('note', summary, paint));
+    .flatMap(({ summary }) => wrapAtWords(field('note', summary, plain), columns))
+    .map((line) => line.replace(/(?<=^ {2})note/, (label) => paint('dim', label)));
 
 const checksMax = 4;
 const notesMax = 3;

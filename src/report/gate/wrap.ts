@@ -1,13 +1,13 @@
 /** Fits text to the width of a terminal. */
 
 /** Breaks at spaces only, and not before a unit of time. Later lines are indented. */
-export function wrapAtWords(text: string, columns: number): string[] {
+export function wrapAtWords(text: string, columns: number, indent = '    '): string[] {
   const [first = '', ...words] = text.split(/(?<=\S) (?!m?s\b)/);
   const lines = [first];
   for (const word of words) {
     const longer = `${lines.at(-1)} ${word}`;
     if (widthOf(longer) <= columns) lines[lines.length - 1] = longer;
-    else lines.push(`    ${word}`);
+    else lines.push(indent + word);
   }
   return lines;
 }

@@ -46,14 +46,19 @@ export const firstOperationSeconds = ({ readyTimeoutMs }: Plan): number =>
   Math.ceil((readyTimeoutMs / 1000) * shareOfReadyTime);
 
 /** The error quotes the clients' distinct messages, and the source location if it is known. */
-export function noOperationSucceeded({ plan, clients: { failures } }: FirstOperation): DspError {
+export function noOperationSucceeded({
+  plan,
+  clients: { failures },
+  observations,
+}: FirstOperation): DspError {
   const seconds = firstOperationSeconds(plan);
   const byMessage = Map.groupBy(failures, ([, thrown]) => rootCauseOf(thrown));
   const messages = Array.from(byMessage, ([message, nodes]) =>
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
   );
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
-  const slow = messages.every((each) => /abort|time/i.test(each));
+  const slow =
+    observations.mostTimedOut() || messages.every((each) => /abort|time|no reply/i.test(each));
   return new StartError(
     { kind: 'no-operation-succeeded' },
     `${messages.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,

@@ -16,6 +16,8 @@ export interface Observations {
   readonly keys: () => readonly Key[];
   /** The client threads that have had an `ok` in this phase. */
   threadsWithOk(threads: number): ReadonlySet<number>;
+  /** Whether more than half of the operations so far have timed out. */
+  mostTimedOut(): boolean;
   /** Appends all later client entries to the list; undefined stops collecting. */
   collectInto(entries: Entry[] | undefined): void;
   /** Starts to compare operations with the baseline recorded so far. */
@@ -28,6 +30,7 @@ export function trackObservations(workload: Workload): Observations {
   let collected: Entry[] | undefined;
   const baseline = new Baseline();
   let recovery: RecoveryProgress | undefined;
+  let [invoked, timedOut] = [0, 0];
   const backlog = new Backlog();
   return {
     backlog,
@@ -39,12 +42,15 @@ export function trackObservations(workload: Workload): Observations {
       if (key !== undefined) keys.add(key);
       else if (type === 'invoke') for (const each of workload.keysOf?.(entry) ?? []) keys.add(each);
       if (type === 'ok') processesWithOk.add(process);
+      if (type === 'invoke') invoked++;
+      else if (entry.error === 'timeout') timedOut++;
       collected?.push(entry);
     },
     startPhase: () => void (processesWithOk = new Set()),
     keys: () => [...keys],
     // Thread t runs as process t, then t + n, t + 2n …
     threadsWithOk: (threads) => new Set([...processesWithOk].map((each) => each % threads)),
+    mostTimedOut: () => 2 * timedOut > invoked,
     collectInto: (entries) => void (collected = entries),
     startRecovery: (threads) => (recovery = new RecoveryProgress(baseline, threads)),
   };

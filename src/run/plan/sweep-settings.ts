@@ -4,7 +4,12 @@ import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsOf } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { type DerivedSetting, derivedSettings, sweepName } from '../../core/model/sweep.ts';
+import {
+  type DerivedSetting,
+  derivedSettings,
+  sweepKeepGoing,
+  sweepName,
+} from '../../core/model/sweep.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import type { Definitions } from './definitions.ts';
 
@@ -15,7 +20,6 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
 }
 
 export const sweepOnly = 'sweep.only';
-const sweepKeepGoing = 'sweep.keep-going';
 
 /** Implied by `--known`: a known violation must not hide the steps after it. */
 export const pastKnownFailures = { [sweepKeepGoing]: 'true' };

@@ -188,6 +188,19 @@ describe('the steps of a sweep', () => {
     });
   });
 
+  test.each([
+    ['violation', 'false', 'sweep.keep-going=true'],
+    ['violation', 'true', 'sweep.only=kill:api'],
+    ['cut-off', 'false', 'sweep.only=kill:api'],
+  ] as const)('after %s with keep-going=%s, suggests %s', async (outcome, keepGoing, hint) => {
+    const { sweep = [] } = await judged({}, {}, {});
+    const steps = sweep
+      .with(1, { ...sweep[1]!, outcome })
+      .with(2, { ...sweep[2]!, id: 'kill:api', outcome: 'not-run' });
+    const lines = sweepLines(steps, { 'sweep.keep-going': keepGoing }, plain, 80);
+    expect(lines.at(-2)).toContain(`1 not run; --option ${hint} `);
+  });
+
   test('the table has failed requests and recovery, and fits 80 columns', async () => {
     const { sweep = [] } = await judged({}, { during: error500 }, {});
     const wide = Array.from({ length: 9 }, (_, at) => ({
@@ -195,7 +208,7 @@ describe('the steps of a sweep', () => {
       fault: `fault-${at}`,
       target: `${'a'.repeat(70)} → db`,
     }));
-    const lines = sweepLines([...sweep, ...wide], plain, 80);
+    const lines = sweepLines([...sweep, ...wide], {}, plain, 80);
     expect(lines.filter(({ length }) => length > 80)).toEqual([]);
     expect(lines.join('\n')).toMatch(/db +✓ 1 \/ 0\.5.*fault-8/s);
     expect(sweepMarkdown(sweep).join('\n')).toContain('| db | ✓ passed, 1 of 2 failed, 0.5 s |');

@@ -1,0 +1,34 @@
+/** The size of a campaign, which a few flags can multiply to days of work. */
+import { type Campaign, plannedRuns, runsPlanned } from '../../campaign/campaign.ts';
+import { hasTimeLimit } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { grouped } from '../../core/text/numbers.ts';
+import { duration } from './progress.ts';
+
+type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
+
+export const totalRuns = (matrix: Matrix): number =>
+  [...runsPlanned(matrix).values()].reduce((sum, runs) => sum + runs, 0);
+
+/** `200 runs (2 cells × 100 seeds), about 1 h 40 min of load in total` */
+export function sizeLine(matrix: Matrix): string {
+  const { cells, seeds, shard } = matrix;
+  const part = shard === undefined ? '' : `, shard ${shard.index} of ${shard.of}`;
+  const factors = `${count(cells.length, 'cell')} × ${count(seeds.count, 'seed')}${part}`;
+  return `${count(totalRuns(matrix), 'run')} (${factors})${loadText(matrix)}`;
+}
+
+/** Seeds vary the length of runs, and planning millions of them would delay the start. */
+const sampledRunsMax = 2000;
+
+/** Empty if the plans do not tell: virtual time depends on the CPU, and a sweep on its steps. */
+function loadText(matrix: Matrix): string {
+  if (matrix.cells.some(({ plan }) => traitsOf(plan.runtime).isVirtual || !hasTimeLimit(plan)))
+    return '';
+  const sample = plannedRuns(matrix).take(sampledRunsMax).toArray();
+  const seconds = sample.reduce((sum, { plan }) => sum + plan.timeLimitSeconds, 0);
+  return `, about ${duration((seconds / sample.length) * totalRuns(matrix))} of load in total`;
+}
+
+const count = (number: number, word: string): string =>
+  `${grouped(number)} ${word}${number === 1 ? '' : 's'}`;

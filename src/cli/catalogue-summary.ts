@@ -1,0 +1,42 @@
+/** `dsp list` on one screen: the user's definitions, the faults, and counts of the rest. */
+import { relative } from 'node:path';
+import { builtIn, type Definitions } from '../run/plan/definitions.ts';
+import { catalogue } from './catalogue.ts';
+import { sections } from './sections.ts';
+import { wrappedTable } from './table.ts';
+
+export function catalogueSummary(defined: Definitions, columns: number): string[] {
+  const indented = (rows: readonly string[][]): string[] => wrappedTable(rows, columns, '  ');
+  const own = customRows(defined);
+  const stock = catalogue(builtIn);
+  return [
+    ...(defined.file === undefined
+      ? ['No configuration file here; dsp init writes one.']
+      : [
+          `Defined in ${relative('.', defined.file)}`,
+          ...indented(own.length > 0 ? own : [['no systems or workloads']]),
+        ]),
+    '',
+    'Faults (--nemesis NAME)',
+    ...indented([[stock.nemeses.map(({ name }) => name).join(', ')]]),
+    '',
+    'Built in',
+    ...indented(
+      sections.map((name) => [
+        `${String(stock[name].length).padStart(3)} ${name}`,
+        `dsp list ${name}`,
+      ]),
+    ),
+    '',
+    'dsp list runs shows the recorded runs.',
+  ];
+}
+
+/** Compares definitions and not names, because some built-in ones may be replaced. */
+const customRows = (defined: Definitions): string[][] =>
+  (['systems', 'workloads', 'nemeses'] as const).flatMap((kind) => {
+    const names = Object.keys(defined[kind] ?? {}).filter(
+      (name) => defined[kind]?.[name] !== builtIn[kind]?.[name],
+    );
+    return names.length === 0 ? [] : [[kind, names.join(', ')]];
+  });
