@@ -10,6 +10,8 @@ import type { WorkloadDefinition } from './define-workload.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
 export interface Config extends SettingsInput {
+  /** Seeds all random choices. `defineConfig` also takes a whole number. */
+  seed?: string | undefined;
   /** Their names are valid values of `system`. */
   readonly systems?: Readonly<Record<string, SystemDefinition | RolesDefinition>>;
   /** Their names are valid values of `workload`. */
@@ -21,7 +23,10 @@ export interface Config extends SettingsInput {
 }
 
 /** Adds types to the configuration in a `dsp.config.ts`. It is checked when it is loaded. */
-export const defineConfig = (config: Config): Config => config;
+export const defineConfig = (config: Omit<Config, 'seed'> & Pick<SettingsInput, 'seed'>): Config =>
+  (Number.isSafeInteger(config?.seed)
+    ? { ...config, seed: String(config.seed) }
+    : config) as Config;
 
 /** The JSON schema of a configuration, for editors. */
 export async function configJsonSchema(): Promise<object> {
