@@ -139,3 +139,21 @@ test.each([...readExamples(examples)])(
     expect(new Set(shown)).toEqual(new Set(claimed));
   },
 );
+
+const manual = readPages('docs/{start,guides,reference,internals}/*.md');
+
+test('the index links every page of the manual', () => {
+  const linked = linksOf(readFileSync(join(root, 'docs/README.md'), 'utf8'));
+  expect(manual).not.toEqual([]);
+  expect(
+    manual.map(({ path }) => relative('docs', path)).filter((path) => !linked.includes(path)),
+  ).toEqual([]);
+});
+
+test('the README has at most 120 lines, and the written manual at most 45,000 words', () => {
+  const written = manual.filter(({ path }) => !/\/(api|commands)\.md$/.test(path));
+  expect(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length).toBeLessThanOrEqual(120);
+  expect(written.flatMap(({ text }) => text.match(/\S+/g) ?? []).length).toBeLessThanOrEqual(
+    45_000,
+  );
+});
