@@ -22,6 +22,12 @@ import {
 } from './applications/manifest.ts';
 import { writeTables } from './docs-tables.ts';
 
+interface Run {
+  readonly exitCode?: number;
+  readonly all: string;
+  readonly durationMs: number;
+}
+
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const cache = resolve(
@@ -30,6 +36,7 @@ const cache = resolve(
 );
 const write = process.argv.includes('--write');
 const names = process.argv.slice(2).filter((argument) => argument !== '--write');
+const runs = new Map<string, Run>();
 const counts = { passed: 0, failed: 0, skipped: 0 };
 
 for (const application of selected()) {
@@ -74,12 +81,8 @@ async function runCase(application: Application, testCase: Case): Promise<number
   const seconds: number[] = [];
   for (const expectation of expectationsOf(testCase)) {
     say(`${application.name} ${expectation.version}: dsp ${testCase.arguments}`);
-    const cwd = await install(application, expectation.version, cache);
-    const { exitCode, all, durationMs } = await execa(
-      process.execPath,
-      [join(checkout, 'bin/dsp.js'), ...testCase.arguments.split(' '), '--quiet'],
-      { cwd, reject: false, all: true, stdin: 'ignore', env: { CI: 'true', NO_COLOR: '1' } },
-    );
+    const folder = await install(application, expectation.version, cache);
+    const { exitCode, all, durationMs } = await runDsp(folder, testCase.arguments);
     const mismatch = mismatchOf(expectation, exitCode, all);
     if (mismatch !== undefined) throw new Error(`${mismatch}\n${all}`);
     seconds.push(Math.round(durationMs / 1000));
@@ -88,7 +91,22 @@ async function runCase(application: Application, testCase: Case): Promise<number
   return seconds[0]!;
 }
 
-async function record({ name: _, folder, ...manifest }: Application): Promise<void> {
+/** Cases with the same release and arguments share one run, which may show several defects. */
+async function runDsp(cwd: string, command: string): Promise<Run> {
+  const key = `${cwd} ${command}`;
+  const run =
+    runs.get(key) ??
+    (await execa(
+      process.execPath,
+      [join(checkout, 'bin/dsp.js'), ...command.split(' '), '--quiet'],
+      { cwd, reject: false, all: true, stdin: 'ignore', env: { CI: 'true', NO_COLOR: '1' } },
+    ));
+  runs.set(key, run);
+  return run;
+}
+
+async function record(application: Application): Promise<void> {
+  const { name: _, folder, ...manifest } = application;
   const file = join(folder, manifestFile);
   writeFileSync(file, JSON.stringify(manifest));
   await execa('oxfmt', [file], { cwd: checkout, preferLocal: true });

@@ -39,7 +39,7 @@ export async function install(
   return folder;
 }
 
-/** Covers the commands and the files that they read, so editing a configuration costs no install. */
+/** Covers only the commands and their input files, so an edited configuration needs no install. */
 function digestOf({ folder, install: commands }: Application): string {
   const inputs = fs
     .readdirSync(folder, { withFileTypes: true })

@@ -1,6 +1,5 @@
 #!/bin/sh
-# Sets Gitea up at its first start. conda-forge's build lacks the templates and translations, so
-# STATIC_ROOT_PATH points to those in the Go module of the same release.
+# Sets Gitea up at its first start.
 set -e
 export HOME="$GITEA_WORK_DIR" USER=nobody
 ini="$GITEA_WORK_DIR/app.ini"
