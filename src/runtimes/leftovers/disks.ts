@@ -32,12 +32,18 @@ export const abandonedDisks = (outFolder: string): string[] =>
     .map((mark) => join(outFolder, mark, '..', '..'))
     .filter((run) => isGone(readFileSync(markOf(run), 'utf8').trim()));
 
-/** The total size of a run's marked disks. */
-export const diskBytes = (runFolder: string): number =>
-  disksIn(runFolder)
-    .flatMap((disk) => readdirSync(disk, { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile())
-    .reduce((sum, { parentPath, name }) => sum + lstatSync(join(parentPath, name)).size, 0);
+/** The total size of a run's marked disks, or 0 if another dsp is removing them right now. */
+export function diskBytes(runFolder: string): number {
+  try {
+    return disksIn(runFolder)
+      .flatMap((disk) => readdirSync(disk, { recursive: true, withFileTypes: true }))
+      .filter((entry) => entry.isFile())
+      .reduce((sum, { parentPath, name }) => sum + lstatSync(join(parentPath, name)).size, 0);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 0;
+    throw error;
+  }
+}
 
 /** Symbolic links are not followed, because they may lead out of the run's folder. */
 function disksIn(runFolder: string): string[] {
