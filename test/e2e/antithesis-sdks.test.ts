@@ -31,7 +31,7 @@ describe.runIf(hasSdks).each([
   test('reports a violation after a restart, in a file of that start', async () => {
     const { stdout, stderr } = await project.run('test --nemesis kill --seed 1');
     expect(stdout, stderr).toMatch(/^invalid \(safety\): always "the state survives" is false/);
-    expect(stdout).toContain(`${place}: {"rows":0}`);
+    expect(stdout).toContain(`${place}\n  {"rows":0}`);
     const files = globSync('results/latest/nodes/api/assertions/*', { cwd: project.folder });
     expect(files.length).toBeGreaterThan(1);
   });

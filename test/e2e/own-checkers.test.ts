@@ -50,7 +50,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function judged(...args: readonly string[]) {
   const options = { cwd: folder, reject: false, env: { CI: 'true', NO_COLOR: '1' } } as const;
-  const { exitCode, stdout } = await execa(process.execPath, [launcher, ...args], options);
+  const { exitCode, stdout, stderr } = await execa(process.execPath, [launcher, ...args], options);
+  expect(stdout, stderr).not.toBe('');
   return { exitCode, printed: JSON.parse(stdout) as VerdictFile };
 }
 
