@@ -33,9 +33,20 @@ const lists = defineWorkload({
   once: { add: 'SELECT jsonb_array_elements_text(items) FROM "List"' },
 });
 
+const users = defineWorkload({
+  system: parse,
+  keys: 'fresh',
+  headers: { 'x-parse-application-id': 'demo' },
+  actions: {
+    // The first request for an identity creates its user, and later ones log that user in.
+    signUp: ({ http, key }) =>
+      http.post('/parse/users', { authData: { anonymous: { id: `device-${key}` } } }),
+  },
+});
+
 export default defineConfig({
   systems: { parse },
-  workloads: { lists },
+  workloads: { lists, users },
   system: 'parse',
   workload: 'lists',
   network: 'own',
