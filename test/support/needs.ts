@@ -22,13 +22,16 @@ export type Need =
   | 'java'
   | 'mongodb'
   | 'mysql'
+  | 'mysql8'
   | 'namespaces'
   | 'networks'
   | 'perl'
+  | 'podman'
   | 'porcupine'
   | 'postgresql'
   | 'python'
   | 'redis'
+  | 'rootless'
   | 'ssh'
   | 'toxiproxy';
 
