@@ -1,9 +1,10 @@
 /**
  * Time, in two kinds that must never be mixed.
  *
- * True time is the host's monotonic clock: the same for every process and container of one host,
- * never set back, and never changed by a nemesis. Histories and traces are stamped with it. Wall
- * time is a node's own date; a nemesis may skew it, so no verdict may depend on it.
+ * True time is the controller's monotonic clock: never set back, and never changed by a nemesis.
+ * Histories and traces are stamped with it; containers with another clock add a measured offset
+ * (`clock-offset.ts`). Wall time is a node's own date; a nemesis may skew it, so no verdict may
+ * depend on it.
  */
 
 /** True time: nanoseconds of the host's monotonic clock (exact up to 104 days of uptime). */

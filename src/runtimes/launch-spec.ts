@@ -83,7 +83,7 @@ export const trialPlacement = (
 
 type DemoPlacement = Pick<
   NodeConfig,
-  'listen' | 'peers' | 'endsWithStdin' | 'dataFolder' | 'traceFile'
+  'listen' | 'peers' | 'endsWithStdin' | 'dataFolder' | 'traceFile' | 'clockOffsetNs'
 >;
 
 /** The environment from which one of dsp's own programs reads its configuration. */

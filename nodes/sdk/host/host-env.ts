@@ -9,7 +9,7 @@ import { TraceFile } from './trace-file.ts';
 
 export function hostEnv(config: NodeConfig): Env {
   const random = seededRandom(config.seed).fork(config.id);
-  const trace = new TraceFile(config.id, config.traceFile);
+  const trace = new TraceFile(config.id, config.traceFile, config.clockOffsetNs);
   const endOfTurn = new EndOfTurn(() => trace.flush());
   return {
     node: config.id,

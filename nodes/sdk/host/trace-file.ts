@@ -12,11 +12,13 @@ import type { TraceEventName, TraceEvents } from '../../../src/core/model/trace.
 export class TraceFile {
   readonly #node: NodeId;
   readonly #file: number;
+  readonly #clockOffsetNs: number;
   #lines = '';
   #count = 0;
 
-  constructor(node: NodeId, path: string) {
+  constructor(node: NodeId, path: string, clockOffsetNs = 0) {
     this.#node = node;
+    this.#clockOffsetNs = clockOffsetNs;
     this.#file = openSync(path, 'a+');
     if (endsMidLine(this.#file)) this.#lines = '\n';
   }
@@ -24,7 +26,8 @@ export class TraceFile {
   /** Buffers the event until `flush`. */
   add<Name extends TraceEventName>(event: Name, fields: TraceEvents[Name]): void {
     const [node, number] = [this.#node, this.#count++];
-    const line = { node, number, timeNs: trueTimeNow(), event, ...fields };
+    const timeNs = trueTimeNow() + this.#clockOffsetNs;
+    const line = { node, number, timeNs, event, ...fields };
     this.#lines += `${JSON.stringify(line)}\n`;
   }
 

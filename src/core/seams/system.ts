@@ -45,6 +45,8 @@ export interface NodeConfig {
   readonly hasHostFaults: boolean;
   /** Where its trace events are appended, JSON lines. */
   readonly traceFile: string;
+  /** Added to its host's monotonic clock to get true time, if that is not the controller's [0]. */
+  readonly clockOffsetNs?: number;
   readonly seed: string;
   /** Planted bugs, `pattern/name`; the names identify the parts that they replace. */
   readonly bugs: readonly string[];

@@ -1,4 +1,5 @@
 /** The controller's side of the relay, wherever that runs. */
+import { clockOffsetNs } from '../../core/clock-offset.ts';
 import { remote } from '../../core/host/rpc.ts';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
@@ -8,7 +9,6 @@ import type { Gate } from '../../core/seams/gate.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
-import { trueTimeNow } from '../../core/time.ts';
 import type { ProbeScripts } from '../links/probe.ts';
 import type { RelayApi } from './relay.ts';
 
@@ -40,7 +40,8 @@ export async function openRoutes(
   const probeOf = (link: Link): string => Buffer.from(scripts(link).ask).toString('base64');
   const routes = ports.map((port) => ({ ...port, probe: probeOf(port.link) }));
   await api.open(routes, seed, reads);
-  const offsetNs = await clockOffsetNs(api);
+  // The relay has this host's clock, unless it runs in a container.
+  const offsetNs = await clockOffsetNs(() => api.nowNs());
   const refused = new Map<string, boolean>();
   return {
     async setRefused(link, isRefused) {
@@ -71,17 +72,6 @@ export async function openRoutes(
       },
     },
   };
-}
-
-/** The relay has this host's clock, unless Docker runs it in a virtual machine. */
-async function clockOffsetNs(api: RelayApi): Promise<number> {
-  let [least, most] = [-Infinity, Infinity];
-  // Each call bounds the offset, and the quickest does so best.
-  for (let call = 0; call < 5; call++) {
-    const [beforeNs, nowNs, afterNs] = [trueTimeNow(), await api.nowNs(), trueTimeNow()];
-    [least, most] = [Math.max(least, beforeNs - nowNs), Math.min(most, afterNs - nowNs)];
-  }
-  return least <= 0 && most >= 0 ? 0 : Math.round((least + most) / 2);
 }
 
 const later = (reply: LostReply, byNs: number): LostReply => ({

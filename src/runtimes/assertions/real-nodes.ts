@@ -51,14 +51,17 @@ export function withAssertions(
 
 export class AssertionFiles implements Assertions, Disposable {
   readonly #spec: ClusterSpec;
+  readonly #clockOffsetNs: number;
   readonly #collector = new Collector();
   readonly #outputs = new Map<NodeId, NodeOutput>();
   readonly #timer = setInterval(() => this.flush(), pollMs).unref();
   readonly listen = this.#collector.listen;
   #activeSinceNs = 0;
 
-  constructor(spec: ClusterSpec) {
+  /** `clockOffsetNs` is true time minus the nodes' monotonic clock. */
+  constructor(spec: ClusterSpec, clockOffsetNs = 0) {
     this.#spec = spec;
+    this.#clockOffsetNs = clockOffsetNs;
   }
 
   /** Called while the node is dead, before each of its starts. */
@@ -97,8 +100,9 @@ export class AssertionFiles implements Assertions, Disposable {
     this.flush();
     const { count, listed } = this.#collector.takeFirings();
     const [fromNs, toNs] = [this.#activeSinceNs, trueTimeNow()];
-    // A container in a virtual machine has another clock.
-    const within = (atNs: number): number => Math.min(Math.max(atNs, fromNs), toNs);
+    // The offset is only measured, and a clock fault may have changed what the node read.
+    const within = (atNs: number): number =>
+      Math.min(Math.max(atNs + this.#clockOffsetNs, fromNs), toNs);
     return {
       count,
       listed: listed.map(({ name, node, atNs }) => ({ name, node, atNs: within(atNs) })),

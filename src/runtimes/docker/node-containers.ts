@@ -94,13 +94,15 @@ export interface Equipment {
   /** For servers. */
   readonly disks: DisksOfContainers | undefined;
   readonly versions: Versions;
+  /** True time minus the containers' monotonic clock. */
+  readonly clockOffsetNs: number;
 }
 
 /** The run's nodes. Each container is created at the first launch of its node and reused later. */
 export function nodeContainers(
   run: DockerRun,
   places: ContainerPlaces,
-  { faults, disks, versions }: Equipment,
+  { faults, disks, versions, clockOffsetNs }: Equipment,
 ): NodeContainers {
   const { docker, spec } = run;
   const containers = new Map<NodeId, RunningContainer>();
@@ -119,7 +121,7 @@ export function nodeContainers(
       const isOther = created.has(node) && created.get(node) !== version;
       if (isOther) await containers.get(node)!.container.remove({ force: true, v: true });
       const before = isOther ? undefined : containers.get(node);
-      const settings = containerOf(run, places, node, version);
+      const settings = containerOf(run, places, node, version, clockOffsetNs);
       const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...own } = settings;
       const shared = await volumesOf(own.volumes ?? {}, own.image);
       const mounts = { ...(await copiesOf(copies, own.image)), ...shared, ...own.mounts };
@@ -188,12 +190,13 @@ function containerOf(
   places: ContainerPlaces,
   node: NodeId,
   version: Version,
+  clockOffsetNs: number,
 ): NodeContainer {
   const { spec, runId } = run;
   const { module } = roleAt(spec, node);
   const log = (name: string) => runFile(spec, 'nodes', node, name);
   const own = module
-    ? demoContainer(module, run, node)
+    ? demoContainer(module, run, node, clockOffsetNs)
     : serverContainer(run, places, node, version);
   return {
     name: nameOf(runId, node),
@@ -215,7 +218,12 @@ const assertionsMount = '/dsp-assertions';
  */
 const traceFolder = '/run/dsp';
 
-function demoContainer(module: URL, run: DockerRun, node: NodeId): Partial<ContainerSpec> {
+function demoContainer(
+  module: URL,
+  run: DockerRun,
+  node: NodeId,
+  clockOffsetNs: number,
+): Partial<ContainerSpec> {
   const { spec } = run;
   const port = roleAt(spec, node).ports!.client;
   const peers = receiversOf(spec.topology, node).map((host) => [host, { host, port }]);
@@ -227,6 +235,7 @@ function demoContainer(module: URL, run: DockerRun, node: NodeId): Partial<Conta
       endsWithStdin: false,
       dataFolder: defaultDataFolder,
       traceFile: `${traceFolder}/trace.jsonl`,
+      clockOffsetNs,
     }),
     mounts: {
       [defaultDataFolder]: diskName(run, node),

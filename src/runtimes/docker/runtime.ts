@@ -5,6 +5,7 @@
  * last, everything with the run's label is removed.
  */
 import { mkdirSync } from 'node:fs';
+import { clockOffsetNs } from '../../core/clock-offset.ts';
 import { environmentError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv, nameOfRole } from '../../core/model/roles.ts';
@@ -115,8 +116,15 @@ async function openBackend(
   const host = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
-  const assertions = resources.use(new AssertionFiles(spec));
-  const containers = nodeContainers(run, places, { faults: host, disks, versions });
+  // Without an agent, the containers are in namespaces of this host, and have its clock.
+  const offsetNs = agent ? await clockOffsetNs(() => agent.relay.nowNs()) : 0;
+  const assertions = resources.use(new AssertionFiles(spec, offsetNs));
+  const containers = nodeContainers(run, places, {
+    faults: host,
+    disks,
+    versions,
+    clockOffsetNs: offsetNs,
+  });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
   resources.use(disks);
   const clocks = resources.use(await clocksOfServers(spec));
