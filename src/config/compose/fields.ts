@@ -45,6 +45,7 @@ export const isKnownKey = (key: string): boolean => Object.hasOwn(readers, key);
 const readers = {
   image: asString,
   build: readBuild,
+  platform: asString,
   command: readCommand,
   entrypoint: readCommand,
   environment: readAssignments,

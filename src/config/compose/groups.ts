@@ -17,7 +17,7 @@ export function groupServices(all: readonly Service[]): Group[] {
   const taken = new Set(services.flatMap(({ name, aliases }) => [name, ...aliases]));
   const candidates = Map.groupBy(services, (service) =>
     mayBeMember(service)
-      ? JSON.stringify([stemOf(service.name), service.build ?? service.image])
+      ? JSON.stringify([stemOf(service.name), service.build ?? service.image, service.platform])
       : service,
   );
   return [...candidates.values()].flatMap(([first, ...others]): Group[] => {

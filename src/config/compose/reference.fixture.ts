@@ -54,7 +54,9 @@ interface Printed extends Partial<
 
 interface PrintedService
   extends
-    Partial<Record<'image' | 'hostname' | 'container_name' | 'user' | 'working_dir', string>>,
+    Partial<
+      Record<'image' | 'platform' | 'hostname' | 'container_name' | 'user' | 'working_dir', string>
+    >,
     Partial<Record<'command' | 'entrypoint' | 'expose' | 'links', string[]>>,
     Partial<Record<'secrets' | 'configs', Grants>> {
   build?: { context: string; dockerfile?: string; args?: Strings; target?: string };
@@ -87,6 +89,7 @@ function convert(name: string, printed: Printed): Comparable {
       args: withoutNulls(build.args),
       target: build.target,
     },
+    platform: service.platform,
     command: service.command ?? undefined,
     entrypoint: service.entrypoint ?? undefined,
     environment: withoutNulls(service.environment),

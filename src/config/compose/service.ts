@@ -17,6 +17,7 @@ export interface Service {
   readonly name: string;
   readonly image: string | undefined;
   readonly build: Build | undefined;
+  readonly platform: string | undefined;
   readonly command: readonly string[] | undefined;
   readonly entrypoint: readonly string[] | undefined;
   readonly environment: Readonly<Record<string, string>>;
@@ -68,6 +69,8 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
       args: assigned(build.args ?? {}, scope.variables),
       target: build.target,
     },
+    // `platform: ${PLATFORM:-}` is the usual way to leave the choice to each machine.
+    platform: service.platform === '' ? undefined : service.platform,
     command: service.command,
     entrypoint: service.entrypoint,
     environment: environmentOf(service, scope),

@@ -258,3 +258,26 @@ describe('outside containers', () => {
     expect(shown.join().replaceAll(folder, '.')).toBe(expected);
   });
 });
+
+describe('platform', () => {
+  const services = `
+  api: { build: ., platform: linux/amd64 }
+  db: { image: 'mysql:5.7', platform: linux/x86_64 }
+  cache: { image: redis, platform: '\${UNSET_PLATFORM:-}' }`;
+
+  test('applies to built and pulled images, unless it is empty', () => {
+    const { role, notes } = converted('docker', services);
+    const platforms = ['api', 'db', 'cache'].map((name) => role(name).platform);
+    expect(platforms).toEqual(['linux/amd64', 'linux/x86_64', undefined]);
+    expect(notes.join('\n')).not.toContain('platform');
+  });
+
+  test('is listed as ignored outside containers', () => {
+    expect(converted('process', services).notes.join('\n')).toMatch(/ignored in api.*platform/);
+  });
+
+  test('does not apply to an image that the configuration puts in its place', () => {
+    const { role } = converted('docker', services, {}, { db: { image: 'mariadb' }, api: {} });
+    expect([role('db').platform, role('api').platform]).toEqual([undefined, 'linux/amd64']);
+  });
+});

@@ -71,6 +71,8 @@ export interface RoleDefinition<
   readonly container?: ContainerSettings | ((node: RoleNode<Option>) => ContainerSettings);
   /** Builds its image from a Dockerfile, in place of `image`. */
   readonly build?: ImageBuild;
+  /** The platform of its image, such as `linux/amd64` [that of the Docker daemon]. */
+  readonly platform?: string;
   /** Called once in a run, before any node starts. An error ends the run with its message. */
   prepare?(context: PrepareContext<Option>): unknown;
   /** The `url` of a node at this address, in `nodes.NAME`. */

@@ -20,6 +20,7 @@ const ofStartedRoles = [
   'image',
   'command',
   'build',
+  'platform',
   'environment',
   'next',
   'dataFolder',

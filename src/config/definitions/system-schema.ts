@@ -246,6 +246,7 @@ const roleSchema = z.strictObject(
         { error: "an object such as { context: '.' }" },
       )
       .optional(),
+    platform: text('a platform such as linux/amd64'),
     prepare: func('a function').optional(),
     url: func('a function').optional(),
     adminUrl: func('a function').optional(),

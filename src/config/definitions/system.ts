@@ -129,6 +129,7 @@ function roleFrom(
   const asGiven = present({
     mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
     build,
+    platform: definition.platform,
     workingFolder,
     dependsOn,
     aliases,

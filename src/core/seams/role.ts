@@ -27,6 +27,8 @@ export interface Role extends Program {
   readonly next?: Program;
   /** Builds the image, instead of `image`. */
   readonly build?: ImageBuild;
+  /** The platform of its image, such as `linux/amd64` [that of the Docker daemon]. */
+  readonly platform?: string;
   container?(node: RoleNode): ContainerSettings;
   /** The working folder outside containers [that of dsp]. */
   readonly workingFolder?: string;

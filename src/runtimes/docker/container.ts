@@ -15,6 +15,7 @@ export interface ContainerSpec {
   /** For people: `node n1`. */
   readonly role: string;
   readonly image: string;
+  readonly platform?: string;
   readonly labels: Labels;
   /** The network's name, or `container:ID` to share another container's. */
   readonly network: string;
@@ -175,9 +176,11 @@ async function running({ container, ended }: StartedContainer): Promise<RunningC
   };
 }
 
-const cannotStart = ({ role }: ContainerSpec, cause: unknown): Error =>
+const cannotStart = ({ role, image, platform }: ContainerSpec, cause: unknown): Error =>
   environmentError(
     `the container of ${role} cannot be started: ${daemonSaid(cause)}`,
-    undefined,
+    platform !== undefined && daemonSaid(cause).includes('platform')
+      ? `docker pull --platform ${platform} ${image} gets that image; or change the role's platform`
+      : undefined,
     cause,
   );

@@ -58,10 +58,10 @@ function refuseRemote(): void {
 }
 
 /** Pulls an image with the user's credentials for its registry. */
-export async function pullImage(image: string): Promise<void> {
+export async function pullImage(image: string, platform?: string): Promise<void> {
   const { getContainerRuntimeClient, ImageName } = await import('testcontainers');
   const client = await getContainerRuntimeClient();
-  await client.image.pull(ImageName.fromString(image));
+  await client.image.pull(ImageName.fromString(image), { force: false, platform });
 }
 
 const defaultSocket = '/var/run/docker.sock';

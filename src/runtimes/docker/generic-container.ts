@@ -37,6 +37,7 @@ export class DspContainer extends GenericContainer {
     if (spec.entrypoint !== undefined)
       this.withEntrypoint(spec.entrypoint.length === 0 ? [''] : [...spec.entrypoint]);
     if (spec.arguments?.length) this.withCommand([...spec.arguments]);
+    if (spec.platform !== undefined) this.withPlatform(spec.platform);
     if (spec.workingFolder !== undefined) this.withWorkingDir(spec.workingFolder);
     if (spec.command !== undefined) {
       this.withEntrypoint(spec.command.slice(0, 1)).withCommand(spec.command.slice(1));

@@ -12,13 +12,19 @@ export const publicImages = {
 
 /**
  * Returns the image's id, after pulling it if necessary. `what` is its name in messages and in
- * `--image`.
+ * `--image`. An image of another `platform` is not replaced, because its tag is the user's; Docker
+ * refuses to create a container from it.
  */
-export async function presentImage(docker: Docker, what: string, image: string): Promise<string> {
+export async function presentImage(
+  docker: Docker,
+  what: string,
+  image: string,
+  platform?: string,
+): Promise<string> {
   const there = await imageId(docker, image);
   if (there !== undefined) return there;
   try {
-    await pullImage(image);
+    await pullImage(image, platform);
   } catch (cause) {
     throw environmentError(
       `the image ${image} (${what}) is not on this machine and cannot be pulled: ${daemonSaid(cause)}`,
@@ -30,7 +36,7 @@ export async function presentImage(docker: Docker, what: string, image: string):
   if (pulled === undefined)
     throw environmentError(
       `the image ${image} (${what}) is not on this machine, and pulling it failed`,
-      `docker pull ${image} says why; --image ${what}=IMAGE names another`,
+      `docker pull ${platform === undefined ? '' : `--platform ${platform} `}${image} says why; --image ${what}=IMAGE names another`,
     );
   return pulled;
 }

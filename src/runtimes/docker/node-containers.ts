@@ -203,6 +203,7 @@ function containerOf(
     role: `node ${node}`,
     labels: run.labels,
     image: imageAt(run, node)[version],
+    ...present({ platform: imageAt(run, node).platform }),
     ...places.in(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
     ...own,

@@ -4,4 +4,6 @@ import type { Version } from '../../core/seams/runtime.ts';
 export interface RoleImage extends Readonly<Record<Version, string>> {
   /** The mount point of each node's disk. */
   readonly dataFolder: string;
+  /** The platform that its containers must have, if the role names one. */
+  readonly platform?: string;
 }

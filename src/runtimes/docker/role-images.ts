@@ -1,6 +1,7 @@
 /** The image of each role: pulled or built before anything starts. */
 import { resolve } from 'node:path';
 import { execa } from 'execa';
+import { present } from '../../core/data/present.ts';
 import { environmentError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { nameOfRole } from '../../core/model/roles.ts';
@@ -33,12 +34,14 @@ export async function roleImages(
   const imageOf = async (role: string): Promise<RoleImage> => {
     const { module, build, next } = system.roles[role]!;
     const [name, named] = [nameOfRole(system, role), namedImageOf(system, role, images)];
-    const current = named ?? (await (build ? builtImage(role, build, signal) : ownImage));
-    await presentImage(docker, name, current);
+    // The role's platform is that of its own image, not of one that `--image` puts in its place.
+    const platform = images[name] === undefined ? system.roles[role]!.platform : undefined;
+    const current = named ?? (await (build ? builtImage(role, build, platform, signal) : ownImage));
+    await presentImage(docker, name, current, platform);
     if (needs.includes('nodes.upgrade') && next?.image !== undefined)
-      await presentImage(docker, `${name}, next version`, next.image);
+      await presentImage(docker, `${name}, next version`, next.image, platform);
     const dataFolder = dataFolderIn(spec, role, module ? [] : await volumesOf(docker, current));
-    return { current, next: next?.image ?? current, dataFolder };
+    return { current, next: next?.image ?? current, dataFolder, ...present({ platform }) };
   };
   const roles = Object.keys(system.roles).map(async (role) => [role, await imageOf(role)] as const);
   return new Map(await Promise.all(roles));
@@ -51,12 +54,14 @@ export async function roleImages(
 async function builtImage(
   role: string,
   { context, dockerfile = 'Dockerfile', args = {}, target }: ImageBuild,
+  platform: string | undefined,
   signal: AbortSignal,
 ): Promise<string> {
   const flags = [
     `--file=${resolve(context, dockerfile)}`,
     ...Object.entries(args).map(([name, value]) => `--build-arg=${name}=${value}`),
     ...(target === undefined ? [] : [`--target=${target}`]),
+    ...(platform === undefined ? [] : [`--platform=${platform}`]),
   ];
   const built = await execa('docker', ['build', '--quiet', ...flags, resolve(context)], {
     stdin: 'ignore',

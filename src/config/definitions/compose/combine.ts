@@ -27,9 +27,11 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
 
 /** A field replaces the role's, except that `environment` and `container` change single entries. */
 export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleDefinition {
-  const { build, image, ports, ...rest } = role;
+  const { build, image, platform, ports, ...rest } = role;
+  const keepsImage = changes.image === undefined && changes.build === undefined;
   return {
     ...rest,
+    ...(keepsImage && platform !== undefined && { platform }),
     ...(changes.image === undefined && build && { build }),
     ...(changes.build === undefined && image !== undefined && { image }),
     ...(changes.job !== true && ports && { ports }),

@@ -83,7 +83,7 @@ export function serviceRole(
         ...inContainers.filter(
           (key) => !isMounted(key) && !(healthCheck && key.startsWith('healthcheck.')),
         ),
-        ...Object.keys(present({ healthcheck: healthCheck, user })),
+        ...Object.keys(present({ healthcheck: healthCheck, user, platform: service.platform })),
         ...(readyMade?.ignored ?? []),
         ...(layout?.ignored ?? []),
         ...Object.keys(volumesOf(storage))
@@ -118,6 +118,7 @@ function asWritten(service: Service, storage: Storage): RoleDefinition {
   );
   return {
     ...(build ? { build: { ...present(build), context: build.context } } : { image: image! }),
+    ...present({ platform: service.platform }),
     // A node's disk is mounted in any case, by default at /data.
     ...present({
       dataFolder: dataFolder ?? ('/data' in { ...files, ...volumes } ? '/dsp-data' : undefined),
