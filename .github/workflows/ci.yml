@@ -48,3 +48,19 @@ jobs:
       - name: Return the checkout, for the actions' clean-up
         if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .
+  macos:
+    # The README's two commands, with the machine's own Node and nothing else installed.
+    runs-on: macos-15
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - name: The main job
+        run: npm ci && npx dsp test --nemesis partition
+      - name: The tests
+        if: ${{ !cancelled() }}
+        run: npm ci && npm test
