@@ -17,6 +17,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dsp, launcher } from '../support/dsp.ts';
+import { pinnedNodeVersion } from '../support/npm.ts';
 
 let folder: string;
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-cli-'))));
@@ -232,10 +233,7 @@ describe('what is not the fault of who typed it', () => {
   });
 
   test('the pinned Node runs the tests, whatever Node started npm', () => {
-    const { devDependencies } = JSON.parse(
-      readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
-    ) as { devDependencies: { node: string } };
-    expect(process.versions.node).toBe(devDependencies.node);
+    expect(process.versions.node).toBe(pinnedNodeVersion);
   });
 });
 

@@ -13,11 +13,11 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { filesIn } from '../support/document.ts';
 import { isAvailable } from '../support/needs.ts';
-import { fromCache, packInto, pinVersions } from '../support/npm.ts';
+import { fromCache, packInto, pinnedNodeVersion, pinVersions } from '../support/npm.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
-  devDependencies: { node: string; express: string };
+  devDependencies: { express: string };
 };
 
 const docker = await dockerForTests();
@@ -40,8 +40,8 @@ beforeAll(async () => {
   };
   writeFileSync(join(project, 'package.json'), JSON.stringify({ allowScripts }));
   pinVersions(project);
-  const { node, express } = devDependencies;
-  await inProject('npm', 'install', tarball, `node@${node}`, `express@${express}`);
+  const { express } = devDependencies;
+  await inProject('npm', 'install', tarball, `node@${pinnedNodeVersion}`, `express@${express}`);
 });
 
 afterAll(() => rmSync(project, { recursive: true, force: true }));
