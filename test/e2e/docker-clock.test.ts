@@ -45,7 +45,9 @@ describe.runIf(docker !== undefined && hasTimeNamespaces)('with another clock in
   });
 
   test('news that never arrive are a violation', async () => {
-    const check = await spreadOfNews(100_000, '--bug', 'gossip-dissemination/fixed-neighbour');
+    const bug = ['--bug', 'gossip-dissemination/fixed-neighbour'];
+    const halves = ['--option', 'partition.shape=halves', '--option', 'partition.mode=disconnect'];
+    const check = await spreadOfNews(100_000, ...bug, ...halves);
     expect(check.verdict.verdict).toBe('invalid');
   });
 });

@@ -56,11 +56,11 @@ async function registryOnLoopback(): Promise<{ image: string; requested: readonl
     platform: { os: 'linux', architecture: platform.split('/')[1] },
   }));
   const list = JSON.stringify({ schemaVersion: 2, mediaType, manifests });
-  const listPaths = ['/v2/', '/v2/app/manifests/1', `/v2/app/manifests/${digestOf(list)}`];
+  const listPaths = new Set(['/v2/', '/v2/app/manifests/1', `/v2/app/manifests/${digestOf(list)}`]);
   const requested: string[] = [];
   const server = createServer(({ url = '' }, response) => {
     requested.push(url);
-    if (!listPaths.includes(url)) return void response.writeHead(404).end();
+    if (!listPaths.has(url)) return void response.writeHead(404).end();
     response.writeHead(200, {
       'content-type': mediaType,
       'content-length': list.length,
