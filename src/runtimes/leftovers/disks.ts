@@ -30,7 +30,16 @@ export const abandonedDisks = (outFolder: string): string[] =>
     { cwd: outFolder },
   )
     .map((mark) => join(outFolder, mark, '..', '..'))
-    .filter((run) => isGone(readFileSync(markOf(run), 'utf8').trim()));
+    .filter((run) => isGone(ownerOfDisks(run) ?? ''));
+
+/** The controller that the mark names; undefined if there is no readable mark. */
+function ownerOfDisks(runFolder: string): string | undefined {
+  try {
+    return isFile(markOf(runFolder)) ? readFileSync(markOf(runFolder), 'utf8').trim() : undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 /** The total size of a run's marked disks, or 0 if another dsp is removing them right now. */
 export function diskBytes(runFolder: string): number {

@@ -20,6 +20,7 @@ import { removeLeftovers } from './leftovers.ts';
 import { ownFolder, ownFolders } from './own-folder.ts';
 import { abandonedRuns, recordRun, writeRecord } from './run-record.ts';
 import { temporaryFolder } from './temporary-folder.ts';
+import { unfinishedRecords } from './undo-record.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -67,6 +68,29 @@ describe('the next run', () => {
     expect(groupState(pid)).toBe('running');
     process.kill(pid, 'SIGKILL');
   });
+
+  test('logs a leftover that cannot be measured or removed, and removes the others', async () => {
+    const broken = join(folder, 'loop');
+    symlinkSync(broken, broken);
+    writeRecord({ ...recordRun('process', 'broken', broken), controller: gone });
+    writeRecord({ ...recordRun('process', 'intact', folder), controller: gone });
+    const lines: string[] = [];
+    await removeLeftovers((line) => lines.push(line));
+    expect(lines).toEqual([
+      expect.stringMatching(/loop had left is not all removed: ELOOP/),
+      expect.stringMatching(/^removed what /),
+    ]);
+  });
+
+  test.each(['null', '{}', '{"controller":7}', `{"controller":"${gone}","groups":[null]}`])(
+    'ignores the damaged record %#',
+    async (text) => {
+      for (const name of ['a.run.json', 'a.undo.json'])
+        writeFileSync(join(ownFolder(), name), text);
+      await removeLeftovers(() => {});
+      expect([abandonedRuns(), unfinishedRecords()]).toEqual([[], []]);
+    },
+  );
 
   test('removes temporary folders whose process is gone, and no others', async () => {
     using own = temporaryFolder();

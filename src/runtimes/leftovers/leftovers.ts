@@ -47,8 +47,14 @@ function recorded(): Leftover[] {
   return [...runs, ...folders];
 }
 
-const disksOf = (folder: string): string =>
-  `the disks of its nodes (${Math.ceil(diskBytes(folder) / 1e6)} MB)`;
+function disksOf(folder: string): string {
+  try {
+    return `the disks of its nodes (${Math.ceil(diskBytes(folder) / 1e6)} MB)`;
+  } catch (thrown) {
+    const reason = (thrown as NodeJS.ErrnoException).code ?? messageOf(thrown);
+    return `the disks of its nodes (size unknown: ${reason})`;
+  }
+}
 
 /** Never throws: what cannot be removed is left for the next run. */
 export async function removeLeftovers(say: (line: string) => void): Promise<void> {

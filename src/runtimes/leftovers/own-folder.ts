@@ -6,7 +6,7 @@
  * kill any of this user's processes.
  */
 import { lstatSync, mkdtempSync, readdirSync } from 'node:fs';
-import { tmpdir, userInfo } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
 
@@ -21,6 +21,16 @@ export function ownFolders(): string[] {
     return [];
   }
 }
+
+/** The paths in all of the folders. A folder that cannot be read, or is gone by now, has none. */
+export const ownEntries = (): string[] =>
+  ownFolders().flatMap((folder) => {
+    try {
+      return readdirSync(folder).map((name) => join(folder, name));
+    } catch {
+      return [];
+    }
+  });
 
 /** One of the existing folders, or a new one. */
 export function ownFolder(): string {
@@ -37,7 +47,7 @@ export function ownFolder(): string {
   }
 }
 
-const { uid } = userInfo();
+const uid = process.getuid?.();
 const prefix = `dsp-${uid}-`;
 
 /** A symbolic link does not count as a folder. */

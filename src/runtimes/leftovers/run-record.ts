@@ -3,11 +3,11 @@
  * both the controller and its reaper are killed. A process group is identified by its leader's pid
  * and start time, so that a later process with the same pid is never mistaken for it.
  */
-import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { startOf } from '../supervisor/group.ts';
 import { isGone, thisController } from './controller.ts';
-import { ownFolder, ownFolders } from './own-folder.ts';
+import { ownEntries, ownFolder } from './own-folder.ts';
 
 export interface RecordedGroup {
   readonly pid: number;
@@ -54,15 +54,17 @@ export const removeRecord = ({ path }: Pick<RunRecord, 'path'>): void =>
   rmSync(path, { force: true });
 
 export const readRecords = (): RunRecord[] =>
-  ownFolders()
-    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+  ownEntries()
     .filter((path) => path.endsWith(ending))
     .flatMap(readRecord);
 
-/** Empty if the run has ended in the meantime. */
+/** Empty if the run has ended in the meantime, or the file is not a record. */
 export function readRecord(path: string): RunRecord[] {
   try {
-    return [{ ...(JSON.parse(readFileSync(path, 'utf8')) as RunRecord), path }];
+    const record = { ...(JSON.parse(readFileSync(path, 'utf8')) as RunRecord), path };
+    const { runId, controller, folder, groups } = record;
+    const hasNames = [runId, controller, folder].every((name) => typeof name === 'string');
+    return hasNames && groups.every(({ pid }) => Number.isInteger(pid) && pid > 1) ? [record] : [];
   } catch {
     return [];
   }

@@ -1,8 +1,8 @@
 /** Temporary folders of runs. A folder's name identifies the process that owns it. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { isGone, thisController } from './controller.ts';
-import { ownFolder, ownFolders } from './own-folder.ts';
+import { ownEntries, ownFolder } from './own-folder.ts';
 
 const ending = '.folder-';
 
@@ -14,10 +14,9 @@ export function temporaryFolder(): Disposable & { readonly path: string } {
 
 /** The folders whose process has ended. */
 export const abandonedFolders = (): string[] =>
-  ownFolders().flatMap((folder) =>
-    readdirSync(folder)
-      .filter((name) => name.includes(ending) && isGone(name.slice(0, name.lastIndexOf(ending))))
-      .map((name) => join(folder, name)),
-  );
+  ownEntries().filter((path) => {
+    const name = basename(path);
+    return name.includes(ending) && isGone(name.slice(0, name.lastIndexOf(ending)));
+  });
 
 export const removeFolder = (path: string): void => rmSync(path, { recursive: true, force: true });

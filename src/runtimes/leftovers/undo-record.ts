@@ -4,11 +4,11 @@
  * A record is only ever printed; nothing in it is executed.
  */
 import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { isGone, thisController } from './controller.ts';
-import { ownFolder, ownFolders } from './own-folder.ts';
+import { ownEntries, ownFolder } from './own-folder.ts';
 
 export interface UndoRecord {
   readonly path: string;
@@ -92,12 +92,13 @@ function write(record: UndoRecord): void {
 }
 
 const readAll = (): UndoRecord[] =>
-  ownFolders()
-    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+  ownEntries()
     .filter((path) => path.endsWith(ending))
     .flatMap((path) => {
       try {
-        return [{ ...(JSON.parse(readFileSync(path, 'utf8')) as UndoRecord), path }];
+        const record = { ...(JSON.parse(readFileSync(path, 'utf8')) as UndoRecord), path };
+        const hasLists = [record.addresses, record.faults].every((list) => Array.isArray(list));
+        return hasLists && typeof record.controller === 'string' ? [record] : [];
       } catch {
         // Its run has ended in the meantime.
         return [];
