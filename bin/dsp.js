@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The launcher. Its syntax is old on purpose, so that a Node which cannot run dsp can still say so, and say what to do.
 import { existsSync, lstatSync, mkdirSync } from 'fs';
-import { tmpdir } from 'os';
+import { tmpdir, userInfo } from 'os';
 import { join } from 'path';
 import { fileURLToPath } from 'url';
 
@@ -24,6 +24,7 @@ if (major < needed) {
   );
   process.exitCode = 69;
 } else {
+  defineUserVariables();
   void import('node:module')
     .then(function (nodeModule) {
       // Nodes, Toxiproxy and checks are processes of their own: with the same cache they start in half the time.
@@ -47,6 +48,17 @@ if (major < needed) {
       );
       process.exitCode = 70;
     });
+}
+
+// A container may run under a user id without a passwd entry. oclif and testcontainers look that entry up while they
+// load, and throw, unless these variables are set. Docker gives such a user the same home.
+function defineUserVariables() {
+  try {
+    userInfo();
+  } catch {
+    process.env.HOME = process.env.HOME || '/';
+    process.env.SHELL = process.env.SHELL || '/bin/sh';
+  }
 }
 
 // The build starts faster, so a checkout runs its sources only when they differ from it.

@@ -1,6 +1,6 @@
 /** The entries of a service's `volumes`, in their short and long forms. */
-import { homedir } from 'node:os';
 import { posix, resolve } from 'node:path';
+import { homeFolder } from '../../core/host/home.ts';
 import { fields } from '../../core/data/fields.ts';
 import { asBoolean, asString, expected, isMapping, optional } from './values.ts';
 
@@ -40,7 +40,7 @@ export function parseMount(entry: unknown, folder: string): Mount {
 }
 
 export const hostPath = (path: string, folder: string): string =>
-  resolve(folder, path.replace(/^~(?=\/|$)/, homedir()));
+  resolve(folder, path.replace(/^~(?=\/|$)/, homeFolder()));
 
 function parseShortForm(entry: string): Mount {
   // The colon of a Windows drive separates nothing.

@@ -6,8 +6,9 @@
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { homeFolder } from './home.ts';
 import { environmentError } from '../errors.ts';
 import { scratchFolder } from './scratch-folder.ts';
 
@@ -70,7 +71,7 @@ export function evict(cache: string, nowMs: number): void {
 
 /** The temporary directory is the fallback for a user without a home, and for `sudo -E`. */
 function cacheFolder(): string {
-  const base = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+  const base = process.env['XDG_CACHE_HOME'] || join(homeFolder(), '.cache');
   const preferred = join(base, 'dsp', 'templates');
   if (isBelowOwnFolder(preferred) && makePrivate(preferred)) return preferred;
   const fallback = join(tmpdir(), `dsp-templates-${process.getuid?.()}`);

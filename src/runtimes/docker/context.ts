@@ -4,8 +4,8 @@
  */
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { homeFolder } from '../../core/host/home.ts';
 import { environmentError } from '../../core/errors.ts';
 
 export interface DockerContext {
@@ -20,7 +20,7 @@ export const chooseAnotherContext =
 /** Undefined for the default context, and if `DOCKER_HOST` is set, which takes precedence. */
 export function currentContext(env: NodeJS.ProcessEnv): DockerContext | undefined {
   if (env['DOCKER_HOST']) return undefined;
-  const folder = env['DOCKER_CONFIG'] || join(homedir(), '.docker');
+  const folder = env['DOCKER_CONFIG'] || join(homeFolder(), '.docker');
   const name = env['DOCKER_CONTEXT'] || settingsIn(join(folder, 'config.json'))?.currentContext;
   if (typeof name !== 'string' || name === '' || name === 'default') return undefined;
   const file = join(folder, 'contexts', 'meta', hash('sha256', name), 'meta.json');

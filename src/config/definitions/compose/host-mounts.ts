@@ -6,8 +6,9 @@
  * one mount has several paths.
  */
 import { existsSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { delimiter, posix } from 'node:path';
+import { homeFolder } from '../../../core/host/home.ts';
 import type { Stage } from '../../compose/dockerfile.ts';
 import { type Mount, volumeOf } from '../../compose/mounts.ts';
 import type { Service } from '../../compose/service.ts';
@@ -84,6 +85,6 @@ const privateCopy = (source: string, paths: readonly string[]): HostMount => ({
 const isNeededOnHost = (target: string, context: string): boolean =>
   !target.startsWith('/') ||
   /^\/((proc|sys|dev)(\/|$)|(var|(var\/)?run|(usr\/)?lib(64)?)$)/.test(target) ||
-  [context, tmpdir(), homedir(), process.execPath, '/etc/hosts']
+  [context, tmpdir(), homeFolder(), process.execPath, '/etc/hosts']
     .concat(process.env['PATH']?.split(delimiter) ?? [])
     .some((path) => isWithin(path, target));

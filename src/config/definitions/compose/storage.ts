@@ -4,8 +4,8 @@
  * volumes.
  */
 import { existsSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { homeFolder } from '../../../core/host/home.ts';
 import { type Mount, volumeOf } from '../../compose/mounts.ts';
 import { knownImage, postgresDataFolderOf, readyMadeFor } from '../../compose/images.ts';
 import type { Service } from '../../compose/service.ts';
@@ -106,7 +106,7 @@ export function reachesHost(source: string, project: string): boolean {
   const { DOCKER_HOST = '', XDG_RUNTIME_DIR } = process.env;
   return [
     ...systemFolders,
-    ...['.docker', '.colima', '.orbstack', '.rd'].map((name) => join(homedir(), name)),
+    ...['.docker', '.colima', '.orbstack', '.rd'].map((name) => join(homeFolder(), name)),
     /^unix:\/\/(.+)/.exec(DOCKER_HOST)?.[1],
     XDG_RUNTIME_DIR,
   ]

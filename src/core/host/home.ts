@@ -1,0 +1,14 @@
+/**
+ * The user's home folder. A container that runs under an arbitrary user id has no entry in
+ * /etc/passwd, and without `HOME`, `os.homedir()` throws there.
+ */
+import { homedir } from 'node:os';
+
+/** For a user without a home it is `/`, as in Docker. */
+export function homeFolder(): string {
+  try {
+    return homedir();
+  } catch {
+    return '/';
+  }
+}
