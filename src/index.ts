@@ -55,10 +55,10 @@ export type {
   LoginContext,
   ServiceContext,
   ServiceInvariant,
-} from './config/definitions/actions/define-actions.ts';
-export { HttpError } from './config/definitions/actions/exchange.ts';
-export type { Http, HttpOptions, HttpResponse } from './config/definitions/actions/define-http.ts';
-export type { Sql } from './config/definitions/actions/sql.ts';
+} from './actions/define-actions.ts';
+export { HttpError } from './actions/exchange.ts';
+export type { Http, HttpOptions, HttpResponse } from './actions/define-http.ts';
+export type { Sql } from './actions/sql.ts';
 export type { PerformedAction } from './core/history/performed-actions.ts';
 export type {
   Asked,

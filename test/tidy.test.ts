@@ -70,20 +70,21 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/config/maelstrom': [...src('core'), 'workloads'],
   // A ready-made database builds its template with the simulator's clock library.
   'src/config/definitions': [
-    ...src('core config network simulator/stepping'),
+    ...src('core config network simulator/stepping actions'),
     'workloads',
     'checkers',
   ],
+  'src/actions': [...src('core config/definitions'), 'checkers'],
   'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
   'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
   'src/simulator/stepping': src('core'),
-  'src/judge': [...src('core store config'), 'checkers', 'workloads'],
+  'src/judge': [...src('core store config actions'), 'checkers', 'workloads'],
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
   'src/report/gate': src('core store'),
   'src/explore': [...src('core network'), 'checkers'],
   'src/run': [...src('core store config runtimes simulator judge report explore'), ...registries],
   'src/campaign': [
-    ...src('core store config runtimes simulator judge report run'),
+    ...src('core store config runtimes actions simulator judge report run'),
     'nodes/patterns',
     'nemeses',
   ],
@@ -184,8 +185,7 @@ const banned: readonly {
     pattern: /^import (?!type ).*'node:http'/,
     in: /^src\//,
     // The simulator's servers listen on simulated hosts only, and actions have only a client.
-    except:
-      /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|config\/definitions\/actions)\/http\.ts$/,
+    except: /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|actions)\/http\.ts$/,
   },
 ];
 

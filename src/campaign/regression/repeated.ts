@@ -2,7 +2,7 @@
  * Turns a short schedule of actions into a long one: the same clients repeat the same actions with
  * new ids, while the same faults come and go.
  */
-import { loadNumber } from '../../config/definitions/actions/load.ts';
+import { loadNumber } from '../../actions/load.ts';
 import type { Key } from '../../core/history/entry.ts';
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import type { Random } from '../../core/random.ts';

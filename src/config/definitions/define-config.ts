@@ -3,7 +3,7 @@
  * test that only checks histories does without it.
  */
 import type { SettingsInput } from '../schema.ts';
-import type { ActionsDefinition } from './actions/define-actions.ts';
+import type { ActionsDefinition } from '../../actions/define-actions.ts';
 import type { NemesisDefinition } from './define-nemesis.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionLoad, loadNumber } from '../../config/definitions/actions/load.ts';
+import { actionLoad, loadNumber } from '../../actions/load.ts';
 import { type Entry, isClient, phaseProcess } from '../../core/history/entry.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
 import { classify } from '../../core/model/error-registry.ts';

@@ -1,5 +1,5 @@
 /** The rows of one statement or request in an interleaving. */
-import { firstField } from '../../../../config/definitions/actions/http-request.ts';
+import { firstField } from '../../../../actions/http-request.ts';
 import { present } from '../../../../core/data/present.ts';
 import type { InterleavingRow } from '../../../../core/findings/statements.ts';
 import { durationText } from '../../../../core/text/duration.ts';

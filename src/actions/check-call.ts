@@ -1,0 +1,75 @@
+/** Calls the function of a `once` or an invariant, with `http` for one instance. */
+import type { Key } from '../core/history/entry.ts';
+import type { InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
+import { WebSession } from './cookies.ts';
+import type { CheckContext } from './define-actions.ts';
+import { type Exchange, reportedError } from './exchange.ts';
+import { HttpConnections } from './http.ts';
+import { ownClient, type RunState } from './run-state.ts';
+import { awaitHint, StrictCall } from './strict-call.ts';
+import { bugOf, failedAssertionOf } from './thrown.ts';
+
+export type Check = (context: CheckContext<string, Key>) => unknown;
+
+/** `exchanges` receives the requests that the check makes. */
+export type Call = (
+  check: Check,
+  context: InspectionContext,
+  exchanges?: Exchange[],
+) => Promise<unknown>;
+
+/**
+ * Logs in again only if this call got a 401: a check that reads just the database must work while
+ * the service is down.
+ */
+export function loggedInCall(state: RunState): Call {
+  const call = checkCall(state);
+  if (state.definition.login === undefined) return call;
+  return async (check, context, exchanges = []) => {
+    const { node } = context;
+    if (state.session(ownClient, node) !== undefined) {
+      const first = call(check, context, exchanges);
+      await first.catch(() => {});
+      if (!exchanges.some(({ reply }) => reply === '401')) return first;
+      exchanges.length = 0;
+    }
+    await state.logIn(ownClient, node);
+    return call(check, context, exchanges);
+  };
+}
+
+export const checkCall =
+  (state: RunState): Call =>
+  async (check, context, exchanges = []) => {
+    const { nodes, node, rules, operations, signal } = context;
+    const { common, prepared, surroundings } = state;
+    const { headers = {} } = state.definition;
+    const session = state.session(ownClient, node) ?? new WebSession();
+    const call = new StrictCall(context.onMistake);
+    const onRequest = (): void => (call.onRequest(), context.onRequest());
+    const connections = new HttpConnections(nodes[node], surroundings);
+    try {
+      const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
+      const given = { ...common, http, user: session.user, prepared, operations, signal };
+      if (!rules.strictChecks) return await check(given);
+      const result = await call.run(() => check(given));
+      if (exchanges.some(({ reply }) => reply === 'no reply'))
+        throw new TypeError(`it returned before the reply to its request: ${awaitHint}`);
+      const reported = reportedError(exchanges);
+      if (reported !== undefined) throw reported;
+      return result;
+    } catch (thrown) {
+      // A response with errors lacks its data, which explains whatever the check then threw.
+      const reported = reportedError(exchanges);
+      throw reported === undefined || failedAssertionOf(thrown) !== undefined ? thrown : reported;
+    } finally {
+      connections.close();
+    }
+  };
+
+/** Rethrows an error that may go away, such as a lost connection. */
+export function mistakeOf(thrown: unknown): InspectionResult {
+  const bug = bugOf(thrown);
+  if (bug === undefined) throw thrown;
+  return { state: 'mistaken', problem: `threw ${bug}` };
+}

@@ -1,0 +1,172 @@
+/** The client of a workload of actions: runs the user's function, and classifies how it ended. */
+import { type NoteMark, refusedHalfway } from '../core/model/action-marks.ts';
+import { SessionError } from '../core/model/error-registry.ts';
+import { rulesOf } from '../core/model/rules.ts';
+import { seededRandom } from '../core/random.ts';
+import { fail, info, isOperationError, type OperationError } from '../core/seams/client.ts';
+import type { ClientContext, Perform } from '../core/seams/workload.ts';
+import { shown } from '../core/text/shown.ts';
+import { traceparentFor } from '../core/wire/tags.ts';
+import {
+  type Exchange,
+  HttpError,
+  isAccepted,
+  isNotFound,
+  reportedError,
+  withErrors,
+} from './exchange.ts';
+import type { HookError } from './hooks.ts';
+import { HttpConnections } from './http.ts';
+import type { RunState } from './run-state.ts';
+import { awaitHint, StrictCall } from './strict-call.ts';
+import { bugOrWrongQueryOf, failedAssertionOf, isOwnError, withOrigin } from './thrown.ts';
+
+/** Names the action in the logs of the service, and in the simulator's record of its calls. */
+export const actionHeader = 'x-dsp-action';
+
+export function actionsClient(state: RunState, session: object, context: ClientContext): Perform {
+  const { actions, headers, checks = [] } = state.definition;
+  const { node, note } = context;
+  const client = context.thread + 1;
+  const rules = rulesOf(context);
+  const connections = new HttpConnections(context.nodes[node], state.surroundings);
+  const randoms = seededRandom(context.seed).fork('actions');
+  let exchanges: Pick<Exchange, 'request' | 'reply'>[] = [];
+  context.onClose(() => connections.close());
+  context.describeRequests(() => exchanges.map(({ request, reply }) => `${request} → ${reply}`));
+  context.onPrepare(({ key }) => {
+    if (!state.needsLogin(client, node) && !state.needsPrepare(key!)) return undefined;
+    exchanges = [];
+    return state
+      .logIn(client, node)
+      .then(() => state.prepare(key!, node))
+      .catch(({ message, code, hook }: HookError) => {
+        exchanges = [{ request: message, reply: 'not sent' }];
+        throw fail(code === 'refused' ? `${hook} refused` : notSentErrors[code]);
+      });
+  });
+  return async ({ f: action, key, value }, signal) => {
+    const id = value as number;
+    const own: Exchange[] = (exchanges = []);
+    const webSession = state.session(client, node)!;
+    const call = new StrictCall((problem) =>
+      note('workload-error', { message: `the action ${action} ${problem}` }),
+    );
+    const trace = rules.wireLayer && { traceparent: traceparentFor(id) };
+    const http = connections.http({
+      headers: { [actionHeader]: String(id), ...trace, ...headers },
+      signal,
+      exchanges: own,
+      rules,
+      session: webSession,
+      onRequest: () => (state.httpActions.add(action), call.onRequest()),
+      onServerError(response) {
+        if (rules.warnings) note('server-error', { action, id, node, ...response });
+      },
+    });
+    const random = randoms.fork(String(id));
+    const results = { user: webSession.user, prepared: state.prepared.get(key!) };
+    const given = { ...state.common, ...results, http, session, key: key!, id, random, signal };
+    try {
+      const act = (): unknown => actions[action]!(given);
+      const result = await (rules.strictChecks ? call.run(act) : act());
+      if (isOperationError(result)) return result;
+      if (own.some(({ reply }) => reply === 'no reply'))
+        throw new TypeError(`it returned before the reply to its request: ${awaitHint}`);
+      const reported = reportedError(own);
+      if (reported !== undefined) throw reported;
+      return recordable(result, checks.length > 0 ? Infinity : resultLengthMax);
+    } catch (thrown) {
+      if (isOperationError(thrown)) throw thrown;
+      if (rules.strictChecks) noteUnasserted(thrown, own, { action, id }, note);
+      return outcomeOfThrown(thrown, own, { action, id }, signal, note);
+    }
+  };
+}
+
+/** Codes of the error registry, so that an outage does not count as a response. */
+const notSentErrors = {
+  timeout: 'timeout',
+  unavailable: 'not-connected',
+  'server-error': 'not-sent',
+};
+
+/** Rethrows an error that does not tell the outcome. */
+export function outcomeOfThrown(
+  thrown: unknown,
+  exchanges: readonly Exchange[],
+  { action, id }: { readonly action: string; readonly id: number },
+  signal: AbortSignal,
+  note: NoteMark,
+): OperationError {
+  // Such a response lacks its data, which explains whatever the action then threw.
+  const cause = reportedError(exchanges);
+  if (cause !== undefined)
+    return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
+  if (thrown instanceof HttpError) return outcomeOf(thrown, exchanges);
+  const failure = failedAssertionOf(thrown);
+  const bug = signal.aborted ? undefined : bugOrWrongQueryOf(thrown);
+  if (failure !== undefined) note('assertion-failed', { action, id, ...failure });
+  else if (bug === undefined) throw thrown;
+  else note('workload-error', { message: `the action ${action} threw ${bug}` });
+  return info(failure === undefined ? bug! : 'assertion failed');
+}
+
+/** Records what the outcome `info` would hide: a lost write, or an error meant as a violation. */
+function noteUnasserted(
+  thrown: unknown,
+  exchanges: readonly Exchange[],
+  { action, id }: { readonly action: string; readonly id: number },
+  note: NoteMark,
+): void {
+  const writes = exchanges.filter(({ isRead }) => !isRead);
+  // A 202 promises no effect yet.
+  const isReadBack =
+    writes.length > 0 &&
+    exchanges.at(-1)!.isRead &&
+    writes.every((each) => isAccepted(each) && each.reply !== '202');
+  // Writes without the id, such as a login, are not those that `once` looks for.
+  if (isReadBack && writes.some(({ contains }) => contains(String(id))))
+    note('read-back-failed', { id, requests: exchanges.map(({ request }) => request) });
+  const warn = (type: string, problem: string): void =>
+    note('workload-warning', { type, title: action, id, message: `${action} ${id} ${problem}` });
+  if (isReadBack && isNotFound(thrown))
+    warn('write-not-found', `was acknowledged, and then got ${withOrigin(thrown)}`);
+  else if (
+    exchanges.length > 0 &&
+    exchanges.every(isAccepted) &&
+    isOwnError(thrown) &&
+    failedAssertionOf(thrown) === undefined
+  )
+    warn(
+      'ignored-error',
+      `threw although its requests succeeded: ${withOrigin(thrown)}: use assert for a violation, or fail('…') or info('…') for an outcome`,
+    );
+}
+
+/** An action has not happened only if none of its requests can have changed anything. */
+function outcomeOf(error: HttpError, exchanges: readonly Exchange[]): OperationError {
+  const isPartial = error.outcome === 'fail' && exchanges.some((each) => each.mayHaveChanged);
+  const isDefinite = error.outcome === 'fail' && !isPartial;
+  // Thrown, so that the client is replaced, and waits a little if its node stays away.
+  if (error.status === undefined)
+    throw new SessionError(isDefinite ? 'not-connected' : 'connection-lost', error.message);
+  const code = `HTTP ${error.status}${isPartial ? refusedHalfway : ''}`;
+  return Object.assign((isDefinite ? fail : info)(code), { cause: error });
+}
+
+/** A list that grows with every action would make the history grow quadratically. */
+const resultLengthMax = 16_384;
+
+/** Actions often return whatever a driver did, which JSON may be unable to hold. */
+export function recordable(result: unknown, lengthMax = Infinity): unknown {
+  try {
+    const json = JSON.stringify(result, (_, value: unknown) =>
+      typeof value === 'bigint' ? String(value) : value,
+    ) as string | undefined;
+    if (json === undefined) return null;
+    return json.length > lengthMax ? `[${json.length} characters of JSON]` : JSON.parse(json);
+  } catch {
+    return shown(result);
+  }
+}

@@ -1,0 +1,85 @@
+/** The record of one request of `http`, and the errors for one that did not succeed. */
+import { redactor } from '../core/redaction/current.ts';
+import { shortened } from '../core/text/visible-text.ts';
+import type { HttpResponse, Json } from './define-http.ts';
+
+/** What `http` throws when a request fails. */
+export class HttpError extends Error {
+  override readonly name = 'HttpError';
+  /** Undefined if no complete response arrived. */
+  status: number | undefined;
+  headers: HttpResponse['headers'] = {};
+  body: Json;
+  /** `fail` if the request definitely had no effect. */
+  outcome: 'fail' | 'info' = 'info';
+}
+
+/** One request of an action, as far as it has come. */
+export interface Exchange {
+  /** `POST /wallets/3/deposits`. */
+  readonly request: string;
+  /** `201`, `200 with errors`, `reset`, `refused` or `no reply`. */
+  reply: string;
+  /** False for a GET, and for a request that was refused. */
+  mayHaveChanged: boolean;
+  /** A GET, or a GraphQL query. */
+  readonly isRead: boolean;
+  /** Whether the string is in the path, in the body or in a header of the request's options. */
+  readonly contains: (text: string) => boolean;
+  response?: HttpResponse<unknown>;
+  /** What the call resolved to, or the body of a response that is not a success. */
+  body?: unknown;
+  /** For a response that is not a success. */
+  error?: HttpError;
+}
+
+export const isAccepted = ({ reply }: Exchange): boolean => /^2\d\d$/.test(reply);
+
+export const isNotFound = (thrown: unknown): thrown is HttpError =>
+  thrown instanceof HttpError && (thrown.status === 404 || thrown.status === 410);
+
+/** The error of the first 2xx response with errors, which `http` returns instead of throwing. */
+export const reportedError = (exchanges: readonly Exchange[]): HttpError | undefined =>
+  exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
+
+export const withErrors = ' with errors';
+
+export function unanswered(
+  error: HttpError,
+  exchange: Exchange,
+  cause: NodeJS.ErrnoException,
+  signal: AbortSignal,
+): HttpError {
+  if (cause.code === 'ECONNREFUSED') {
+    error.outcome = 'fail';
+    exchange.reply = 'refused';
+    exchange.mayHaveChanged = false;
+  } else if (!signal.aborted) {
+    exchange.reply = /^(ECONNRESET|EPIPE)$/.test(cause.code ?? '') ? 'reset' : cause.message;
+  }
+  error.message = `${exchange.request} → ${exchange.reply}`;
+  return error;
+}
+
+/** A 408 or 499 may come from a proxy that has already passed the request on. */
+export function rejected(
+  error: HttpError,
+  exchange: Exchange,
+  { status, headers, body }: HttpResponse<unknown>,
+  isStrict: boolean,
+): HttpError {
+  exchange.error = error;
+  if (status >= 400 && status < 500 && status !== 408 && !(isStrict && status === 499)) {
+    error.outcome = 'fail';
+    exchange.mayHaveChanged = false;
+  }
+  error.message = `${exchange.request} → ${status} ${excerptOf(body, isStrict)}`.trimEnd();
+  return Object.assign(error, { status, headers, body });
+}
+
+/** One line without HTML tags. Redacts first, because a truncated secret may go unrecognised. */
+export function excerptOf(body: unknown, redacts: boolean): string {
+  const whole = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
+  const text = redacts ? redactor().text(whole.slice(0, 2 ** 16)) : whole;
+  return shortened(text.replaceAll(/<[^>]{0,200}>|\s+/g, ' ').replaceAll(/ +/g, ' '), 160).trim();
+}

@@ -1,0 +1,132 @@
+/** Calls `setUp`, `login` and `prepare` with a timeout, and classifies their failures. */
+import { rootCauseOf } from '../core/errors.ts';
+import { originOf } from '../core/host/origin.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { isOperationError } from '../core/seams/client.ts';
+import { nsPerMs } from '../core/time.ts';
+import type { WebSession } from './cookies.ts';
+import type { ActionsDefinition } from './define-actions.ts';
+import { type Exchange, HttpError, reportedError } from './exchange.ts';
+import { HttpConnections } from './http.ts';
+import { locatedAt } from './source-lines.ts';
+import { SqlError } from './sql.ts';
+import { awaitHint, StrictCall } from './strict-call.ts';
+import { bugOf, failedAssertionOf, isOwnError, oneLine } from './thrown.ts';
+import type { Surroundings } from '../core/seams/surroundings.ts';
+import type { WorkloadRunContext } from '../core/seams/workload.ts';
+
+export type Hook = 'setUp' | 'login' | 'prepare';
+
+export class HookError extends Error {
+  /** Only `refused` comes from a working service, or from the user's own code. */
+  code: 'refused' | 'unavailable' | 'server-error' | 'timeout' = 'refused';
+  hook: Hook = 'setUp';
+  /** One of its requests may have had an effect. */
+  mayHaveChanged = false;
+}
+
+const timeoutMsMax = 60_000;
+
+export class Hooks {
+  readonly #definition: ActionsDefinition;
+  readonly #run: WorkloadRunContext;
+  readonly #surroundings: Surroundings;
+  readonly #slowestMs = new Map<Hook, number>();
+  readonly #running = new Set<() => void>();
+  #isClosed = false;
+
+  constructor(definition: ActionsDefinition, run: WorkloadRunContext, surroundings: Surroundings) {
+    this.#definition = definition;
+    this.#run = run;
+    this.#surroundings = surroundings;
+  }
+
+  hasWorked(hook: Hook): boolean {
+    return this.#slowestMs.has(hook);
+  }
+
+  /** Rejects with a `HookError`. */
+  async call(hook: Hook, node: NodeId, session: WebSession, given: object): Promise<unknown> {
+    const { clock, nodes, rules, note } = this.#run;
+    const call = new StrictCall((problem) =>
+      note('workload-error', { message: `${hook} ${problem}` }),
+    );
+    const connections = new HttpConnections(nodes[node], this.#surroundings);
+    const controller = new AbortController();
+    const { signal } = controller;
+    const exchanges: Exchange[] = [];
+    const { headers = {} } = this.#definition;
+    const onRequest = (): void => call.onRequest();
+    const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
+    const [startNs, timeoutMs] = [clock.now(), this.#timeoutMs(hook)];
+    const abandoned = Promise.withResolvers<never>();
+    const abandon = (): void => {
+      abandoned.reject(new Error(`it did not end within ${Math.round(timeoutMs / 1000)} s`));
+      controller.abort();
+    };
+    const cancel = clock.after(timeoutMs * nsPerMs, abandon);
+    this.#running.add(abandon);
+    try {
+      if (this.#isClosed) throw new Error('the run has ended');
+      const work = (): unknown => this.#definition[hook]!({ ...given, http, signal } as never);
+      const result = await Promise.race([call.run(work), abandoned.promise]);
+      if (isOperationError(result)) throw result;
+      if (exchanges.some(({ reply }) => reply === 'no reply'))
+        throw new TypeError(`it returned before the reply to its request: ${awaitHint}`);
+      const reported = reportedError(exchanges);
+      if (reported !== undefined) throw reported;
+      const tookMs = (clock.now() - startNs) / nsPerMs;
+      this.#slowestMs.set(hook, Math.max(tookMs, this.#slowestMs.get(hook) ?? 0));
+      return result;
+    } catch (thrown) {
+      throw this.#errorOf(hook, reportedError(exchanges) ?? thrown, exchanges, signal.aborted);
+    } finally {
+      cancel();
+      this.#running.delete(abandon);
+      connections.close();
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const abandon of this.#running) abandon();
+  }
+
+  /**
+   * A call that hangs in a partition should not block its client for long. But after a restart all
+   * clients may log in at once, and queue for the CPU that hashes their passwords.
+   */
+  #timeoutMs(hook: Hook): number {
+    const { operationTimeoutMs, readyTimeoutMs, concurrency } = this.#run.plan;
+    const queueMs = (this.#slowestMs.get(hook) ?? Infinity) * (concurrency + 2);
+    const limitMs = Math.max(timeoutMsMax, readyTimeoutMs, operationTimeoutMs);
+    return Math.min(operationTimeoutMs + queueMs, limitMs);
+  }
+
+  #errorOf(hook: Hook, thrown: unknown, exchanges: Exchange[], isTimeout: boolean): HookError {
+    const hasLine = /:\d+$/.test(originOf(thrown) ?? '');
+    const origin = originOf(hasLine ? thrown : locatedAt(new Error(), this.#definition, [hook]));
+    const problem = failedAssertionOf(thrown)?.message ?? oneLine(rootCauseOf(thrown));
+    const message = `${hook} failed: ${problem}${origin === undefined ? '' : ` (${origin})`}`;
+    if (bugOf(thrown) !== undefined) this.#run.note('workload-error', { message });
+    return Object.assign(new HookError(message), {
+      hook,
+      code: isTimeout ? 'timeout' : codeOf(thrown),
+      mayHaveChanged: exchanges.some((each) => each.mayHaveChanged && each.reply !== '503'),
+    });
+  }
+}
+
+function codeOf(thrown: unknown): HookError['code'] {
+  if (thrown instanceof HttpError) {
+    const { status = 503 } = thrown;
+    if (status >= 502 && status <= 504) return 'unavailable';
+    return status >= 300 && status < 500 ? 'refused' : 'server-error';
+  }
+  // Classes 2x, 3x and 42 are errors in the data, in names and in the statement.
+  if (thrown instanceof SqlError)
+    return /^(2|3|42)/.test(thrown.sqlState) ? 'refused' : 'unavailable';
+  if (isOperationError(thrown)) return thrown.type === 'fail' ? 'refused' : 'unavailable';
+  const isOwn = !(thrown instanceof Error) || isOwnError(thrown);
+  return isOwn || bugOf(thrown) || failedAssertionOf(thrown) ? 'refused' : 'unavailable';
+}

@@ -1,0 +1,134 @@
+/** The bodies of the requests and responses of `http`. */
+import { hash } from 'node:crypto';
+import type { IncomingHttpHeaders } from 'node:http';
+import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { fields } from '../core/data/fields.ts';
+import { messageOf } from '../core/errors.ts';
+import { redactor } from '../core/redaction/current.ts';
+
+export const bodyBytesMax = 2 ** 27;
+
+/**
+ * JSON, except for bytes, a form, and a string whose `content-type` is given. Adds the headers
+ * that describe the body.
+ */
+export function encodeBody(
+  body: unknown,
+  headers: Record<string, string | number>,
+): Uint8Array | undefined {
+  if (body === undefined) return undefined;
+  const [type, content] = contentOf(body, 'content-type' in headers);
+  const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+  headers['content-type'] ??= type;
+  headers['content-length'] = bytes.length;
+  return bytes;
+}
+
+function contentOf(body: unknown, hasType: boolean): [type: string, content: string | Uint8Array] {
+  if (body instanceof Uint8Array) return ['application/octet-stream', body];
+  if (body instanceof URLSearchParams) return ['application/x-www-form-urlencoded', String(body)];
+  return ['application/json', typeof body === 'string' && hasType ? body : toJson(body)];
+}
+
+const toJson = (body: unknown): string =>
+  JSON.stringify(body, (_, value: unknown) =>
+    typeof value === 'bigint' ? (JSON as unknown as RawJson).rawJSON(String(value)) : value,
+  );
+
+interface RawJson {
+  rawJSON(text: string): unknown;
+}
+
+/** `Response` would encode it with a random boundary, and a simulated run must repeat. */
+export async function encodeForm(
+  form: FormData,
+  headers: Record<string, string | number>,
+): Promise<Uint8Array> {
+  const quoted = (name: string): string => `"${name.replaceAll(/["\r\n]/g, encodeURIComponent)}"`;
+  const parts: Buffer[] = [];
+  for (const [name, value] of form) {
+    const isFile = typeof value !== 'string';
+    if (!isFile) redactor().learn({ [name]: value });
+    const file = isFile
+      ? `; filename=${quoted(value.name)}\r\nContent-Type: ${value.type || 'application/octet-stream'}`
+      : '';
+    const head = `\r\nContent-Disposition: form-data; name=${quoted(name)}${file}\r\n\r\n`;
+    const content = isFile ? await value.bytes() : Buffer.from(value);
+    parts.push(Buffer.concat([Buffer.from(head), content, Buffer.from('\r\n')]));
+  }
+  const boundary = `dsp-${hash('sha1', Buffer.concat(parts))}`;
+  headers['content-type'] = `multipart/form-data; boundary=${boundary}`;
+  const delimiter = Buffer.from(`--${boundary}`);
+  return Buffer.concat([...parts, Buffer.from('--\r\n')].flatMap((part) => [delimiter, part]));
+}
+
+export function decompressed(bytes: Buffer, encoding = ''): Buffer | Error {
+  if (bytes.length === 0 || !/^(gzip|deflate|br)$/i.test(encoding)) return bytes;
+  const decompress = /br/i.test(encoding) ? brotliDecompressSync : unzipSync;
+  try {
+    return decompress(bytes, { maxOutputLength: bodyBytesMax });
+  } catch (thrown) {
+    return new Error(`cannot decode ${encoding}: ${messageOf(thrown)}`);
+  }
+}
+
+/** A number, or the digits themselves if a number would round them. */
+export const exactInteger = (digits: string): number | string =>
+  Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;
+
+const keepIntegers = (_: string, value: unknown, { source = '' } = {}): unknown =>
+  /^-?\d{16,}$/.test(source) ? exactInteger(source) : value;
+
+/**
+ * Undefined for an empty body, and the text for one that is not JSON. Many small servers send JSON
+ * without saying so, so only a declared type other than JSON prevents parsing.
+ */
+export function parseBody(bytes: Buffer, headers: IncomingHttpHeaders, isExact: boolean): unknown {
+  const text = new TextDecoder().decode(bytes);
+  if (text === '') return undefined;
+  const isJson = /json/i.test(headers['content-type'] ?? 'json') || /^\s*[[{]/.test(text);
+  const reviver = isExact && /\d{16}/.test(text) ? keepIntegers : undefined;
+  try {
+    return isJson ? JSON.parse(text, reviver) : text;
+  } catch {
+    return text;
+  }
+}
+
+/**
+ * Whether a body is a GraphQL or JSON-RPC response with errors, or a batch that contains one. Both
+ * protocols report failures with status 200. `request` is `POST /graphql`.
+ */
+export function reportsErrors(request: string, body: unknown): boolean {
+  // An ordinary GET may list stored errors, or stored responses.
+  if (request.startsWith('GET ') && !/graphql|rpc|[?&](query|extensions)=/i.test(request))
+    return false;
+  return [body].flat().some((each) => isGraphQlError(fields(each)) || isRpcError(fields(each)));
+}
+
+/** Whether a request's body is a GraphQL query, which is sent with POST but only reads. */
+export function isGraphQlQuery(body: unknown): boolean {
+  const { query } = fields(body);
+  return typeof query === 'string' && /^\s*(query\b|\{)/.test(query) && !/\bmutation\b/.test(query);
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const isGraphQlError = (body: Fields): boolean =>
+  Array.isArray(body['errors']) &&
+  body['errors'].some((error) => typeof fields(error)['message'] === 'string') &&
+  Object.keys(body).every((name) => /^(data|errors|extensions)$/.test(name));
+
+/** Version 1.0 has no `jsonrpc` member, but always has `result`, `error` and `id`. */
+const isRpcError = (body: Fields): boolean =>
+  Boolean(body['error']) &&
+  ('jsonrpc' in body ||
+    (body['result'] === null && 'id' in body && Object.keys(body).length === 3));
+
+/** A token from a login may come back in a path, a statement or a log, where nothing names it. */
+export function learnSecrets(headers: object, content: unknown): void {
+  for (const [name, values] of Object.entries(headers))
+    if (redactor().names.secrecyOf(name) !== undefined)
+      for (const value of [values].flat()) redactor().addSecret(String(value));
+  redactor().learn(content);
+}

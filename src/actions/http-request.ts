@@ -1,0 +1,99 @@
+/** One request of `http`: its path and headers, its name in the history, and its redirect. */
+import { fields } from '../core/data/fields.ts';
+import type { Rules } from '../core/model/rules.ts';
+import { shortened } from '../core/text/visible-text.ts';
+import { accessOf } from '../core/wire/access.ts';
+import type { WebSession } from './cookies.ts';
+import type { HttpOptions, HttpResponse } from './define-http.ts';
+import type { Exchange } from './exchange.ts';
+import { isGraphQlQuery } from './http-body.ts';
+
+export interface HttpRequest {
+  /** The function of `http` that was called. */
+  readonly call: string;
+  readonly method: string;
+  readonly path: string;
+  readonly body: unknown;
+  readonly options: HttpOptions | undefined;
+  /** How many redirects have led to it. */
+  readonly redirects?: number;
+}
+
+export interface EncodedRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string | number>>;
+  readonly bytes: Uint8Array | undefined;
+}
+
+const pathLengthMax = 120;
+const redirectsMax = 10;
+
+/** The encoded path. Throws if the arguments of the call are wrong. */
+export function targetOf({ call, path, body, options }: HttpRequest): string {
+  if (typeof path !== 'string' || !path.startsWith('/'))
+    throw new TypeError(`http.${call} takes a path that begins with /, and got ${path}`);
+  const known = [...(call === 'send' ? ['body'] : []), 'headers', 'allowErrors', 'follow'];
+  const unknown = Object.keys(options ?? {}).find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new TypeError(`http.${call} has no option ${unknown}; it takes { ${known.join(', ')} }`);
+  if (call === 'graphql' && body !== undefined && typeof fields(body)['query'] !== 'string')
+    throw new TypeError('http.graphql takes a path, and then the query as a string');
+  const { pathname, search } = new URL(`http://node${path}`);
+  return pathname + search;
+}
+
+/** Frameworks accept `localhost` by default, but not the address of a link. */
+export function headersOf(
+  request: HttpRequest,
+  common: Readonly<Record<string, string>>,
+  session: WebSession,
+  { webClients }: Rules,
+): Record<string, string | number> {
+  const cookie = session.cookies.headerFor(targetOf(request));
+  const defaults = { ...(webClients && { host: 'localhost' }), ...(cookie !== '' && { cookie }) };
+  const all = [
+    ...Object.entries({ ...defaults, accept: 'application/json', ...common }),
+    ...Object.entries(session.headers).filter(([, value]) => value !== undefined),
+    ...Object.entries(request.options?.headers ?? {}),
+  ];
+  return Object.fromEntries(all.map(([name, value]) => [name.toLowerCase(), value!]));
+}
+
+export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined): Exchange {
+  const { call, method, body, options } = request;
+  const target = targetOf(request);
+  const field = call === 'graphql' ? firstField(String(fields(body)['query'])) : undefined;
+  const isSafe = accessOf('http', method).kind === 'read';
+  return {
+    request: `${method} ${shortened(target, pathLengthMax)}${field ? ` (${field})` : ''}`,
+    reply: 'no reply',
+    mayHaveChanged: !isSafe,
+    isRead: isSafe || isGraphQlQuery(body),
+    contains: (text) =>
+      JSON.stringify([target, options]).includes(text) || Buffer.from(bytes ?? []).includes(text),
+  };
+}
+
+/** `buy` for `mutation Order($n: Int) { result: buy(n: $n) { id } }`. */
+export function firstField(query: string): string | undefined {
+  const bare = query.replaceAll(/"(?:\\.|[^"\\])*"|#.*/g, '').replaceAll(/\([^()]*\)/g, '');
+  return /(?:^|\})\s*(?:(?:query|mutation)\b[^{}]*)?\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(bare)?.[1];
+}
+
+/** The request that follows a redirect, unless that leads to another host than `host`. */
+export function redirected(
+  request: HttpRequest,
+  { status, headers: { location } }: HttpResponse,
+  host: string,
+): HttpRequest | undefined {
+  const { method, options, redirects = 0 } = request;
+  if (options?.follow !== true || location === undefined) return undefined;
+  if (!/^30[12378]$/.test(String(status)) || redirects >= redirectsMax) return undefined;
+  const from = new URL(`http://${host}${request.path}`);
+  const to = URL.parse(location, from.href);
+  if (to?.hostname !== from.hostname) return undefined;
+  const next = { ...request, path: to.pathname + to.search, redirects: redirects + 1 };
+  const becomesGet = status === 303 || (status < 303 && method === 'POST');
+  return becomesGet ? { ...next, method: 'GET', body: undefined } : next;
+}

@@ -1,0 +1,201 @@
+/**
+ * The `http` of actions: requests to one node. It never retries, and follows a redirect only on
+ * request, because the outcome of an action must be that of the requests that its code shows.
+ */
+import { Agent, type IncomingMessage, request } from 'node:http';
+import { fields } from '../core/data/fields.ts';
+import type { Rules } from '../core/model/rules.ts';
+import type { Surroundings } from '../core/seams/surroundings.ts';
+import type { Address } from '../core/seams/system.ts';
+import { ConnectionPool } from './connection-pool.ts';
+import type { OnCookies, WebSession } from './cookies.ts';
+import type { Http, HttpOptions, HttpResponse, Json } from './define-http.ts';
+import {
+  type Exchange,
+  excerptOf,
+  HttpError,
+  rejected,
+  unanswered,
+  withErrors,
+} from './exchange.ts';
+import {
+  bodyBytesMax,
+  decompressed,
+  encodeBody,
+  encodeForm,
+  learnSecrets,
+  parseBody,
+  reportsErrors,
+} from './http-body.ts';
+import {
+  type EncodedRequest,
+  exchangeOf,
+  headersOf,
+  type HttpRequest,
+  redirected,
+  targetOf,
+} from './http-request.ts';
+
+export interface HttpUse {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly signal: AbortSignal;
+  readonly rules: Rules;
+  readonly session: WebSession;
+  readonly onRequest: () => void;
+  /** Receives each request when it is sent. */
+  readonly exchanges?: Exchange[];
+  /** Replaces the network, unless it returns undefined. */
+  readonly transport?: (
+    request: EncodedRequest,
+    onCookies: OnCookies,
+  ) => Promise<HttpResponse | Error> | undefined;
+  /** Receives each 5xx response, and each 2xx response that reports errors. */
+  readonly onServerError?: (response: { request: string; status: number; body: string }) => void;
+}
+
+/** Connections to one node, which are kept between requests. */
+export class HttpConnections {
+  readonly #address: Address | undefined;
+  readonly #pool: ConnectionPool;
+
+  constructor(address: Address | undefined, surroundings: Surroundings) {
+    this.#address = address;
+    const createConnection = () =>
+      surroundings.connect({ host: address!.host, port: address!.port });
+    this.#pool = new ConnectionPool(
+      (keepAlive) => Object.assign(new Agent({ keepAlive }), { createConnection }),
+      () => surroundings.now(),
+    );
+  }
+
+  http(use: HttpUse): Http {
+    const { session } = use;
+    // The error is made here, where the stack still has the user's line.
+    const start = (given: HttpRequest): Promise<Json> => this.#send(given, use, new HttpError());
+    const send = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
+      start({ call: method.toLowerCase(), method, path, body, options });
+    return {
+      get: (path, options) => send('GET')(path, undefined, options),
+      delete: (path, options) => send('DELETE')(path, undefined, options),
+      post: send('POST'),
+      put: send('PUT'),
+      patch: send('PATCH'),
+      send: (method, path, { body, ...options } = {}) =>
+        start({ call: 'send', method: method.toUpperCase(), path, body, options }),
+      graphql: (path, query, variables, options) =>
+        start({ call: 'graphql', method: 'POST', path, body: { query, variables }, options }),
+      get headers() {
+        return session.headers;
+      },
+      set headers(headers) {
+        session.headers = { ...headers };
+      },
+      cookies: session.cookies,
+    };
+  }
+
+  transmit(
+    { bytes, ...head }: EncodedRequest,
+    onCookies: OnCookies,
+    { signal, rules }: Pick<HttpUse, 'signal' | 'rules'>,
+    agent = this.#pool.agent(),
+  ): Promise<HttpResponse | Error> {
+    const { host, port } = this.#address!;
+    const sent = request({ host, port, ...head, agent, signal });
+    return new Promise((resolve) => {
+      sent.on('error', resolve).on('response', (message) => {
+        if (rules.webClients) onCookies(message.headers['set-cookie'], message.headers.date);
+        read(message, rules.webClients, resolve);
+      });
+      sent.end(bytes);
+    });
+  }
+
+  close(): void {
+    this.#pool.close();
+  }
+
+  async #send(given: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
+    if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
+    const { method, body } = given;
+    const { signal, rules, session } = use;
+    const path = targetOf(given);
+    const headers = headersOf(given, use.headers, session, rules);
+    const isForm = rules.webClients && Object.prototype.toString.call(body) === '[object FormData]';
+    const bytes = encodeBody(isForm ? await encodeForm(body as FormData, headers) : body, headers);
+    learnSecrets(headers, [path, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
+    signal.throwIfAborted();
+    use.onRequest();
+    const agent = this.#pool.agent();
+    const encoded = { method, path, headers, bytes };
+    const store: OnCookies = (lines, date) => session.cookies.store(path, lines, date);
+    const sent = use.transport?.(encoded, store) ?? this.transmit(encoded, store, use, agent);
+    const exchange = exchangeOf(given, bytes);
+    use.exchanges?.push(exchange);
+    const response = await sent;
+    if (response instanceof Error) throw unanswered(error, exchange, response, signal);
+    if (rules.webClients) this.#pool.responded(agent, response.headers['connection']);
+    exchange.reply = String(response.status);
+    exchange.response = response;
+    exchange.body = response.body;
+    if (response.status === 401) session.isExpired = true;
+    const next = redirected(given, response, String(headers['host']));
+    if (next !== undefined) return this.#send(next, use, error);
+    return resultOf(given, response, exchange, use, error);
+  }
+}
+
+function resultOf(
+  { call, options }: HttpRequest,
+  response: HttpResponse<unknown>,
+  exchange: Exchange,
+  { rules: { strictChecks, webClients }, onServerError }: HttpUse,
+  error: HttpError,
+): unknown {
+  const { status, headers, body } = response;
+  const isSuccess = status >= 200 && status < 300;
+  const { data, errors } = fields(body);
+  const lacksData = call === 'graphql' && (!data || (Array.isArray(errors) && errors.length > 0));
+  const hasErrors = isSuccess && (lacksData || reportsErrors(exchange.request, body));
+  if (status >= 500 || hasErrors)
+    onServerError?.({ request: exchange.request, status, body: excerptOf(body, strictChecks) });
+  if (!isSuccess && (call !== 'send' || status >= 400)) {
+    rejected(error, exchange, response, strictChecks);
+    const hint = options?.follow ? '' : ', or pass { follow: true }';
+    if (webClients && status < 400 && 'location' in headers)
+      error.message = `${exchange.request} → ${status} to ${excerptOf(headers['location'], true)}: read the redirect with http.send${hint}`;
+    throw error;
+  }
+  if (hasErrors && strictChecks && options?.allowErrors !== true) {
+    exchange.reply += withErrors;
+    rejected(error, exchange, response, strictChecks);
+    if (call === 'graphql') throw error;
+  }
+  if (call === 'send') exchange.body = response;
+  if (call === 'graphql') exchange.body = data;
+  return exchange.body;
+}
+
+function read(
+  message: IncomingMessage,
+  decodes: boolean,
+  done: (response: HttpResponse | Error) => void,
+): void {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  message.on('error', done).on('data', (chunk: Buffer) => {
+    chunks.push(chunk);
+    length += chunk.length;
+    if (length > bodyBytesMax) message.destroy(new Error('the response has more than 128 MB'));
+  });
+  message.on('end', () => {
+    const headers = Object.fromEntries(
+      Object.entries(message.headers).map(([name, value]) => [name, [value].flat().join(', ')]),
+    );
+    const bytes = decompressed(Buffer.concat(chunks), decodes ? headers['content-encoding'] : '');
+    if (bytes instanceof Error) return done(bytes);
+    const body = parseBody(bytes, headers, decodes);
+    learnSecrets(message.headers, body);
+    done({ status: message.statusCode!, headers, body });
+  });
+}

@@ -1,0 +1,178 @@
+/** One call of an action's function, which can be stopped at each of its requests. */
+import { messageOf } from '../../core/errors.ts';
+import type { PerformedAction } from '../../core/history/performed-actions.ts';
+import type { NoteMark } from '../../core/model/action-marks.ts';
+import { seededRandom } from '../../core/random.ts';
+import { info, isOperationError, type OperationError } from '../../core/seams/client.ts';
+import type { ActionCall } from '../../core/seams/requests.ts';
+import type { WorkloadRunContext } from '../../core/seams/workload.ts';
+import { traceparentFor } from '../../core/wire/tags.ts';
+import { actionHeader, outcomeOfThrown, recordable } from '../client.ts';
+import { type OnCookies, WebSession } from '../cookies.ts';
+import { copyOf } from '../copy.ts';
+import type { HttpResponse } from '../define-http.ts';
+import { type Exchange, reportedError } from '../exchange.ts';
+import type { EncodedRequest } from '../http-request.ts';
+import { HttpConnections } from '../http.ts';
+import { serviceNodes } from '../nodes.ts';
+import type { RunState } from '../run-state.ts';
+import type { Sql } from '../sql.ts';
+import { StrictCall } from '../strict-call.ts';
+import type { SystemSessions } from './system-sessions.ts';
+import { userCodeMsMax, within } from './within.ts';
+
+export interface ActionScope {
+  readonly state: RunState;
+  readonly run: WorkloadRunContext;
+  readonly sessions: SystemSessions;
+  readonly call: ActionCall;
+  readonly web: WebSession;
+  readonly prepared: unknown;
+}
+
+/** A copy in which the action cannot change its client. */
+export const isolated = (scope: ActionScope): ActionScope => ({
+  ...scope,
+  web: new WebSession().copyFrom(scope.web),
+  prepared: copyOf(scope.prepared),
+});
+
+export function sourceOf({ state, call: { action } }: ActionScope): string {
+  const { actions } = state.definition;
+  return String(actions[action]);
+}
+
+export function unfinished({ call: { action, key, id, node }, run }: ActionScope): PerformedAction {
+  const times = { index: id, callNs: run.clock.now() - run.originNs, returnNs: Infinity };
+  const ending = { outcome: 'info', result: undefined, error: undefined } as const;
+  return { action, key, id, node, requests: [], ...ending, ...times };
+}
+
+export interface Received {
+  readonly response: HttpResponse | Error;
+  readonly cookies: Parameters<OnCookies>;
+}
+
+type OnQuery = (query: () => Promise<unknown[]>) => Promise<unknown[]>;
+
+export class Execution implements Disposable {
+  /** The requests so far, also those that wait. `exchanges` has the same order. */
+  readonly requests: (EncodedRequest & { respond(received: Received): void })[] = [];
+  readonly exchanges: Exchange[] = [];
+  ending: { readonly result?: unknown; readonly error?: OperationError } | undefined;
+  assertion: string | undefined;
+  bug: string | undefined;
+  readonly #scope: ActionScope;
+  readonly #abandoned = new AbortController();
+  readonly #performed: PerformedAction;
+  #onProgress = (): void => {};
+
+  /** With `onQuery`, each request waits for `respond`. Without it the action runs freely. */
+  constructor(scope: ActionScope, onQuery?: OnQuery) {
+    this.#scope = scope;
+    this.#performed = unfinished(scope);
+    void this.#perform(onQuery)
+      .then(
+        (result) => ({ result }),
+        (thrown: unknown) => ({ error: this.#outcomeOf(thrown) }),
+      )
+      .then((ending) => {
+        if (this.#abandoned.signal.aborted) return;
+        this.ending = ending;
+        Object.assign(this.#performed, { returnNs: scope.run.clock.now() - scope.run.originNs });
+        return this.#onProgress();
+      });
+  }
+
+  /** Waits for the request with this index. False if the action or the time ends first. */
+  async reaches(index: number, timeoutMs = userCodeMsMax(this.#scope.run)): Promise<boolean> {
+    const progress = new Promise<void>((resolve) => {
+      this.#onProgress = () => (this.ending ?? this.requests[index]) && resolve();
+      this.#onProgress();
+    });
+    await within(this.#scope.run, timeoutMs, progress);
+    return this.ending === undefined && index < this.requests.length;
+  }
+
+  /** Resolves when the action has ended, or waits for something else. */
+  respond(index: number, received: Received): Promise<void> {
+    this.requests[index]!.respond(received);
+    return new Promise((resolve) => setImmediate(resolve));
+  }
+
+  performed(): PerformedAction {
+    const { result, error } = this.ending ?? { error: info('still running') };
+    const requests = this.exchanges.map(({ request, reply }) => `${request} → ${reply}`);
+    const ending = { outcome: error?.type ?? 'ok', result, error: error?.message } as const;
+    return { ...this.#performed, requests, ...ending };
+  }
+
+  /** Records a bug in the action as a workload error, and throws it. */
+  throwIfBuggy(): void {
+    if (this.bug === undefined) return;
+    this.#scope.run.note('workload-error', { message: this.bug });
+    throw new Error(this.bug);
+  }
+
+  [Symbol.dispose](): void {
+    this.#abandoned.abort();
+  }
+
+  async #perform(onQuery: OnQuery | undefined): Promise<unknown> {
+    const { state, run, sessions, call, web, prepared } = this.#scope;
+    const { action, key, id } = call;
+    const { actions, headers } = state.definition;
+    const { signal } = this.#abandoned;
+    const strict = new StrictCall((problem) => (this.bug = `the action ${action} ${problem}`));
+    const connections = new HttpConnections(run.nodes[call.node], state.surroundings);
+    signal.addEventListener('abort', () => connections.close());
+    const http = connections.http({
+      headers: { [actionHeader]: String(id), traceparent: traceparentFor(id), ...headers },
+      // An aborted request rejects at once, which would make a retry loop spin forever.
+      signal: new AbortController().signal,
+      exchanges: this.exchanges,
+      rules: run.rules,
+      session: web,
+      onRequest: () => (state.httpActions.add(action), strict.onRequest()),
+      transport: (...request) => (onQuery || signal.aborted ? this.#hold(...request) : undefined),
+    });
+    const sqlAt = (node?: string): Sql => {
+      const sql = state.databases.sql(node);
+      return onQuery ? (...query) => onQuery(() => sql(...query)) as Promise<never[]> : sql;
+    };
+    const nodes = serviceNodes(run.nodes, sqlAt, state.surroundings);
+    const random = seededRandom(run.plan.seed).fork('actions').fork(String(id));
+    const given = { ...state.common, user: web.user, prepared, key, id, random, signal };
+    const result = await strict.run(async () =>
+      actions[action]!({ ...given, http, nodes, sql: sqlAt(), session: await sessions.of(call) }),
+    );
+    const error = isOperationError(result) ? result : reportedError(this.exchanges);
+    if (error !== undefined) throw error;
+    if (this.exchanges.some(({ reply }) => reply === 'no reply')) throw info('no reply');
+    return recordable(result);
+  }
+
+  #hold(request: EncodedRequest, onCookies: OnCookies): Promise<Received['response']> {
+    return new Promise((resolve) => {
+      const respond = ({ response, cookies }: Received): void => {
+        onCookies(...cookies);
+        resolve(response instanceof Error ? response : structuredClone(response));
+      };
+      this.requests.push({ ...request, respond });
+      this.#onProgress();
+    });
+  }
+
+  #outcomeOf(thrown: unknown): OperationError {
+    if (isOperationError(thrown)) return thrown;
+    const note: NoteMark = (name, mark) => {
+      if ('message' in mark) this[name === 'workload-error' ? 'bug' : 'assertion'] = mark.message;
+    };
+    const { signal } = this.#abandoned;
+    try {
+      return outcomeOfThrown(thrown, this.exchanges, this.#scope.call, signal, note);
+    } catch {
+      return info(messageOf(thrown));
+    }
+  }
+}

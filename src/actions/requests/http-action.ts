@@ -1,0 +1,154 @@
+/**
+ * An action that waits before one of its `http` requests.
+ *
+ * A function cannot be forked, so `send` replays it: it calls it again, serves its earlier requests
+ * and queries from memory, and gives it the response to the captured request. What it does next
+ * shows whether that was a refusal. If the replay takes another path, only the status counts.
+ */
+import { present } from '../../core/data/present.ts';
+import type { PerformedAction } from '../../core/history/performed-actions.ts';
+import type { Reply } from '../../core/model/explore.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { PausedAction } from '../../core/seams/requests.ts';
+import { copyOf } from '../copy.ts';
+import { HttpConnections } from '../http.ts';
+import { textOf, translated } from './echo.ts';
+import { type ActionScope, Execution, isolated, type Received, sourceOf } from './execution.ts';
+import { replyOf, timedOut } from './reply.ts';
+import { within } from './within.ts';
+
+/** A replay would make these calls again. */
+const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
+const clockReads = /\b(Date|performance)\.now\b|\bnew Date\(\)|\bhrtime\b/;
+
+export interface Replays {
+  /** The requests whose response has been given to two executions. */
+  readonly tested: Set<string>;
+  /** The actions that then behaved differently. */
+  readonly stateful: Set<string>;
+}
+
+export class HttpAction implements PausedAction {
+  line: string | undefined;
+  isRead = false;
+  readonly #scope: ActionScope;
+  readonly #start: ActionScope;
+  readonly #source: string;
+  readonly #replays: Replays;
+  readonly #original: Execution;
+  readonly #responses: Received[] = [];
+  readonly #queries: Promise<unknown[]>[] = [];
+  readonly #performed = new WeakMap<Reply, PerformedAction>();
+  #wasSent = false;
+
+  constructor(scope: ActionScope, replays: Replays) {
+    this.#scope = scope;
+    this.#start = isolated(scope);
+    this.#source = sourceOf(scope);
+    this.#replays = replays;
+    this.#original = new Execution(scope, async (query) => {
+      this.#queries.push(query());
+      return copyOf(await this.#queries.at(-1)!);
+    });
+  }
+
+  /** Lets the action run up to its next request. */
+  async pause(): Promise<this> {
+    const [original, index] = [this.#original, this.#responses.length];
+    const next = (await original.reaches(index)) ? original.exchanges[index] : undefined;
+    [this.line, this.isRead] = [next?.request, next?.isRead ?? false];
+    if (next === undefined) original[Symbol.dispose]();
+    original.throwIfBuggy();
+    if (next ?? original.ending) return this;
+    throw new Error(`the action ${this.#scope.call.action} neither ended nor sent a request`);
+  }
+
+  async send(timeoutMs: number, node = this.#scope.call.node): Promise<Reply> {
+    const index = this.#responses.length;
+    using replay = await this.#replay(index);
+    const received = await this.#transmit(timeoutMs, node);
+    const isFaithful = replay !== undefined && (await this.#feed(replay, index, received));
+    if (isFaithful) await this.#testReplay(replay, index, received);
+    const isTrusted = isFaithful && !this.#replays.stateful.has(this.#scope.call.action);
+    if (isTrusted) replay.throwIfBuggy();
+    const assertion = isTrusted && !clockReads.test(this.#source) ? replay.assertion : undefined;
+    const reply = { ...replyOf(this.line!, received, index, replay), ...present({ assertion }) };
+    // Later ones are trials, where a 401 may come from a failed lookup of the session.
+    if (!this.#wasSent && reply.status === '401') this.#scope.web.isExpired = true;
+    this.#wasSent = true;
+    this.#performed.set(reply, { ...(isTrusted ? replay : this.#original).performed(), node });
+    return reply;
+  }
+
+  /** A polled read counts once, so that the later requests keep their numbers. */
+  async advance(timeoutMs: number): Promise<Reply> {
+    const { state, call } = this.#scope;
+    const [original, line] = [this.#original, this.line!];
+    const deadlineMs = state.surroundings.now() + timeoutMs;
+    do {
+      const received = await this.#transmit(timeoutMs, call.node);
+      const index = this.#responses.push(received) - 1;
+      await original.respond(index, received);
+      await this.pause();
+      const [last, next] = original.requests.slice(index).map(({ bytes }) => String(bytes));
+      if (this.isRead && this.line === line && last === next) continue;
+      await this.#testReplay(original, index, received);
+      const assertion = this.#replays.stateful.has(call.action) ? undefined : original.assertion;
+      return { ...replyOf(line, received, index, original), ...present({ assertion }) };
+    } while (state.surroundings.now() < deadlineMs);
+    this.line = undefined;
+    return { outcome: 'timeout', status: 'still polling' };
+  }
+
+  performed(reply?: Reply): PerformedAction {
+    return (reply && this.#performed.get(reply)) ?? this.#original.performed();
+  }
+
+  /** On a new connection: an idle one may have been closed after a 500 or a restart. */
+  async #transmit(timeoutMs: number, node: NodeId): Promise<Received> {
+    const { state, run } = this.#scope;
+    const connections = new HttpConnections(run.nodes[node], state.surroundings);
+    const request = this.#original.requests[this.#responses.length]!;
+    let cookies: Received['cookies'] = [];
+    try {
+      const sent = connections.transmit(request, (...given) => (cookies = given), run);
+      return { response: (await within(run, timeoutMs, sent)) ?? timedOut, cookies };
+    } finally {
+      connections.close();
+    }
+  }
+
+  /** A new execution that waits at this request. A query that is not in memory stops it. */
+  async #replay(index: number): Promise<Execution | undefined> {
+    if (otherCalls.test(this.#source)) return undefined;
+    const queries = [...this.#queries];
+    const recall = () => queries.shift()?.then(copyOf) ?? new Promise<never>(() => {});
+    const replay = new Execution(isolated(this.#start), recall);
+    for (let at = 0; await replay.reaches(at); at++) {
+      if (replay.requests[at]!.method !== this.#original.requests[at]!.method) break;
+      if (at === index) return replay;
+      await this.#feed(replay, at, this.#responses[at]!);
+    }
+    replay[Symbol.dispose]();
+    return undefined;
+  }
+
+  /** Resolves to whether the replay has made exactly the captured requests. */
+  async #feed(replay: Execution, index: number, received: Received): Promise<boolean> {
+    const textsOf = ({ requests }: Execution) => requests.slice(0, index + 1).map(textOf);
+    const [captured, replayed] = [textsOf(this.#original), textsOf(replay)];
+    await replay.respond(index, translated(received, captured, replayed));
+    return captured.every((text, at) => text === replayed[at]);
+  }
+
+  /** `assert(!seen.has(seat)); seen.add(seat)` fails in a replay, whatever the service does. */
+  async #testReplay(first: Execution, index: number, received: Received): Promise<void> {
+    const { action } = this.#scope.call;
+    const name = `${action}.${index}`;
+    if (first.ending?.error !== undefined || this.#replays.tested.has(name)) return;
+    this.#replays.tested.add(name);
+    using replay = await this.#replay(index);
+    if (replay !== undefined) await this.#feed(replay, index, received);
+    if (replay === undefined || replay.ending?.error) this.#replays.stateful.add(action);
+  }
+}

@@ -1,0 +1,194 @@
+/** What the clients and checks of one run share: the results of `setUp`, `login` and `prepare`. */
+import type { Key } from '../core/history/entry.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { Surroundings } from '../core/seams/surroundings.ts';
+import type { WorkloadRunContext } from '../core/seams/workload.ts';
+import { nsPerMs, sleep } from '../core/time.ts';
+import { WebSession } from './cookies.ts';
+import type { ActionsDefinition, ServiceContext } from './define-actions.ts';
+import { type Hook, type HookError, Hooks } from './hooks.ts';
+import { firstKeys } from './load.ts';
+import { serviceNodes } from './nodes.ts';
+import { Databases } from './sql.ts';
+
+/** The client of `prepare`, `once` and invariants. Thread t is client t + 1. */
+export const ownClient = 0;
+
+const retryMs = 250;
+const fewerClientsHint = '; the service may limit logins or sessions, so try --concurrency 4';
+
+export class RunState {
+  readonly definition: ActionsDefinition;
+  readonly surroundings: Surroundings;
+  readonly databases: Databases;
+  /** What every function of the workload receives. */
+  readonly common: Omit<ServiceContext, 'http' | 'signal'> & { data: unknown };
+  readonly prepared = new Map<Key, unknown>();
+  /** The actions that have sent a request with `http`. */
+  readonly httpActions = new Set<string>();
+  readonly sessions = new Map<string, WebSession>();
+  clientLimit: number | undefined;
+  readonly #run: WorkloadRunContext;
+  readonly #hooks: Hooks;
+  readonly #pending = new Map<string, Promise<void>>();
+  readonly #triedKeys = new Set<Key>();
+  /** Refusals that no success has followed. */
+  readonly #refusals = new Map<Hook, string>();
+
+  constructor(definition: ActionsDefinition, run: WorkloadRunContext, surroundings: Surroundings) {
+    this.definition = definition;
+    this.surroundings = surroundings;
+    this.databases = new Databases(run, surroundings);
+    const nodes = serviceNodes(run.nodes, (name) => this.databases.sql(name), surroundings);
+    this.common = { nodes, sql: this.databases.sql(), options: run.plan.options, data: undefined };
+    this.#run = run;
+    this.#hooks = new Hooks(definition, run, surroundings);
+  }
+
+  /** One call at a time, so that a race in the service cannot look like a workload error. */
+  async setUp(signal: AbortSignal): Promise<void> {
+    const { definition } = this;
+    const { clientNodes, plan, note } = this.#run;
+    const first = clientNodes[0]!;
+    const step = (work: () => Promise<void>) => this.#untilAvailable(work, signal);
+    const close = (): void => this.#hooks.close();
+    signal.addEventListener('abort', close);
+    try {
+      if (definition.setUp)
+        await step(async () => {
+          this.common.data = await this.#hooks.call('setUp', first, new WebSession(), this.common);
+        });
+      if (definition.prepare || hasCheckFunctions(definition))
+        for (const node of clientNodes) await step(() => this.logIn(ownClient, node));
+      for (let thread = 0; thread < (this.clientLimit ?? plan.concurrency); thread++)
+        try {
+          await step(() => this.logIn(thread + 1, clientNodes[thread % clientNodes.length]!));
+        } catch (thrown) {
+          this.#limitClients(thread, thrown as HookError);
+        }
+      for (const key of firstKeys(definition)) await step(() => this.prepare(key, first));
+    } catch (thrown) {
+      const hint = this.clientLimit === undefined ? '' : fewerClientsHint;
+      if (!signal.aborted) note('workload-error', { message: (thrown as Error).message + hint });
+    } finally {
+      signal.removeEventListener('abort', close);
+    }
+  }
+
+  /** Undefined until the client has logged in. */
+  session(client: number, node: NodeId): WebSession | undefined {
+    const name = sessionName(client, node);
+    if (!this.definition.login && !this.sessions.has(name))
+      this.sessions.set(name, new WebSession());
+    return this.sessions.get(name);
+  }
+
+  needsLogin(client: number, node: NodeId): boolean {
+    return this.definition.login !== undefined && this.session(client, node)?.isExpired !== false;
+  }
+
+  needsPrepare(key: Key): boolean {
+    return this.definition.prepare !== undefined && !this.prepared.has(key);
+  }
+
+  async logIn(client: number, node: NodeId): Promise<void> {
+    if (!this.needsLogin(client, node)) return;
+    const name = sessionName(client, node);
+    await this.#shared('login', name, true, async () => {
+      const session = new WebSession();
+      session.user = await this.#hooks.call('login', node, session, { ...this.common, client });
+      // A login may begin with a 401, as a challenge or before it registers its user.
+      session.isExpired = false;
+      this.sessions.set(name, session);
+    });
+  }
+
+  async prepare(key: Key, node: NodeId): Promise<void> {
+    if (!this.needsPrepare(key)) return;
+    // An attempt that lost its reply may have taken effect, so a later one is rightly refused.
+    const isFirst = !this.#triedKeys.has(key);
+    this.#triedKeys.add(key);
+    const attempt = async (mayRepeat: boolean): Promise<void> => {
+      await this.logIn(ownClient, node);
+      const session = this.session(ownClient, node)!;
+      const given = { ...this.common, user: session.user, key };
+      try {
+        this.prepared.set(key, await this.#hooks.call('prepare', node, session, given));
+      } catch (thrown) {
+        if (!mayRepeat || !session.isExpired) throw thrown;
+        await attempt(false);
+      }
+    };
+    const mayRepeat = this.definition.login !== undefined;
+    await this.#shared('prepare', JSON.stringify(key), isFirst, () => attempt(mayRepeat));
+  }
+
+  /** Without this, actions that were never sent would pass for those of a sold-out service. */
+  reportRefusals(): void {
+    for (const message of this.#refusals.values())
+      this.#run.note('workload-error', { message: `${message}, and never worked again` });
+  }
+
+  close(): void {
+    this.#hooks.close();
+    this.databases.close();
+  }
+
+  /** A sweep chooses its number of clients, so a limit on logins is not the user's mistake. */
+  #limitClients(loggedIn: number, error: HookError): void {
+    const { plan, clientNodes } = this.#run;
+    const isDerived = plan.sweep?.fixed.includes('concurrency') === false;
+    if (!isDerived || error.code !== 'refused' || loggedIn < Math.max(2, clientNodes.length))
+      throw error;
+    this.clientLimit = loggedIn;
+    this.#refusals.delete('login');
+  }
+
+  /** Concurrent callers wait for the same attempt. */
+  #shared(hook: Hook, name: string, mustWork: boolean, work: () => Promise<void>): Promise<void> {
+    const id = `${hook} ${name}`;
+    const attempt = async (): Promise<void> => {
+      try {
+        await work();
+        this.#refusals.delete(hook);
+      } catch (thrown) {
+        const { code, message, hook: failed } = thrown as HookError;
+        if (code === 'refused' && mustWork) this.#refusals.set(failed, message);
+        throw thrown;
+      } finally {
+        this.#pending.delete(id);
+      }
+    };
+    if (!this.#pending.has(id)) this.#pending.set(id, attempt());
+    return this.#pending.get(id)!;
+  }
+
+  /** A service may listen some time before it serves requests. */
+  async #untilAvailable(work: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    const { clock, plan } = this.#run;
+    const deadlineNs = clock.now() + plan.readyTimeoutMs * nsPerMs;
+    for (;;) {
+      signal.throwIfAborted();
+      try {
+        return await work();
+      } catch (thrown) {
+        const { code, hook, mayHaveChanged } = thrown as HookError;
+        if (code !== 'unavailable' && code !== 'timeout') throw thrown;
+        // The code is right, and the first action that needs it will try again.
+        if (this.#hooks.hasWorked(hook)) return;
+        const isHalfDone = hook === 'setUp' && (mayHaveChanged || this.databases.queries > 0);
+        if (isHalfDone || clock.now() >= deadlineNs) throw thrown;
+      }
+      await sleep(clock, retryMs * nsPerMs, signal);
+    }
+  }
+}
+
+/** Checks ask every instance, and each may keep its sessions in memory. */
+const sessionName = (client: number, node: NodeId): string =>
+  client === ownClient ? `at ${node}` : String(client);
+
+export const hasCheckFunctions = ({ once = {}, invariants = {} }: ActionsDefinition): boolean =>
+  [...Object.values(once), ...Object.values(invariants)].some(
+    (each) => typeof (typeof each === 'object' ? each.check : each) === 'function',
+  );

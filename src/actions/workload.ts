@@ -1,0 +1,73 @@
+/** Converts a checked workload of actions into a workload of the harness. */
+import { isRead } from '../../checkers/availability/kinds.ts';
+import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
+import type { Workload, WorkloadRun, WorkloadRunContext } from '../core/seams/workload.ts';
+import { hasAssertions } from './returned.ts';
+import { nothing } from '../core/generator/step.ts';
+import { checksOf, namedAs } from '../config/definitions/workload.ts';
+import { actionsClient } from './client.ts';
+import type { ActionsDefinition } from './define-actions.ts';
+import { inspectionsOf } from './inspections.ts';
+import { actionLoad, actionTrial, firstKeys } from './load.ts';
+import { ActionRequests } from './requests/requests.ts';
+import { RunState } from './run-state.ts';
+
+/** The parameters are those of `workloadFrom`. */
+export function actionsWorkloadFrom(
+  place: string,
+  name: string,
+  system: string | undefined,
+  definition: ActionsDefinition,
+  surroundings: Surroundings = realSurroundings,
+): Workload {
+  const { once = {}, invariants = {}, idempotent = [], checks = [] } = definition;
+  const added = checksOf(name, checks);
+  const inspected = [
+    ...(Object.keys(once).length > 0 ? [{ checker: 'once' }] : []),
+    ...(Object.keys(invariants).length > 0 ? [{ checker: 'service-invariants' }] : []),
+  ];
+  const checksNothing = inspected.length === 0 && !checksInActions(definition);
+  return {
+    ...namedAs(place, name, system, definition),
+    generator: ({ random }) => actionLoad(definition, random),
+    // Only plans of rules 1 use it, which are older than actions.
+    recovery: () => nothing,
+    trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
+    refusalsMayLast: true,
+    ...(definition.keys === 'fresh' && { usesFreshKeys: true }),
+    namesItsKeys: true,
+    actions: Object.keys(definition.actions),
+    hasOneKey: definition.keys !== 'fresh' && firstKeys(definition).length === 1,
+    ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
+    finalReads: () => nothing,
+    client: (_, session, context) => context!.run!.client(session, context!),
+    openRun: (context) => runOf(new RunState(definition, context, surroundings), context),
+    idempotent,
+    checks: () => [
+      ...inspected,
+      { checker: 'actions', ...(checksNothing && { options: { checksNothing } }) },
+      ...added.checks(),
+    ],
+    ignoresResults: checks.length === 0,
+    ownCheckers: added.ownCheckers,
+  };
+}
+
+function runOf(state: RunState, run: WorkloadRunContext): WorkloadRun {
+  const { setUp, login, prepare } = state.definition;
+  const inspections = inspectionsOf(state);
+  let requests: ActionRequests | undefined;
+  return {
+    inspections,
+    requests: () => (requests ??= new ActionRequests(state, run, inspections)),
+    ...((setUp ?? login ?? prepare) && { setUp: (signal) => state.setUp(signal) }),
+    client: (session, context) => actionsClient(state, session, context),
+    clientLimit: () => state.clientLimit,
+    afterRecovery: () => state.reportRefusals(),
+    [Symbol.dispose]: () => (requests?.close(), state.close()),
+  };
+}
+
+/** Where a helper hides the assertions, `checks: []` says that nothing else is wanted. */
+const checksInActions = ({ actions, checks }: ActionsDefinition): boolean =>
+  checks !== undefined || Object.values(actions).some(hasAssertions);
