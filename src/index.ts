@@ -31,15 +31,15 @@ export type {
   ReportedStatus,
   Probe,
 } from './config/definitions/define-server.ts';
-export { mail } from './config/definitions/stock/mail.ts';
-export type { MailOptions } from './config/definitions/stock/mail.ts';
-export type { MailMessage } from './config/definitions/stock/mail-messages.ts';
-export { mysql } from './config/definitions/stock/mysql.ts';
-export type { MysqlOptions } from './config/definitions/stock/mysql.ts';
-export { postgres } from './config/definitions/stock/postgres.ts';
-export type { PostgresOptions } from './config/definitions/stock/postgres.ts';
-export { redis } from './config/definitions/stock/redis.ts';
-export type { RedisOptions } from './config/definitions/stock/redis.ts';
+export { mail } from './databases/mail.ts';
+export type { MailOptions } from './databases/mail.ts';
+export type { MailMessage } from './databases/mail-messages.ts';
+export { mysql } from './databases/mysql.ts';
+export type { MysqlOptions } from './databases/mysql.ts';
+export { postgres } from './databases/postgres.ts';
+export type { PostgresOptions } from './databases/postgres.ts';
+export { redis } from './databases/redis.ts';
+export type { RedisOptions } from './databases/redis.ts';
 export { memberLookup } from './network/links/member-lookup.ts';
 export { defineWorkload } from './config/definitions/define-workload.ts';
 export type {

@@ -68,13 +68,14 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/config': src('core'),
   'src/config/compose': src('core'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
-  // A ready-made database builds its template with the simulator's clock library.
   'src/config/definitions': [
-    ...src('core config network simulator/stepping actions'),
+    ...src('core config network actions databases'),
     'workloads',
     'checkers',
   ],
-  'src/actions': [...src('core config/definitions'), 'checkers'],
+  'src/actions': [...src('core config/definitions databases'), 'checkers'],
+  // A ready-made database builds its template with the simulator's clock library.
+  'src/databases': src('core config/definitions config/compose network simulator/stepping'),
   'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
   'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
   'src/simulator/stepping': src('core'),

@@ -2,7 +2,7 @@
 import { nearestHint } from '../core/text/nearest.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
-import { type MailMessage, messagesAt } from '../config/definitions/stock/mail-messages.ts';
+import { type MailMessage, messagesAt } from '../databases/mail-messages.ts';
 import type { Sql } from './sql.ts';
 
 type ServiceNode = NodeAddress & {

@@ -18,7 +18,7 @@ import { type FileSettings, serviceRole } from './compose/service-role.ts';
 import { sharedVolumesOf } from './compose/shared-volumes.ts';
 import type { SharedVolumes } from './compose/storage.ts';
 import type { RoleDefinition } from './define-role.ts';
-import { mail } from './stock/mail.ts';
+import { mail } from '../../databases/mail.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;

@@ -9,7 +9,7 @@ import { withoutConnections } from '../../core/host/shell-variables.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { RolesDefinition } from '../../config/definitions/define-system.ts';
-import { postgres } from '../../config/definitions/stock/postgres.ts';
+import { postgres } from '../../databases/postgres.ts';
 import { systemFrom } from '../../config/definitions/system.ts';
 import { refuseStrays } from './refuse-strays.ts';
 

@@ -5,7 +5,7 @@ import { DspError } from '../../../core/errors.ts';
 import { projectFolder, type Files } from '../../compose/folder.fixture.ts';
 import type { ReadyMade } from '../../compose/images.ts';
 import { rolesFromCompose } from '../compose-roles.ts';
-import { standInFor } from '../stock/mysql-defaults.ts';
+import { standInFor } from '../../../databases/mysql-defaults.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles } from './mounted-files.ts';
 import { serverArguments } from './server-command.ts';

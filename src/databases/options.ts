@@ -1,9 +1,9 @@
 /** The options that the ready-made roles share, and their validation. */
-import { usageError } from '../../../core/errors.ts';
-import { nearestHint } from '../../../core/text/nearest.ts';
-import type { OptionValues } from '../../../core/seams/system.ts';
-import { shown } from '../../../core/text/shown.ts';
-import { isText } from '../check-definition.ts';
+import { usageError } from '../core/errors.ts';
+import { nearestHint } from '../core/text/nearest.ts';
+import type { OptionValues } from '../core/seams/system.ts';
+import { shown } from '../core/text/shown.ts';
+import { isText } from '../config/definitions/check-definition.ts';
 
 export type Settings = Readonly<Record<string, string | number>>;
 

@@ -1,9 +1,9 @@
 /** `mysql()`: a ready-made role with one MySQL or MariaDB server. */
-import { environmentError, usageError } from '../../../core/errors.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import type { Address } from '../../../core/seams/system.ts';
-import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { environmentError, usageError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
+import type { Address } from '../core/seams/system.ts';
+import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { flushMysql } from './flush.ts';
 import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
 import { standInFor } from './mysql-defaults.ts';

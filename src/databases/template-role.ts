@@ -1,15 +1,10 @@
 /** `prepare` and `command` of a role whose nodes start from a copy of a template. */
 import { join } from 'node:path';
-import { harnessError } from '../../../core/errors.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import type {
-  PrepareContext,
-  RuntimeName,
-  ServerNode,
-  SteppedServer,
-} from '../../../core/seams/role.ts';
-import type { OptionValues } from '../../../core/seams/system.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { harnessError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
+import type { PrepareContext, RuntimeName, ServerNode, SteppedServer } from '../core/seams/role.ts';
+import type { OptionValues } from '../core/seams/system.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { initFiles } from './init-files.ts';
 import { settingsOf, type Settings, type SqlOptions } from './options.ts';
 

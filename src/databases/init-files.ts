@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { messageOf, usageError } from '../../../core/errors.ts';
-import { isFolder } from '../../../core/host/paths.ts';
-import { redactor } from '../../../core/redaction/current.ts';
-import type { Environment } from '../define-server.ts';
+import { messageOf, usageError } from '../core/errors.ts';
+import { isFolder } from '../core/host/paths.ts';
+import { redactor } from '../core/redaction/current.ts';
+import type { Environment } from '../config/definitions/define-server.ts';
 import type { SqlOptions } from './options.ts';
 
 type Init = SqlOptions['init'];

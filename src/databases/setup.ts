@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { environmentError, usageError } from '../../../core/errors.ts';
-import { withoutConnections } from '../../../core/host/shell-variables.ts';
-import { shortened } from '../../../core/text/visible-text.ts';
-import type { Environment } from '../define-server.ts';
+import { environmentError, usageError } from '../core/errors.ts';
+import { withoutConnections } from '../core/host/shell-variables.ts';
+import { shortened } from '../core/text/visible-text.ts';
+import type { Environment } from '../config/definitions/define-server.ts';
 import { nameOf } from './init-files.ts';
 
 export interface Setup {

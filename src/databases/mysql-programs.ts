@@ -1,8 +1,8 @@
 /** Finds the installed MySQL or MariaDB server and its tools. */
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { environmentError } from '../../../core/errors.ts';
-import { installedPaths } from '../../../core/host/installed.ts';
+import { environmentError } from '../core/errors.ts';
+import { installedPaths } from '../core/host/installed.ts';
 
 /** The path of the server. If both are installed, the image's name decides. */
 export function findMysql(image = ''): string {

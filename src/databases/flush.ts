@@ -1,5 +1,5 @@
 /** `SteppedServer.flush` of the SQL servers. */
-import type { Address } from '../../../core/seams/system.ts';
+import type { Address } from '../core/seams/system.ts';
 import type { Account } from './postgres-template.ts';
 
 const timeoutMs = 60_000;

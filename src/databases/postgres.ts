@@ -1,10 +1,10 @@
 /** `postgres()`: a ready-made role with one PostgreSQL server. */
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import type { Address } from '../../../core/seams/system.ts';
-import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
-import type { Extension } from '../../compose/images.ts';
-import type { RoleDefinition } from '../define-role.ts';
-import type { StatusContext } from '../define-server.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
+import type { Address } from '../core/seams/system.ts';
+import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
+import type { Extension } from '../config/compose/images.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
+import type { StatusContext } from '../config/definitions/define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { flushPostgres } from './flush.ts';
 import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';

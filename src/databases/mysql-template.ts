@@ -1,11 +1,11 @@
 /** Initialises a data folder for MySQL or MariaDB as their official images do. */
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { environmentError, usageError } from '../../../core/errors.ts';
-import { scratchFolder } from '../../../core/host/scratch-folder.ts';
-import type { Confine } from '../../../core/seams/role.ts';
-import { cachedTemplate } from '../../../core/host/template-cache.ts';
-import type { Environment } from '../define-server.ts';
+import { environmentError, usageError } from '../core/errors.ts';
+import { scratchFolder } from '../core/host/scratch-folder.ts';
+import type { Confine } from '../core/seams/role.ts';
+import { cachedTemplate } from '../core/host/template-cache.ts';
+import type { Environment } from '../config/definitions/define-server.ts';
 import { initDigest, initFiles, nameOf, sqlOf, type InitVariables } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { Settings, SqlOptions } from './options.ts';

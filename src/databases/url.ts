@@ -1,5 +1,5 @@
 /** Connection URLs, in the form that the drivers of all three servers accept. */
-import type { Address } from '../../../core/seams/system.ts';
+import type { Address } from '../core/seams/system.ts';
 
 export interface Login {
   readonly user?: string | undefined;

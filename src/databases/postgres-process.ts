@@ -1,6 +1,6 @@
 /** Starts PostgreSQL as a process of this host: not as root, and so that a kill leaves nothing. */
-import { otherUser, otherUserId } from '../../../core/host/other-user.ts';
-import type { ServerNode } from '../../../core/seams/role.ts';
+import { otherUser, otherUserId } from '../core/host/other-user.ts';
+import type { ServerNode } from '../core/seams/role.ts';
 import { flagsOf } from './postgres-template.ts';
 
 /** No server is running on `dataFolder`, so a pid file in it is stale. */

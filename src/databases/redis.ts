@@ -1,13 +1,13 @@
 /** `redis()`: a ready-made role with one Redis or Valkey server. It needs no template. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { environmentError, messageOf, usageError } from '../../../core/errors.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import { installedPaths } from '../../../core/host/installed.ts';
-import type { Address, OptionValues } from '../../../core/seams/system.ts';
-import { refuseUnsteppable } from '../../../simulator/stepping/steppable.ts';
-import type { RoleDefinition } from '../define-role.ts';
-import type { StatusContext } from '../define-server.ts';
+import { environmentError, messageOf, usageError } from '../core/errors.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
+import { installedPaths } from '../core/host/installed.ts';
+import type { Address, OptionValues } from '../core/seams/system.ts';
+import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
+import type { StatusContext } from '../config/definitions/define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
 import { shortVersion, versionOf } from './setup.ts';

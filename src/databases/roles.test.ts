@@ -4,11 +4,11 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { RoleDefinition } from '../define-role.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
 import { redis } from './redis.ts';
-import { scratchFolder } from '../../../core/host/scratch-folder.ts';
+import { scratchFolder } from '../core/host/scratch-folder.ts';
 
 test.each([
   [postgres(), 'postgres://postgres@db:5432/postgres'],

@@ -1,9 +1,9 @@
 /** Finds the installed PostgreSQL that is closest to an image. */
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { environmentError } from '../../../core/errors.ts';
-import { installedPaths } from '../../../core/host/installed.ts';
-import { type Extension, postgresMajorOf } from '../../compose/images.ts';
+import { environmentError } from '../core/errors.ts';
+import { installedPaths } from '../core/host/installed.ts';
+import { type Extension, postgresMajorOf } from '../config/compose/images.ts';
 import { runTool, shortVersion, versionOf } from './setup.ts';
 
 /** The path of a server with the extension. The version in the image's tag is preferred. */

@@ -1,9 +1,9 @@
 /** One request on a new connection: enough for a readiness check, without a driver. */
 import { addAbortSignal } from 'node:stream';
-import type { Address } from '../../../core/seams/system.ts';
-import { formatAddress } from '../../../network/links/addresses.ts';
-import type { StatusContext } from '../define-server.ts';
-import { surroundingsOf } from '../status.ts';
+import type { Address } from '../core/seams/system.ts';
+import { formatAddress } from '../network/links/addresses.ts';
+import type { StatusContext } from '../config/definitions/define-server.ts';
+import { surroundingsOf } from '../config/definitions/status.ts';
 
 /** Resolves with the bytes received, as Latin-1, as soon as `isComplete` accepts them. */
 export function firstReply(

@@ -1,7 +1,7 @@
 /** Reads what a mail sink has received. */
 import { text } from 'node:stream/consumers';
-import type { Surroundings } from '../../../core/seams/surroundings.ts';
-import type { NodeAddress } from '../../../core/seams/system.ts';
+import type { Surroundings } from '../core/seams/surroundings.ts';
+import type { NodeAddress } from '../core/seams/system.ts';
 
 /** A message that `mail()` has accepted. A subject or body that it lacks is an empty string. */
 export interface MailMessage {

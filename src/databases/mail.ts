@@ -3,8 +3,8 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { findPackageJSON } from 'node:module';
 import { dirname, extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
+import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { checkOptions, portOf } from './options.ts';
 
 /** The options of the ready-made role `mail`. */
