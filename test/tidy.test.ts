@@ -66,16 +66,17 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/store/formats': src('core'),
   'src/network': src('core'),
   'src/config': src('core'),
-  'src/config/compose': src('core'),
+  'src/compose/project': src('core'),
+  'src/compose/roles': src('core config/definitions compose databases'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
   'src/config/definitions': [
-    ...src('core config network actions databases'),
+    ...src('core config network actions databases compose'),
     'workloads',
     'checkers',
   ],
   'src/actions': [...src('core config/definitions databases'), 'checkers'],
   // A ready-made database builds its template with the simulator's clock library.
-  'src/databases': src('core config/definitions config/compose network simulator/stepping'),
+  'src/databases': src('core config/definitions compose/project network simulator/stepping'),
   'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
   'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
   'src/simulator/stepping': src('core'),
@@ -90,7 +91,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'nemeses',
   ],
   'src/cli': ['src', ...registries],
-  'src/cli/init': src('core config'),
+  'src/cli/init': src('core config compose'),
   // The public API, in one file.
   src: ['src', 'checkers', 'workloads'],
 };

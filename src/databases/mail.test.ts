@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { addressAt } from '../core/model/roles.ts';
 import { realSurroundings } from '../core/seams/surroundings.ts';
-import { projectFolder } from '../config/compose/folder.fixture.ts';
-import { rolesFromCompose } from '../config/definitions/compose-roles.ts';
+import { projectFolder } from '../compose/project/folder.fixture.ts';
+import { rolesFromCompose } from '../compose/roles/compose-roles.ts';
 import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { plannedRoles } from '../config/definitions/roles.ts';
 import { messagesAt } from './mail-messages.ts';

@@ -4,7 +4,7 @@
  * Two transactions read a balance of 10 under REPEATABLE READ, and each writes 11. MySQL commits
  * both, so an update is lost. MariaDB from 11.6 on rejects the second, which would hide the bug.
  */
-import { tagOf } from '../config/compose/images.ts';
+import { tagOf } from '../compose/project/images.ts';
 import type { Settings } from './options.ts';
 
 export interface StandIn {

@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { environmentError } from '../core/errors.ts';
 import { installedPaths } from '../core/host/installed.ts';
-import { type Extension, postgresMajorOf } from '../config/compose/images.ts';
+import { type Extension, postgresMajorOf } from '../compose/project/images.ts';
 import { runTool, shortVersion, versionOf } from './setup.ts';
 
 /** The path of a server with the extension. The version in the image's tag is preferred. */

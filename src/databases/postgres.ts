@@ -2,7 +2,7 @@
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { Address } from '../core/seams/system.ts';
 import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
-import type { Extension } from '../config/compose/images.ts';
+import type { Extension } from '../compose/project/images.ts';
 import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import type { StatusContext } from '../config/definitions/define-server.ts';
 import { firstReply } from './first-reply.ts';

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readProject } from '../../src/config/compose/project.ts';
+import { readProject } from '../../src/compose/project/project.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
 import {
   buildService,

@@ -3,11 +3,11 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseDockerfile } from '../../src/config/compose/dockerfile.ts';
-import { projectFolder } from '../../src/config/compose/folder.fixture.ts';
-import { interpolate } from '../../src/config/compose/interpolate.ts';
+import { parseDockerfile } from '../../src/compose/project/dockerfile.ts';
+import { projectFolder } from '../../src/compose/project/folder.fixture.ts';
+import { interpolate } from '../../src/compose/project/interpolate.ts';
 import { shellWords } from '../../src/core/text/shell-words.ts';
-import { rolesFromCompose } from '../../src/config/definitions/compose-roles.ts';
+import { rolesFromCompose } from '../../src/compose/roles/compose-roles.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz, told } from './fuzzing.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { projectFolder } from '../../src/config/compose/folder.fixture.ts';
+import { projectFolder } from '../../src/compose/project/folder.fixture.ts';
 import { portText } from '../../src/cli/init/env-file.ts';
 import { apiWith } from '../../src/cli/init/openapi/awkward.fixture.ts';
 import { textMatching } from '../../src/cli/init/openapi/pattern.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Files, projectFolder } from '../../config/compose/folder.fixture.ts';
+import { type Files, projectFolder } from '../../compose/project/folder.fixture.ts';
 import { fullHost } from './folder.fixture.ts';
 import { serviceScaffold } from './service-scaffold.ts';
 import { survey } from './survey.ts';

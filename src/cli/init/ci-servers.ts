@@ -1,7 +1,7 @@
 /** The servers that a CI job must install. The configuration is read as text, and is not run. */
 import { resolve } from 'node:path';
-import { imageName, readyMadeFor } from '../../config/compose/images.ts';
-import { unique } from '../../config/compose/values.ts';
+import { imageName, readyMadeFor } from '../../compose/project/images.ts';
+import { unique } from '../../compose/project/values.ts';
 import { DspError } from '../../core/errors.ts';
 import { readWithSamples } from './compose-files.ts';
 import { readProjectFile } from './project-files.ts';

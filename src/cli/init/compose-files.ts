@@ -7,7 +7,7 @@ import {
   type ComposeSource,
   type Project,
   readProject,
-} from '../../config/compose/project.ts';
+} from '../../compose/project/project.ts';
 import { DspError } from '../../core/errors.ts';
 
 const folders = ['.', 'docker', '.docker', 'compose', 'deploy', 'deployment', 'infra', 'dev'];

@@ -4,9 +4,9 @@
  */
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Stage } from '../../config/compose/dockerfile.ts';
-import type { Project } from '../../config/compose/project.ts';
-import type { Service } from '../../config/compose/service.ts';
+import type { Stage } from '../../compose/project/dockerfile.ts';
+import type { Project } from '../../compose/project/project.ts';
+import type { Service } from '../../compose/project/service.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
 import { scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';

@@ -1,6 +1,6 @@
 /** Chooses a profile for a Compose file in which every service needs one. */
-import { readyMadeFor } from '../../config/compose/images.ts';
-import { noServiceEnabled } from '../../config/compose/profiles.ts';
+import { readyMadeFor } from '../../compose/project/images.ts';
+import { noServiceEnabled } from '../../compose/project/profiles.ts';
 import { DspError } from '../../core/errors.ts';
 import { readWithSamples } from './compose-files.ts';
 import { isTool } from './stock-servers.ts';

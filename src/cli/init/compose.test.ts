@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { projectFolder, type Files } from '../../config/compose/folder.fixture.ts';
-import { readProject } from '../../config/compose/project.ts';
+import { projectFolder, type Files } from '../../compose/project/folder.fixture.ts';
+import { readProject } from '../../compose/project/project.ts';
 import { askForClients } from './ask.ts';
 import { fullHost } from './folder.fixture.ts';
 import { candidatesIn, init } from './init.ts';

@@ -1,12 +1,12 @@
 /** The roles that a folder's Compose file has, and what each of them is. */
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { buildOf, stageOf } from '../../config/compose/build.ts';
-import { type Group, groupServices } from '../../config/compose/groups.ts';
-import { extensionOf, imageName, readyMadeFor } from '../../config/compose/images.ts';
-import { listeningOf } from '../../config/compose/listening.ts';
-import { mailCatcherPort } from '../../config/compose/mail-catchers.ts';
-import { pathsOf, type Project } from '../../config/compose/project.ts';
-import { type Service, settingsOf } from '../../config/compose/service.ts';
+import { buildOf, stageOf } from '../../compose/project/build.ts';
+import { type Group, groupServices } from '../../compose/project/groups.ts';
+import { extensionOf, imageName, readyMadeFor } from '../../compose/project/images.ts';
+import { listeningOf } from '../../compose/project/listening.ts';
+import { mailCatcherPort } from '../../compose/project/mail-catchers.ts';
+import { pathsOf, type Project } from '../../compose/project/project.ts';
+import { type Service, settingsOf } from '../../compose/project/service.ts';
 import { DspError } from '../../core/errors.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
 import { findComposeFile, type MissingFiles } from './compose-files.ts';

@@ -1,6 +1,6 @@
 /** The variables that point an application to the databases of a run. */
-import type { ReadyMade } from '../../config/compose/images.ts';
-import type { Service } from '../../config/compose/service.ts';
+import type { ReadyMade } from '../../compose/project/images.ts';
+import type { Service } from '../../compose/project/service.ts';
 import { placeholder } from './openapi/security.ts';
 
 export interface Database {

@@ -1,5 +1,5 @@
 /** The findings of a Dockerfile: the ports that it exposes, and its data folder. */
-import { parseDockerfile } from '../../config/compose/dockerfile.ts';
+import { parseDockerfile } from '../../compose/project/dockerfile.ts';
 import { found, type Findings } from './findings.ts';
 
 /** `name` is what the image will be called once it is built. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectFolder } from '../../config/compose/folder.fixture.ts';
+import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { portInEnvFiles } from './env-file.ts';
 
 const read = (text: string) => portInEnvFiles(projectFolder({ '.env': text }));

@@ -1,7 +1,7 @@
 /** Finds a project's package manager, and the commands with which CI installs and runs dsp. */
 import { existsSync, globSync } from 'node:fs';
 import { join, matchesGlob, normalize, relative } from 'node:path';
-import { parseYaml } from '../../config/compose/yaml.ts';
+import { parseYaml } from '../../compose/project/yaml.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { dependenciesIn, packageManagerIn, workspacesIn } from './package-json.ts';
 import { fieldsOf, foldersUp, readProjectFile } from './project-files.ts';

@@ -1,6 +1,6 @@
 /** Chooses between processes and containers, by what the system needs and this host has. */
 import { isPrivileged } from '../../core/host/privileges.ts';
-import type { ReadyMade } from '../../config/compose/images.ts';
+import type { ReadyMade } from '../../compose/project/images.ts';
 import { programPath } from './programs.ts';
 import { readProjectFile } from './project-files.ts';
 import type { Row } from './row.ts';

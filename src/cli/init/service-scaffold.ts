@@ -1,5 +1,5 @@
 /** The text of a new `dsp.config.ts` for a service without a Compose file. */
-import { readyMadeFor } from '../../config/compose/images.ts';
+import { readyMadeFor } from '../../compose/project/images.ts';
 import {
   type AddedRole,
   appLines,

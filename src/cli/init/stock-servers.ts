@@ -2,7 +2,7 @@
  * Databases and brokers for which the package has an example, and how to recognise them: by the
  * image of a Compose service, or by the driver that a package.json lists.
  */
-import { imageName } from '../../config/compose/images.ts';
+import { imageName } from '../../compose/project/images.ts';
 import type { Sourced } from './findings.ts';
 
 export interface StockServer {

@@ -1,6 +1,6 @@
 /** Scores the services of a Compose file by how likely each is the one that clients should use. */
 import { join } from 'node:path';
-import type { Service } from '../../config/compose/service.ts';
+import type { Service } from '../../compose/project/service.ts';
 import { dependenciesIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 

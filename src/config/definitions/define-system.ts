@@ -2,7 +2,7 @@
  * Lets a `dsp.config.ts` define a server to test. `system.ts` converts the definition into a system
  * of the harness; there the file and the system's name are known for error messages.
  */
-import type { ComposeSource } from '../compose/project.ts';
+import type { ComposeSource } from '../../compose/project/project.ts';
 import type { Described } from '../../core/model/described.ts';
 import type {
   ConnectContext,

@@ -3,7 +3,7 @@ import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { type PlannedRole, roleNameForm, topologyOf } from '../../core/model/topology.ts';
-import { rolesFromCompose, type ComposeRoles } from './compose-roles.ts';
+import { rolesFromCompose, type ComposeRoles } from '../../compose/roles/compose-roles.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { RolesDefinition } from './define-system.ts';
 import { checkedRole, checkRoleFields } from './system-schema.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
 import { settingsOf } from '../../config/settings.ts';
-import { projectFolder } from '../../config/compose/folder.fixture.ts';
+import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { planSchema } from '../../store/plan-schema.ts';

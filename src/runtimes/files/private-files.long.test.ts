@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { isAvailable } from '../../../test/support/needs.ts';
-import { projectFolder } from '../../config/compose/folder.fixture.ts';
+import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { noHostsFile, underHostsFile } from '../process/hosts-file.ts';
 import { copyFiles } from './copy.ts';
 import { nodeRoot } from './node-root.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type Files, projectFolder } from '../../../config/compose/folder.fixture.ts';
+import { type Files, projectFolder } from '../../../compose/project/folder.fixture.ts';
 import { actionRows } from '../service-rows.ts';
 import { survey } from '../survey.ts';
 import { awkwardApi, awkwardText } from './awkward.fixture.ts';

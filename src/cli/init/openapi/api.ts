@@ -1,6 +1,6 @@
 /** The actions that a project's OpenAPI file suggests. */
 import { relative, resolve } from 'node:path';
-import { at } from '../../../config/compose/values.ts';
+import { at } from '../../../compose/project/values.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
 import type { Sourced } from '../findings.ts';
 import { type Action, actionOf } from './action.ts';

@@ -1,8 +1,8 @@
 /** Reads an OpenAPI or Swagger file, and follows its `$ref`s within the project. */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
-import { readText } from '../../../config/compose/document.ts';
-import { parseYaml } from '../../../config/compose/yaml.ts';
+import { readText } from '../../../compose/project/document.ts';
+import { parseYaml } from '../../../compose/project/yaml.ts';
 import { DspError, messageOf, usageError } from '../../../core/errors.ts';
 import { strictJson } from '../../../core/text/json-comments.ts';
 import { fieldsOf, lowerCaseFields } from '../project-files.ts';

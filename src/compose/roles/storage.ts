@@ -5,11 +5,11 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { homeFolder } from '../../../core/host/home.ts';
-import { type Mount, volumeOf } from '../../compose/mounts.ts';
-import { knownImage, postgresDataFolderOf, readyMadeFor } from '../../compose/images.ts';
-import type { Service } from '../../compose/service.ts';
-import { isWithin, realPath } from '../../../core/host/paths.ts';
+import { homeFolder } from '../../core/host/home.ts';
+import { type Mount, volumeOf } from '../project/mounts.ts';
+import { knownImage, postgresDataFolderOf, readyMadeFor } from '../project/images.ts';
+import type { Service } from '../project/service.ts';
+import { isWithin, realPath } from '../../core/host/paths.ts';
 
 /** What becomes of a volume or bind mount that several nodes use. */
 export interface Sharing {

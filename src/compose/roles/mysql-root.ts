@@ -3,7 +3,7 @@
  * `dsp explore`, and for `sql` if there is no other account. A login that works in the user's own
  * Compose project still works.
  */
-import type { Service } from '../../compose/service.ts';
+import type { Service } from '../project/service.ts';
 
 /** They expire root's password, or limit the hosts that it may connect from. */
 const restriction = /^(MYSQL|MARIADB)_(ONETIME_PASSWORD|ROOT_HOST(_FILE)?)$/;

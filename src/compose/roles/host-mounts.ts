@@ -8,13 +8,13 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, posix } from 'node:path';
-import { homeFolder } from '../../../core/host/home.ts';
-import type { Stage } from '../../compose/dockerfile.ts';
-import { type Mount, volumeOf } from '../../compose/mounts.ts';
-import type { Service } from '../../compose/service.ts';
-import { unique } from '../../compose/values.ts';
-import { isWithin } from '../../../core/host/paths.ts';
-import type { HostMount } from '../../../core/seams/role.ts';
+import { homeFolder } from '../../core/host/home.ts';
+import type { Stage } from '../project/dockerfile.ts';
+import { type Mount, volumeOf } from '../project/mounts.ts';
+import type { Service } from '../project/service.ts';
+import { unique } from '../project/values.ts';
+import { isWithin } from '../../core/host/paths.ts';
+import type { HostMount } from '../../core/seams/role.ts';
 import type { ImageLayout } from './image-layout.ts';
 import { looksLikeData, reachesHost, type Storage } from './storage.ts';
 

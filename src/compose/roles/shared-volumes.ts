@@ -4,15 +4,15 @@
  */
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { buildOf, stageOf } from '../../compose/build.ts';
-import type { Group } from '../../compose/groups.ts';
-import { knownImage } from '../../compose/images.ts';
-import { type Mount, volumeOf } from '../../compose/mounts.ts';
-import type { Project } from '../../compose/project.ts';
-import type { Service } from '../../compose/service.ts';
-import { own } from '../../compose/values.ts';
-import { isWithin } from '../../../core/host/paths.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { buildOf, stageOf } from '../project/build.ts';
+import type { Group } from '../project/groups.ts';
+import { knownImage } from '../project/images.ts';
+import { type Mount, volumeOf } from '../project/mounts.ts';
+import type { Project } from '../project/project.ts';
+import type { Service } from '../project/service.ts';
+import { own } from '../project/values.ts';
+import { isWithin } from '../../core/host/paths.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { imageLayoutOf } from './image-layout.ts';
 import {
   looksLikeData,

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { DspError } from '../../../core/errors.ts';
-import { projectFolder, type Files } from '../../compose/folder.fixture.ts';
-import type { ReadyMade } from '../../compose/images.ts';
-import { rolesFromCompose } from '../compose-roles.ts';
-import { standInFor } from '../../../databases/mysql-defaults.ts';
+import { DspError } from '../../core/errors.ts';
+import { projectFolder, type Files } from '../project/folder.fixture.ts';
+import type { ReadyMade } from '../project/images.ts';
+import { rolesFromCompose } from './compose-roles.ts';
+import { standInFor } from '../../databases/mysql-defaults.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles } from './mounted-files.ts';
 import { serverArguments } from './server-command.ts';

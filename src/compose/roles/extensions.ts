@@ -1,7 +1,7 @@
 /** What the images of pgvector, PostGIS and TimescaleDB add to the official one of PostgreSQL. */
-import { extensionOf } from '../../compose/images.ts';
-import type { Settings } from '../../../databases/options.ts';
-import type { PostgresService } from '../../../databases/postgres.ts';
+import { extensionOf } from '../project/images.ts';
+import type { Settings } from '../../databases/options.ts';
+import type { PostgresService } from '../../databases/postgres.ts';
 
 /** `mounted` are the paths of the service's init files in the container. */
 export function additionsOf(

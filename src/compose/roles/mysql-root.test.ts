@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { RoleNode } from '../../../core/seams/role.ts';
-import { projectFolder } from '../../compose/folder.fixture.ts';
-import { rolesFromCompose } from '../compose-roles.ts';
+import type { RoleNode } from '../../core/seams/role.ts';
+import { projectFolder } from '../project/folder.fixture.ts';
+import { rolesFromCompose } from './compose-roles.ts';
 import { valueFor } from './combine.ts';
 
 function inContainer(image: string, environment: object) {

@@ -1,6 +1,6 @@
 /** Combines role definitions: the members of a cluster, and a role with the user's changes. */
-import type { PrepareContext, RoleNode } from '../../../core/seams/role.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import type { PrepareContext, RoleNode } from '../../core/seams/role.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 
 /** One role whose nodes keep the names, commands and environments of these members. */
 export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleDefinition {

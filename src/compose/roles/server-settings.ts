@@ -4,7 +4,7 @@
  * user's own database.
  */
 import { posix } from 'node:path';
-import type { ReadyMade } from '../../compose/images.ts';
+import type { ReadyMade } from '../project/images.ts';
 import type { MountedFiles } from './mounted-files.ts';
 
 export type Setting = readonly [name: string, ...values: string[]];

@@ -3,10 +3,10 @@
  * never run, because it is written for the files of a container.
  */
 import { basename } from 'node:path';
-import { usageError } from '../../../core/errors.ts';
-import { checkLimit } from '../../compose/limits.ts';
-import type { Service } from '../../compose/service.ts';
-import { own } from '../../compose/values.ts';
+import { usageError } from '../../core/errors.ts';
+import { checkLimit } from '../project/limits.ts';
+import type { Service } from '../project/service.ts';
+import { own } from '../project/values.ts';
 
 type Command = Pick<Service, 'entrypoint' | 'command' | 'environment'>;
 

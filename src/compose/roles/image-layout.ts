@@ -5,11 +5,11 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { copiedFiles, foldersFor, type Placed, sourceIn } from '../../compose/copied-files.ts';
-import type { Stage } from '../../compose/dockerfile.ts';
-import type { Service } from '../../compose/service.ts';
-import { unique } from '../../compose/values.ts';
-import { isFolder, isWithin } from '../../../core/host/paths.ts';
+import { copiedFiles, foldersFor, type Placed, sourceIn } from '../project/copied-files.ts';
+import type { Stage } from '../project/dockerfile.ts';
+import type { Service } from '../project/service.ts';
+import { unique } from '../project/values.ts';
+import { isFolder, isWithin } from '../../core/host/paths.ts';
 import { commandOf } from './shell.ts';
 import { looksLikeData, reachesHost } from './storage.ts';
 

@@ -1,10 +1,10 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { projectFolder, type Files } from '../compose/folder.fixture.ts';
+import { projectFolder, type Files } from '../project/folder.fixture.ts';
 import type { RuntimeName, RoleNode } from '../../core/seams/role.ts';
 import { rolesFromCompose } from './compose-roles.ts';
-import type { RoleDefinition } from './define-role.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 
 const Dockerfile = `FROM node:24
 WORKDIR /app

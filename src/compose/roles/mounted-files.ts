@@ -1,10 +1,10 @@
 /** The files of this host that a database's container would see, by their paths in it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
-import { usageError } from '../../../core/errors.ts';
-import { isWithin } from '../../../core/host/paths.ts';
-import { readText } from '../../compose/document.ts';
-import { at, unique } from '../../compose/values.ts';
+import { usageError } from '../../core/errors.ts';
+import { isWithin } from '../../core/host/paths.ts';
+import { readText } from '../project/document.ts';
+import { at, unique } from '../project/values.ts';
 
 export interface MountedFiles {
   /** The path of a file on this host; undefined if no mount has it. */

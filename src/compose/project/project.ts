@@ -1,6 +1,6 @@
 /**
  * Reads a Compose project by the Compose specification (https://compose-spec.io), without Docker.
- * It only reads: what becomes of a service is decided in `src/config/definitions/compose`.
+ * It only reads: what becomes of a service is decided in `src/compose/roles`.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';

@@ -4,16 +4,16 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
-import { readText } from '../../compose/document.ts';
-import type { Stage } from '../../compose/dockerfile.ts';
-import type { Service } from '../../compose/service.ts';
-import { plainWords } from '../../../core/text/shell-words.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import { mapValues } from '../../compose/values.ts';
-import { fields } from '../../../core/data/fields.ts';
-import { isWithin } from '../../../core/host/paths.ts';
-import type { ComposeService, RoleNode } from '../../../core/seams/role.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { readText } from '../project/document.ts';
+import type { Stage } from '../project/dockerfile.ts';
+import type { Service } from '../project/service.ts';
+import { plainWords } from '../../core/text/shell-words.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { mapValues } from '../project/values.ts';
+import { fields } from '../../core/data/fields.ts';
+import { isWithin } from '../../core/host/paths.ts';
+import type { ComposeService, RoleNode } from '../../core/seams/role.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { ImageLayout } from './image-layout.ts';
 import { commandOf, isInit, shellOfImage, withShellOf } from './shell.ts';
 import type { Storage } from './storage.ts';

@@ -3,17 +3,17 @@
  * ready-made role or by its Dockerfile's command.
  */
 import { existsSync } from 'node:fs';
-import { buildOf } from '../../compose/build.ts';
-import type { Stage } from '../../compose/dockerfile.ts';
-import { knownImage, readyMadeFor } from '../../compose/images.ts';
-import { volumeOf } from '../../compose/mounts.ts';
-import type { Project } from '../../compose/project.ts';
-import type { Service } from '../../compose/service.ts';
-import { isWithin } from '../../../core/host/paths.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import { present } from '../../../core/data/present.ts';
-import type { ComposeService, SharedVolume } from '../../../core/seams/role.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { buildOf } from '../project/build.ts';
+import type { Stage } from '../project/dockerfile.ts';
+import { knownImage, readyMadeFor } from '../project/images.ts';
+import { volumeOf } from '../project/mounts.ts';
+import type { Project } from '../project/project.ts';
+import type { Service } from '../project/service.ts';
+import { isWithin } from '../../core/host/paths.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { present } from '../../core/data/present.ts';
+import type { ComposeService, SharedVolume } from '../../core/seams/role.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { valueFor } from './combine.ts';
 import { hostMountsOf } from './host-mounts.ts';
 import { imageLayoutOf } from './image-layout.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rolesFromCompose } from '../definitions/compose-roles.ts';
+import { rolesFromCompose } from '../roles/compose-roles.ts';
 import { projectFolder } from './folder.fixture.ts';
 
 function read(fields: string) {

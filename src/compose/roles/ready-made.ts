@@ -1,16 +1,16 @@
 /** Turns the settings of an official database image into those of the ready-made role. */
-import { present } from '../../../core/data/present.ts';
-import { messageOf, usageError } from '../../../core/errors.ts';
-import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import { imageName, type ReadyMade } from '../../compose/images.ts';
-import type { Service } from '../../compose/service.ts';
-import { own } from '../../compose/values.ts';
-import type { RoleDefinition } from '../define-role.ts';
-import type { ServiceVariables } from '../../../databases/init-files.ts';
-import { mysqlService } from '../../../databases/mysql.ts';
-import type { Settings } from '../../../databases/options.ts';
-import { postgresService } from '../../../databases/postgres.ts';
-import { redis } from '../../../databases/redis.ts';
+import { present } from '../../core/data/present.ts';
+import { messageOf, usageError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { imageName, type ReadyMade } from '../project/images.ts';
+import type { Service } from '../project/service.ts';
+import { own } from '../project/values.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
+import type { ServiceVariables } from '../../databases/init-files.ts';
+import { mysqlService } from '../../databases/mysql.ts';
+import type { Settings } from '../../databases/options.ts';
+import { postgresService } from '../../databases/postgres.ts';
+import { redis } from '../../databases/redis.ts';
 import { valueFor } from './combine.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles, type MountedFiles } from './mounted-files.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { projectFolder } from '../../compose/folder.fixture.ts';
-import type { RoleNode } from '../../../core/seams/role.ts';
-import { rolesFromCompose } from '../compose-roles.ts';
-import type { RoleDefinition } from '../define-role.ts';
+import { projectFolder } from '../project/folder.fixture.ts';
+import type { RoleNode } from '../../core/seams/role.ts';
+import { rolesFromCompose } from './compose-roles.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { valueFor } from './combine.ts';
 
 const names =

@@ -1,23 +1,23 @@
 /**
- * Turns the services of a Compose project into roles. Only the keys that `src/config/compose` reads
+ * Turns the services of a Compose project into roles. Only the keys that `src/compose/project` reads
  * can have an effect, so `privileged`, `network_mode` and the like never reach a container.
  */
 import { join, relative, resolve } from 'node:path';
-import { stageOf } from '../compose/build.ts';
-import { groupServices, type Group } from '../compose/groups.ts';
-import { listeningOf } from '../compose/listening.ts';
-import { mailCatcherPort } from '../compose/mail-catchers.ts';
-import { readProject, type ComposeSource, type Project } from '../compose/project.ts';
-import { at, own, unique } from '../compose/values.ts';
+import { stageOf } from '../project/build.ts';
+import { groupServices, type Group } from '../project/groups.ts';
+import { listeningOf } from '../project/listening.ts';
+import { mailCatcherPort } from '../project/mail-catchers.ts';
+import { readProject, type ComposeSource, type Project } from '../project/project.ts';
+import { at, own, unique } from '../project/values.ts';
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
-import { clusterRole, overridden } from './compose/combine.ts';
-import { type FileSettings, serviceRole } from './compose/service-role.ts';
-import { sharedVolumesOf } from './compose/shared-volumes.ts';
-import type { SharedVolumes } from './compose/storage.ts';
-import type { RoleDefinition } from './define-role.ts';
+import { clusterRole, overridden } from './combine.ts';
+import { type FileSettings, serviceRole } from './service-role.ts';
+import { sharedVolumesOf } from './shared-volumes.ts';
+import type { SharedVolumes } from './storage.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { mail } from '../../databases/mail.ts';
 
 export interface ComposeRoles {
