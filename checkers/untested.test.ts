@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maelstromWorkloads } from '../src/config/maelstrom/workloads/registry.ts';
+import { maelstromWorkloads } from '../workloads/maelstrom/registry.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
 import type { RecordedEntry } from './check-history.ts';
 import { inputOf } from './input.fixture.ts';

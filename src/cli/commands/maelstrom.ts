@@ -5,7 +5,7 @@ import { usageError } from '../../core/errors.ts';
 import { dspFlagsOf } from '../../config/maelstrom/flags.ts';
 import { latencyNames } from '../../config/maelstrom/system.ts';
 import { topologyNames } from '../../config/maelstrom/topologies.ts';
-import { maelstromWorkloads } from '../../config/maelstrom/workloads/registry.ts';
+import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { summaries } from './summaries.ts';
 
 const workloads = Object.keys(maelstromWorkloads).map((name) => name.replace('maelstrom-', ''));

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
-import { countOf, numberOf, type Options } from './options.ts';
-import { maelstromWorkloads } from './workloads/registry.ts';
+import { countOf, numberOf, type Options } from '../../../workloads/maelstrom/options.ts';
+import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 
 /** By name, without the dashes; a switch is `true`. */
 export type MaelstromFlags = Options;

@@ -6,7 +6,7 @@ import type { StdioContext, StdioSettings } from '../../core/seams/stdio.ts';
 import type { System } from '../../core/seams/system.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { soleRole } from '../../core/model/topology.ts';
-import { numberOf, type Options, wordOf } from './options.ts';
+import { numberOf, type Options, wordOf } from '../../../workloads/maelstrom/options.ts';
 import { neighboursOf, topologyNames } from './topologies.ts';
 
 const latencies = {

@@ -11,7 +11,7 @@ import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { nemesesIn, systemsIn, workloadsIn } from '../../config/definitions/definitions.ts';
 import { maelstrom } from '../../config/maelstrom/system.ts';
-import { maelstromWorkloads } from '../../config/maelstrom/workloads/registry.ts';
+import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
 import { suggestProcesses } from '../simulated-start.ts';
 

@@ -1,8 +1,8 @@
 /** `echo`, `unique-ids` and `lin-kv`: workloads in which each request stands alone. */
-import { keysInTurn } from '../../../../workloads/objects.ts';
-import { registerOperations } from '../../../../workloads/register-operations.ts';
-import { fail } from '../../../core/seams/client.ts';
-import { constant, fromFunction, inOrder, once } from '../../../core/generator/operations.ts';
+import { keysInTurn } from '../objects.ts';
+import { registerOperations } from '../register-operations.ts';
+import { fail } from '../../src/core/seams/client.ts';
+import { constant, fromFunction, inOrder, once } from '../../src/core/generator/operations.ts';
 import { call, forms, maelstromWorkload, succeeded } from './requests.ts';
 
 const echoOf = (number: number) => ({ f: 'echo', value: `Please echo ${number}` });

@@ -1,19 +1,19 @@
 /** What Maelstrom's workloads share: their one call, the meaning of errors, and their checks. */
-import type { Key } from '../../../core/history/entry.ts';
-import type { CallTable, ReturnType } from '../../../core/seams/calls.ts';
-import type { CheckerSpec } from '../../../core/seams/checker.ts';
-import { fail, info } from '../../../core/seams/client.ts';
-import type { Generator, OperationSpec } from '../../../core/seams/generator.ts';
-import type { Body, MessageCalls, ResponseFields } from '../../../core/seams/stdio.ts';
-import type { Workload } from '../../../core/seams/workload.ts';
-import { eachThread } from '../../../core/generator/each-thread.ts';
-import { limit } from '../../../core/generator/limit.ts';
-import { constant } from '../../../core/generator/operations.ts';
-import { sequence } from '../../../core/generator/sequence.ts';
-import { nothing } from '../../../core/generator/step.ts';
-import { sleep } from '../../../core/generator/time-limit.ts';
-import { untilOk } from '../../../core/generator/until.ts';
-import { numberOf, type Options } from '../options.ts';
+import type { Key } from '../../src/core/history/entry.ts';
+import type { CallTable, ReturnType } from '../../src/core/seams/calls.ts';
+import type { CheckerSpec } from '../../src/core/seams/checker.ts';
+import { fail, info } from '../../src/core/seams/client.ts';
+import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
+import type { Body, MessageCalls, ResponseFields } from '../../src/core/seams/stdio.ts';
+import type { Workload } from '../../src/core/seams/workload.ts';
+import { eachThread } from '../../src/core/generator/each-thread.ts';
+import { limit } from '../../src/core/generator/limit.ts';
+import { constant } from '../../src/core/generator/operations.ts';
+import { sequence } from '../../src/core/generator/sequence.ts';
+import { nothing } from '../../src/core/generator/step.ts';
+import { sleep } from '../../src/core/generator/time-limit.ts';
+import { untilOk } from '../../src/core/generator/until.ts';
+import { numberOf, type Options } from './options.ts';
 
 export type MaelstromWorkload = Workload<MessageCalls>;
 

@@ -1,8 +1,8 @@
 /** The keys of transactions and logs: a few at a time, each replaced after some writes. */
-import type { Random } from '../../../core/random.ts';
-import type { Generator, OperationSpec } from '../../../core/seams/generator.ts';
-import { fromFunction } from '../../../core/generator/operations.ts';
-import { countOf, type Options } from '../options.ts';
+import type { Random } from '../../src/core/random.ts';
+import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
+import { fromFunction } from '../../src/core/generator/operations.ts';
+import { countOf, type Options } from './options.ts';
 
 export const poolOptions: Options = {
   'key-count': 'how many keys are in use at a time [10]',

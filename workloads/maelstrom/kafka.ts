@@ -2,11 +2,11 @@
  * `kafka`: logs by key. A client is assigned some keys, polls them from their committed offsets on,
  * and commits what it has got. In the end it reads every log from its beginning.
  */
-import type { Key } from '../../../core/history/entry.ts';
-import type { Generator, OperationSpec } from '../../../core/seams/generator.ts';
-import type { MessageCalls } from '../../../core/seams/stdio.ts';
-import type { Performs } from '../../../core/seams/workload.ts';
-import { inOrder } from '../../../core/generator/operations.ts';
+import type { Key } from '../../src/core/history/entry.ts';
+import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
+import type { MessageCalls } from '../../src/core/seams/stdio.ts';
+import type { Performs } from '../../src/core/seams/workload.ts';
+import { inOrder } from '../../src/core/generator/operations.ts';
 import { drawnFromPool, poolOptions, poolSizeOf } from './key-pool.ts';
 import { atTheEnd, call, forms, maelstromWorkload, mapOf } from './requests.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the options of Maelstrom's system and workloads. Their names are Maelstrom's flags. */
-import { usageError } from '../../core/errors.ts';
-import { nearestHint } from '../../core/text/nearest.ts';
+import { usageError } from '../../src/core/errors.ts';
+import { nearestHint } from '../../src/core/text/nearest.ts';
 
 export type Options = Readonly<Record<string, string>>;
 

@@ -2,7 +2,7 @@
  * `broadcast`, `g-set`, `g-counter` and `pn-counter`: what is added must be in every node's final
  * read. Their trials only read, because a write after healing could repair what a fault has lost.
  */
-import { fromFunction, once } from '../../../core/generator/operations.ts';
+import { fromFunction, once } from '../../src/core/generator/operations.ts';
 import {
   call,
   finalRead,

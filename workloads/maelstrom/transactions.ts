@@ -1,7 +1,7 @@
 /** `txn-list-append` and `txn-rw-register`: transactions, judged for the claimed isolation. */
-import type { ReturnType } from '../../../core/seams/calls.ts';
-import { once } from '../../../core/generator/operations.ts';
-import { countOf } from '../options.ts';
+import type { ReturnType } from '../../src/core/seams/calls.ts';
+import { once } from '../../src/core/generator/operations.ts';
+import { countOf } from './options.ts';
 import { drawnFromPool, poolOptions, poolSizeOf } from './key-pool.ts';
 import { call, type MaelstromWorkload, maelstromWorkload } from './requests.ts';
 
