@@ -82,7 +82,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/simulator/stepping': src('core'),
   'src/judge': [...src('core store config actions'), 'checkers', 'workloads'],
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
-  'src/report/gate': src('core store'),
+  'src/report/text': src('core store'),
   'src/explore': [...src('core network'), 'checkers'],
   'src/run': [...src('core store config runtimes simulator judge report explore'), ...registries],
   'src/campaign': [

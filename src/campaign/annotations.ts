@@ -2,8 +2,8 @@
  * A campaign's annotations for GitHub Actions: one for each of the first runs that are not valid,
  * or a single one if all are valid. With a policy, one for each kind of failure that fails it.
  */
-import { command } from '../report/gate/annotations.ts';
-import { verdictWords } from '../report/gate/judged-run.ts';
+import { command } from '../report/text/annotations.ts';
+import { verdictWords } from '../report/text/judged-run.ts';
 import { verdictIn } from './fingerprint.ts';
 import { type FailureGroup, groupLine } from './groups.ts';
 import type { CampaignSummary } from './summary.ts';

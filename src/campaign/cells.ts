@@ -12,7 +12,7 @@ import { familiesOf } from '../run/plan/families.ts';
 import { sweepName } from '../core/model/sweep.ts';
 import { makePlan, nemesisOf, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { runName } from '../report/gate/judged-run.ts';
+import { runName } from '../report/text/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
 import { pairsOf, variationOf, type IsFree } from './variation.ts';

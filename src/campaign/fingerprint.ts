@@ -8,7 +8,7 @@ import { messageTitle } from '../core/text/log-message.ts';
 import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
 import { type CheckResult, type Finding, isWarning } from '../core/findings/verdict.ts';
 import { visibleLine } from '../core/text/visible-text.ts';
-import { isIgnored } from '../report/gate/ignored-check.ts';
+import { isIgnored } from '../report/text/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface FailureKind {

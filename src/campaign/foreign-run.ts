@@ -6,7 +6,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
-import { writeGateFiles } from '../report/gate/write-gate-files.ts';
+import { writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
 import { recheckCommand } from '../store/run-commands.ts';
 import { readVerdict } from '../store/read-run.ts';

@@ -10,7 +10,7 @@ import { invalidRun } from '../../test/support/judged-run.ts';
 import { gatedRun } from '../cli/gated-run.ts';
 import { defaultBudget } from '../core/seams/checker.ts';
 import { type CheckResult, invalid, unknown } from '../core/findings/verdict.ts';
-import { junitXml } from '../report/gate/junit.ts';
+import { junitXml } from '../report/text/junit.ts';
 import { failedCheck, outOfBudget } from '../judge/run-checks.ts';
 import { failsAs, failureOf } from './shrink/same-failure.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';

@@ -2,9 +2,9 @@
  * A campaign's `junit.xml`: a test suite for each cell, with one test case for all valid runs and
  * one for each kind of failure. An unknown verdict counts as an error, as for a single run.
  */
-import { verdictWords } from '../report/gate/judged-run.ts';
-import { caseOfWarning } from '../report/gate/junit.ts';
-import { suitesXml, type Case, type Suite } from '../report/gate/junit-xml.ts';
+import { verdictWords } from '../report/text/judged-run.ts';
+import { caseOfWarning } from '../report/text/junit.ts';
+import { suitesXml, type Case, type Suite } from '../report/text/junit-xml.ts';
 import { verdictIn } from './fingerprint.ts';
 import { groupLine, hasUnfinishedSteps, kindsOfRun, type FailureGroup } from './groups.ts';
 import type { Gate } from './gate.ts';

@@ -3,9 +3,9 @@
  * command that repeats it.
  */
 import { shortened } from '../core/text/visible-text.ts';
-import { verdictWords } from '../report/gate/judged-run.ts';
-import { codeBlock, markdownTable, markdownText } from '../report/gate/markdown.ts';
-import { signs } from '../report/gate/summary.ts';
+import { verdictWords } from '../report/text/judged-run.ts';
+import { codeBlock, markdownTable, markdownText } from '../report/text/markdown.ts';
+import { signs } from '../report/text/summary.ts';
 import type { Campaign } from './campaign.ts';
 import { groupLine } from './groups.ts';
 import { gateLines } from './gate.ts';

@@ -8,7 +8,7 @@ import { historyFrom } from '../../checkers/linearizability/histories.fixture.ts
 import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { invalidRun } from '../../test/support/judged-run.ts';
 import { gateStatus } from '../cli/gate-status.ts';
-import { junitXml } from '../report/gate/junit.ts';
+import { junitXml } from '../report/text/junit.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { failureKindsOf, kindFromWords } from './fingerprint.ts';
 import { groupLine } from './groups.ts';

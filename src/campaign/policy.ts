@@ -4,7 +4,7 @@
  */
 import { usageError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
-import type { JunitGate } from '../report/gate/junit.ts';
+import type { JunitGate } from '../report/text/junit.ts';
 import {
   aliasesOf,
   isError,

@@ -2,7 +2,7 @@
 import { present } from '../core/data/present.ts';
 import { describeVerdict } from '../core/findings/verdict.ts';
 import type { FileCoverage } from '../runtimes/coverage/run-coverage.ts';
-import { verdictWords } from '../report/gate/judged-run.ts';
+import { verdictWords } from '../report/text/judged-run.ts';
 import { replayCommand } from '../run/plan/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
 import type { BriefVerdict, TaskOutcome } from './workers/task.ts';

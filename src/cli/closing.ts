@@ -3,7 +3,7 @@
  * confidence that they justify.
  */
 import { confidenceSentence } from '../core/findings/confidence.ts';
-import { verdictWords } from '../report/gate/judged-run.ts';
+import { verdictWords } from '../report/text/judged-run.ts';
 import type { RunResult } from '../run/run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { paint } from './paint.ts';

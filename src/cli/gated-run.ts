@@ -9,7 +9,7 @@ import type { GroupedRun } from '../campaign/groups.ts';
 import { fails, runFails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Finding } from '../core/findings/verdict.ts';
-import { runName } from '../report/gate/judged-run.ts';
+import { runName } from '../report/text/judged-run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 export interface GatedRun {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { hostileTexts, invalidRun } from '../../test/support/judged-run.ts';
-import { closingText, showText } from '../report/gate/terminal.ts';
+import { closingText, showText } from '../report/text/terminal.ts';
 import { print, printJson } from './output.ts';
 import { paint, terminalLine } from './paint.ts';
 import { table } from './table.ts';

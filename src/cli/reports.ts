@@ -4,8 +4,8 @@
  */
 import { junitGate, type Policy } from '../campaign/policy.ts';
 import { exitStatus } from '../core/errors.ts';
-import { annotations } from '../report/gate/annotations.ts';
-import { readJudgedRun, writeGateFiles } from '../report/gate/write-gate-files.ts';
+import { annotations } from '../report/text/annotations.ts';
+import { readJudgedRun, writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
 import { failureOf } from './failure.ts';
 import { printCommands, say } from './output.ts';

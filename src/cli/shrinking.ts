@@ -8,10 +8,10 @@
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
-import { closingText } from '../report/gate/terminal.ts';
+import { closingText } from '../report/text/terminal.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
-import { storyOf } from '../report/gate/story.ts';
-import { readJudgedRun } from '../report/gate/write-gate-files.ts';
+import { storyOf } from '../report/text/story.ts';
+import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
 import { sizeOf } from '../campaign/shrink/scheduled-plan.ts';
 import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-run.ts';

@@ -3,7 +3,7 @@
  * with `cut`.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { wrapAtWords } from '../report/gate/wrap.ts';
+import { wrapAtWords } from '../report/text/wrap.ts';
 import { terminalLine } from './paint.ts';
 
 /**

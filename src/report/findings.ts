@@ -25,7 +25,7 @@ import type { StoryMoment } from './node-model.ts';
 import type { ShownOperations } from './shown-operations.ts';
 import { type Evidence, spaceTimeOf, type SpaceTimeSources } from './space-time/make-space-time.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
-import { shownTrial } from './gate/exploration.ts';
+import { shownTrial } from './text/exploration.ts';
 
 export const findingsMax = 200;
 /** Only the most severe findings have a diagram, so that a report stays at a few megabytes. */

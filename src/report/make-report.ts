@@ -24,7 +24,7 @@ import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
-import { shownExploration } from './gate/exploration.ts';
+import { shownExploration } from './text/exploration.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;

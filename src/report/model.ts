@@ -15,7 +15,7 @@ import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
-import type { ShownExploration, ShownTrial } from './gate/exploration.ts';
+import type { ShownExploration, ShownTrial } from './text/exploration.ts';
 
 export interface Report {
   readonly format: 'dsp-report';

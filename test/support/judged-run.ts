@@ -3,7 +3,7 @@
  * changes.
  */
 import { valid } from '../../src/core/findings/verdict.ts';
-import type { JudgedRun } from '../../src/report/gate/judged-run.ts';
+import type { JudgedRun } from '../../src/report/text/judged-run.ts';
 import type { Plan } from '../../src/core/model/plan.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 

@@ -9,7 +9,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { loadSecondsMaxOf, type Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
-import { storyOf } from '../../report/gate/story.ts';
+import { storyOf } from '../../report/text/story.ts';
 import { planText } from '../../store/plan-text.ts';
 
 export interface ShrunkFailure {

@@ -73,7 +73,7 @@ const failureOf = (message: string, code: BriefVerdict['errorCode']): Error =>
   code === 'environment' ? environmentError(message) : harnessError(message);
 
 async function writeReport(folder: string): Promise<void> {
-  const { writeGateFiles } = await import('../../report/gate/write-gate-files.ts');
+  const { writeGateFiles } = await import('../../report/text/write-gate-files.ts');
   const { renderReport } = await import('../../report/render.ts');
   writeGateFiles(folder);
   await renderReport(folder);

@@ -9,7 +9,7 @@ import { gateLines } from '../../campaign/gate.ts';
 import { reachLines } from '../../campaign/reach-lines.ts';
 import type { Row } from '../../campaign/row.ts';
 import type { CampaignSummary, CellSummary } from '../../campaign/summary.ts';
-import { verdictWords } from '../../report/gate/judged-run.ts';
+import { verdictWords } from '../../report/text/judged-run.ts';
 import { resumeCommand } from '../../run/plan/replay.ts';
 import { verdictColours } from '../closing.ts';
 import { paint } from '../paint.ts';

@@ -19,7 +19,7 @@ import type { Independent } from '../../store/formats/independent.ts';
 import { parseRenames } from '../../store/formats/rename.ts';
 import type { CheckRow } from '../../judge/check-files.ts';
 import { linesOf } from '../../core/text/sentences.ts';
-import { interleavingLines } from '../../report/gate/interleaving-lines.ts';
+import { interleavingLines } from '../../report/text/interleaving-lines.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { summaries } from './summaries.ts';
 

@@ -26,7 +26,7 @@ export class Report extends DspCommand {
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Report);
     const { renderReport } = await import('../../report/render.ts');
-    const { writeGateFiles } = await import('../../report/gate/write-gate-files.ts');
+    const { writeGateFiles } = await import('../../report/text/write-gate-files.ts');
     const { junitGate } = await import('../../campaign/policy.ts');
     const { policyOf } = await import('../policy.ts');
     const folder = await namedRun(args.run, flags);

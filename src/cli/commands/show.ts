@@ -6,8 +6,8 @@ import { paint } from '../paint.ts';
 import { namedRun } from '../results-folder.ts';
 import { outFlag, runArgument } from '../run-argument.ts';
 import { exitStatus } from '../../core/errors.ts';
-import { showText } from '../../report/gate/terminal.ts';
-import { readJudgedRun } from '../../report/gate/write-gate-files.ts';
+import { showText } from '../../report/text/terminal.ts';
+import { readJudgedRun } from '../../report/text/write-gate-files.ts';
 import { summaries } from './summaries.ts';
 
 export class Show extends DspCommand {
