@@ -4,8 +4,8 @@ import { clientsHost, type HostId, type HostPair, type Link } from '../../core/m
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
-import { behindHeld, Channel } from '../gate/channel.ts';
-import type { RelayGate } from '../gate/gate.ts';
+import { behindHeld, Channel } from '../scheduler/channel.ts';
+import type { RelayGate } from '../scheduler/gate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
 import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
