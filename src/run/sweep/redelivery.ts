@@ -1,7 +1,7 @@
 /** How long the effects of a step may take to arrive. */
 import { defaultRecoveryBoundSeconds, type Plan } from '../../core/model/plan.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
-import type { UsedLink } from './leftovers.ts';
+import type { UsedLink } from './leaks/leaks.ts';
 
 /** BullMQ hands out an interrupted job again after its lock of 30 s and two checks 30 s apart. */
 const redeliverySeconds = 100;

@@ -2,7 +2,7 @@
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import type { UsedLink } from './leftovers.ts';
+import type { UsedLink } from './leaks/leaks.ts';
 
 export interface Fault {
   readonly family: NemesisName;

@@ -13,7 +13,7 @@ import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../external/reach.ts';
 import { suitsWorkload } from '../plan/families.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import type { UsedLink } from './leftovers.ts';
+import type { UsedLink } from './leaks/leaks.ts';
 import { duplicate, type Fault, giveUp, linkFaults, roleFaults } from './steps-faults.ts';
 
 export interface PlannedStep extends Fault {

@@ -12,7 +12,7 @@ import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { workloadContext } from '../phases/generators.ts';
 import { calibrate, eased, type LoadSettings } from './calibration.ts';
-import { type LeftoverWatcher, watchLeftovers } from './leftovers.ts';
+import { type LeftoverWatcher, watchLeftovers } from './leaks/leaks.ts';
 import { SweepLoad } from './load.ts';
 import { awaitRecovery } from './recovery.ts';
 import { effectBoundSeconds } from './redelivery.ts';

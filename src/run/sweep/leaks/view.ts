@@ -1,9 +1,9 @@
 /** What the checks for leftovers share: the links by their roles, and waiting for a change. */
-import { redactExchange } from '../../core/redaction/exchange.ts';
-import type { LinkActivity } from '../../core/seams/activity.ts';
-import type { Cluster } from '../../core/seams/runtime.ts';
-import { nsPerMs, sleep } from '../../core/time.ts';
-import { briefOf } from '../../core/wire/brief.ts';
+import { redactExchange } from '../../../core/redaction/exchange.ts';
+import type { LinkActivity } from '../../../core/seams/activity.ts';
+import type { Cluster } from '../../../core/seams/runtime.ts';
+import { nsPerMs, sleep } from '../../../core/time.ts';
+import { briefOf } from '../../../core/wire/brief.ts';
 
 export interface WatchContext {
   readonly cluster: Pick<Cluster, 'clock' | 'topology' | 'links'>;

@@ -2,16 +2,9 @@
  * Finds pools that have lost slots. Open connections say nothing, since pools grow and shrink. So
  * replies are delayed during a burst, which makes a pool use every slot that it has.
  */
-import { clientsHost, type HostId } from '../../core/model/ids.ts';
-import type { Leftover } from '../../core/model/sweep.ts';
-import {
-  type LinkView,
-  pause,
-  sumBy,
-  viewLinks,
-  type WatchContext,
-  watchUntil,
-} from './leftovers-view.ts';
+import { clientsHost, type HostId } from '../../../core/model/ids.ts';
+import type { Leftover } from '../../../core/model/sweep.ts';
+import { type LinkView, pause, sumBy, viewLinks, type WatchContext, watchUntil } from './view.ts';
 
 /** Of one instance in one burst. */
 interface Use {

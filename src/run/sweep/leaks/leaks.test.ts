@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { redactionScope, redactor } from '../../core/redaction/current.ts';
-import { type Client, Scene } from './leftovers.fixture.ts';
+import { redactionScope, redactor } from '../../../core/redaction/current.ts';
+import { type Client, Scene } from './leaks.fixture.ts';
 
 let scene: Scene;
 beforeEach(() => (scene = new Scene())[Symbol.dispose]);

@@ -1,18 +1,18 @@
 /** Two instances of a service, PostgreSQL and Redis, scripted on a simulated network. */
-import { clientsHost, type HostId } from '../../core/model/ids.ts';
-import { topologyOf } from '../../core/model/topology.ts';
-import { seededRandom } from '../../core/random.ts';
-import { resp } from '../../network/wire/tap.fixture.ts';
-import { VirtualTime, virtualClock } from '../../simulator/clock/virtual-time.ts';
-import { quietConditions } from '../../simulator/conditions.ts';
-import { simulatedConnections } from '../../simulator/network/connection-faults.ts';
-import { simulatedLinks } from '../../simulator/network/links.ts';
-import type { NetworkProcess } from '../../simulator/network/medium.ts';
-import { SimulatedNetwork } from '../../simulator/network/network.ts';
-import { simulatedReplies } from '../../simulator/network/replies.ts';
-import type { StreamPart } from '../../simulator/network/stream-part.ts';
-import type { Simulation } from '../../simulator/simulation.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { clientsHost, type HostId } from '../../../core/model/ids.ts';
+import { topologyOf } from '../../../core/model/topology.ts';
+import { seededRandom } from '../../../core/random.ts';
+import { resp } from '../../../network/wire/tap.fixture.ts';
+import { VirtualTime, virtualClock } from '../../../simulator/clock/virtual-time.ts';
+import { quietConditions } from '../../../simulator/conditions.ts';
+import { simulatedConnections } from '../../../simulator/network/connection-faults.ts';
+import { simulatedLinks } from '../../../simulator/network/links.ts';
+import type { NetworkProcess } from '../../../simulator/network/medium.ts';
+import { SimulatedNetwork } from '../../../simulator/network/network.ts';
+import { simulatedReplies } from '../../../simulator/network/replies.ts';
+import type { StreamPart } from '../../../simulator/network/stream-part.ts';
+import type { Simulation } from '../../../simulator/simulation.ts';
+import { watchLeftovers } from './leaks.ts';
 
 export interface Client {
   readonly ask: (request: string) => Promise<void>;

@@ -1,10 +1,10 @@
 /** Finds what a fault leaves behind, by comparing the live connections with the calm step's. */
-import type { Leftover } from '../../core/model/sweep.ts';
-import type { Protocol } from '../../core/wire/exchange.ts';
-import { watchConsumers } from './leftovers-consumers.ts';
-import { watchPools } from './leftovers-pools.ts';
-import { watchTransactions } from './leftovers-transactions.ts';
-import { sumBy, viewLinks, type WatchContext } from './leftovers-view.ts';
+import type { Leftover } from '../../../core/model/sweep.ts';
+import type { Protocol } from '../../../core/wire/exchange.ts';
+import { watchConsumers } from './consumers.ts';
+import { watchPools } from './pools.ts';
+import { watchTransactions } from './transactions.ts';
+import { sumBy, viewLinks, type WatchContext } from './view.ts';
 
 /** The traffic per action from one role, or from the clients, to a role. See `LinkActivity`. */
 export interface UsedLink {

@@ -1,7 +1,7 @@
 /** Finds connections that stay idle in a transaction while no request is in flight. */
-import type { Leftover } from '../../core/model/sweep.ts';
-import type { IdleTransaction } from '../../core/seams/activity.ts';
-import { type LinkView, quoted, type WatchContext, watchUntil } from './leftovers-view.ts';
+import type { Leftover } from '../../../core/model/sweep.ts';
+import type { IdleTransaction } from '../../../core/seams/activity.ts';
+import { type LinkView, quoted, type WatchContext, watchUntil } from './view.ts';
 
 type Idle = IdleTransaction & { readonly link: LinkView };
 

@@ -2,17 +2,10 @@
  * Finds consumers that have stopped. A consumer keeps asking for work while the clients are idle.
  * Instances are only counted, because a standby may take over from a leader.
  */
-import { clientsHost, linkName } from '../../core/model/ids.ts';
-import type { Leftover } from '../../core/model/sweep.ts';
-import type { Consumer } from '../../core/seams/activity.ts';
-import {
-  type LinkView,
-  quoted,
-  sumBy,
-  viewLinks,
-  type WatchContext,
-  watchUntil,
-} from './leftovers-view.ts';
+import { clientsHost, linkName } from '../../../core/model/ids.ts';
+import type { Leftover } from '../../../core/model/sweep.ts';
+import type { Consumer } from '../../../core/seams/activity.ts';
+import { type LinkView, quoted, sumBy, viewLinks, type WatchContext, watchUntil } from './view.ts';
 
 /** `key` is the same at all instances of a role, and `id` is not. */
 type Seen = Consumer & { readonly link: LinkView; readonly key: string; readonly id: string };
