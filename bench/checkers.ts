@@ -171,7 +171,8 @@ function spread(rows: readonly Row[]): string {
   const ratios = rows
     .map(({ name, oursMs, theirs }) => ({ name, ratio: theirs!.checkMs / oursMs }))
     .toSorted((a, b) => a.ratio - b.ratio);
-  const [worst, median] = [ratios[0]!, ratios[Math.floor(ratios.length / 2)]!];
+  const worst = ratios[0]!;
+  const median = ratios[Math.floor(ratios.length / 2)]!;
   return `  of single files, at the median ${median.ratio.toFixed(1)}×, at worst ${worst.ratio.toFixed(1)}× (${worst.name})`;
 }
 

@@ -37,7 +37,8 @@ for (const service of services) {
 }
 
 async function cpuSecondsOf(work: () => Promise<unknown>): Promise<number> {
-  const [own, children] = [process.cpuUsage(), childrenCpuSeconds()];
+  const own = process.cpuUsage();
+  const children = childrenCpuSeconds();
   await work();
   const { user, system } = process.cpuUsage(own);
   return (user + system) / 1e6 + childrenCpuSeconds() - children;
@@ -82,7 +83,8 @@ async function untilFound(service: string, runtime: string) {
   using out = temporaryFolder();
   const flags = `--runtime ${runtime} --seed 1 --seeds 10 --stop-at-first --workers 1 --keep none`;
   const command = builtDsp('campaign', ...flags.split(' '), '--out', out.path);
-  const [beganMs, before] = [performance.now(), childrenCpuSeconds()];
+  const beganMs = performance.now();
+  const before = childrenCpuSeconds();
   const options = { cwd: join(gallery, service), reject: false };
   const { exitCode } = await execa(process.execPath, command, options);
   const seconds = (performance.now() - beganMs) / 1000;

@@ -112,7 +112,8 @@ async function compare(service: string): Promise<void> {
 }
 
 async function measure(service: string, command: string, out: string) {
-  const [beganMs, before] = [Date.now(), hostCpuSeconds()];
+  const beganMs = Date.now();
+  const before = hostCpuSeconds();
   const sample = () => {
     const atMs = Date.now();
     const seconds = (atMs - beganMs) / 1000;

@@ -104,7 +104,8 @@ async function measure(load: Load, upstream: Address, mode: (typeof modes)[numbe
   // Warms up the relay's compiler.
   await load(listen, 8, seconds);
   const { medianMs } = await load(listen, 1, 1);
-  const [relayUs, ownUs] = [processorUs(pid), processorUs(process.pid)];
+  const relayUs = processorUs(pid);
+  const ownUs = processorUs(process.pid);
   const { requests, perSecond } = await load(listen, 8, seconds);
   return {
     'requests/s': perSecond,
@@ -133,7 +134,8 @@ async function compare(name: string, load: Load, upstream: Address): Promise<voi
       Object.keys(all[0]!).map((key) => [key, Math.round(median(all.map((each) => each[key]!)))]),
     ),
   );
-  const [copying, reading] = [rows[1]!, rows[2]!];
+  const copying = rows[1]!;
+  const reading = rows[2]!;
   const percent = Math.round((100 * reading['requests/s']!) / copying['requests/s']!);
   console.log(
     `${name}: reading keeps ${percent} %, and adds ${reading['median µs']! - copying['median µs']!} µs`,

@@ -69,7 +69,8 @@ test('a line that cannot be read does not pass', () => {
 });
 
 function resultOfCall(call: () => void, strictChecks = true) {
-  const [slot, collector] = [simulatorSlot(), new Collector()];
+  const slot = simulatorSlot();
+  const collector = new Collector();
   const original = slot.channel;
   slot.channel = {
     isNew: firstTimes(),

@@ -147,13 +147,17 @@ function resultOf(
   wasRestarted: (node: string) => boolean,
 ): CheckResult {
   const figures = { lines: 0, linesMatched: 0 };
-  const [violations, warnings, crashes] = [findingList(), findingList(), findingList()];
+  const violations = findingList();
+  const warnings = findingList();
+  const crashes = findingList();
   for (const log of logs) {
     const isStackTrace = stackTraceFilter();
     const mayEnd = isGivingUpAllowed(log.node);
     const mayCrash = mayEnd && patterns === defaultPatterns && wasRestarted(log.node);
-    const [own, assertions] = [findingList(), findingList()];
-    let [hasMatched, hasUncaught] = [false, false];
+    const own = findingList();
+    const assertions = findingList();
+    let hasMatched = false;
+    let hasUncaught = false;
     for (const line of messagesIn(log, skippedIn(log))) {
       figures.lines += 1;
       hasUncaught ||= reportsUncaught(line.text);

@@ -41,7 +41,8 @@ const judge = (trace: Trace, ...invariants: readonly Invariant[]) =>
 describe('invariants of one run', () => {
   test('share one pass over its traces, and each gets only the events that it reads', () => {
     const { trace, passes } = counted(started);
-    const [a, b] = [never('a', 'started'), never('b', 'refused')];
+    const a = never('a', 'started');
+    const b = never('b', 'refused');
     expect(judge(trace, a, b)).toEqual({ a: 'violated', b: 'held' });
     expect(passes).toEqual(['started refused']);
   });

@@ -103,7 +103,8 @@ describe('unique-ids', () => {
         const ok = entries.filter(({ type }) => type === 'ok');
         const verdict = await verdictOf('unique-ids', historyOf(entries));
         expect(verdict).toBe(ok.length < 2 ? 'unknown (vacuous)' : 'valid');
-        const [one, other] = [ok[a % ok.length], ok[b % ok.length]];
+        const one = ok[a % ok.length];
+        const other = ok[b % ok.length];
         if (one === undefined || other === undefined || one === other) return;
         const planted = entries.with(other.index, { ...other, value: one.value });
         const { findings } = await judged('unique-ids', historyOf(planted));

@@ -12,14 +12,13 @@ const operation =
       { process: 0, type: 'invoke', f, value },
       { process: 0, type, f, value, node },
     ] as RecordedEntry[];
-const [ok, failed] = [operation('ok'), operation('fail')];
+const ok = operation('ok');
+const failed = operation('fail');
 const finalReads: RecordedEntry[] = [
   { process: 'phase', type: 'info', f: 'final-reads', value: {} },
 ];
-const [write, read] = [
-  ['append', 1, 7],
-  ['r', 1, [7]],
-];
+const write = ['append', 1, 7];
+const read = ['r', 1, [7]];
 
 function resultOf(workload: string, entries: readonly RecordedEntry[][]) {
   const checks = maelstromWorkloads[`maelstrom-${workload}`]!.checks({});

@@ -22,7 +22,8 @@ export function kindWithoutSuccess(operations: readonly Operation[]): string | u
 export function nodesWithoutSuccess(history: History, fromIndex: number): string | undefined {
   const isSelected = ({ process, index }: Entry) =>
     typeof process === 'number' && index > fromIndex;
-  const [asked, served] = [new Set<string>(), new Set<string>()];
+  const asked = new Set<string>();
+  const served = new Set<string>();
   for (const [invoke, completion] of pairsOf(eachEntry(history), isSelected)) {
     const node = completion?.node ?? invoke.node;
     if (node !== undefined) (completion?.type === 'ok' ? served : asked).add(node);

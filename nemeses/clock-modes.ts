@@ -79,7 +79,8 @@ export function showsFault(
     case 'drift':
       return Math.abs(rate - fault.rate) <= rateErrorMax;
     case 'strobe': {
-      const [min, max] = [Math.min(0, fault.offsetMs), Math.max(0, fault.offsetMs)];
+      const min = Math.min(0, fault.offsetMs);
+      const max = Math.max(0, fault.offsetMs);
       return isAhead(aheadMsMin, min) && isAhead(aheadMsMax, max);
     }
   }

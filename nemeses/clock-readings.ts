@@ -39,7 +39,8 @@ export async function observeClock(
     readings.push(await clocks.read(node));
   }
   const ahead = readings.map(({ wallMs, trueMs }) => wallMs - trueMs);
-  const [first, last] = [readings[0]!, readings.at(-1)!];
+  const first = readings[0]!;
+  const last = readings.at(-1)!;
   return {
     aheadMsMin: rounded(Math.min(...ahead)),
     aheadMsMax: rounded(Math.max(...ahead)),

@@ -40,7 +40,8 @@ describe('the rhythm of a nemesis', () => {
     (seed, latencyMs) => {
       const entries = minute(seed, latencyMs);
       for (let i = 1; i + 1 < entries.length; i += 2) {
-        const [done, next] = [entries[i]!, entries[i + 1]!];
+        const done = entries[i]!;
+        const next = entries[i + 1]!;
         const seconds = (next.timeNs - done.timeNs) / nsPerSecond;
         const [min, max] = done.f === 'start' ? stability.faultSeconds : stability.calmSeconds;
         expect(seconds).toBeGreaterThanOrEqual(min);

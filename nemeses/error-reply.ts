@@ -14,7 +14,8 @@ import { choice } from './options.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'error-reply';
-const [percentMin, percentMax] = [10, 30];
+const percentMin = 10;
+const percentMax = 30;
 
 export const errorReply: Nemesis = {
   family,

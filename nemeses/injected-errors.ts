@@ -40,7 +40,8 @@ export async function injectErrors(
   const { links, evidence } = await resolveLinks(drawn, inner, 'reset', 'if targeted');
   if (links.length === 0)
     return { outcome: 'skipped', evidence: { why: 'its target has no link between nodes' } };
-  const [{ errors, connections }, names] = [cluster.links, links.map(linkName)];
+  const { errors, connections } = cluster.links;
+  const names = links.map(linkName);
   // The first call starts the counts.
   await connections!.activity();
   await install(links);

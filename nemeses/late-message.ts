@@ -17,7 +17,8 @@ import {
 import { asksForLeader } from './targets.ts';
 
 const family = 'late-message';
-const [delayMsMin, delayMsMax] = [1000, 3000];
+const delayMsMin = 1000;
+const delayMsMax = 3000;
 
 interface Lateness extends TargetedLinks {
   readonly delayMs: number;

@@ -24,7 +24,8 @@ const family = 'lost-reply';
 const modes = ['reset', 'hang'] as const;
 
 /** At the most, about half of the transactions of three statements get to their commit. */
-const [percentMin, percentMax] = [10, 20];
+const percentMin = 10;
+const percentMax = 20;
 
 /**
  * Unless options say otherwise, most faults reset connections on all links. A narrower target

@@ -20,7 +20,8 @@ interface Share extends TargetedLinks {
   readonly share: number;
 }
 
-const [percentMin, percentMax] = [10, 50];
+const percentMin = 10;
+const percentMax = 50;
 
 const messageNemesis = (family: string, fault: MessageFault, does: string): Nemesis => ({
   family,

@@ -134,8 +134,10 @@ async function watch(
   // It goes on after a port seems closed: on a busy host, that may have been a timeout.
   while ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) !== 'ended') {
     const askedNs = clock.now();
-    if (await isOpen()) [openNs, closedNs] = [askedNs, Number.POSITIVE_INFINITY];
-    else closedNs = Math.min(closedNs, clock.now());
+    if (await isOpen()) {
+      openNs = askedNs;
+      closedNs = Number.POSITIVE_INFINITY;
+    } else closedNs = Math.min(closedNs, clock.now());
   }
   const { by, atNs, ...how } = await ended;
   const sinceSignal = (ns: number): number => Math.ceil((ns - sent.atNs) / nsPerMs);

@@ -39,8 +39,10 @@ const { values, positionals } = parseArgs({
   options: { 'no-skips': { type: 'boolean' } },
   allowPositionals: true,
 });
-const [ran, skipped] = [new Set<string>(), new Set<string>()];
-let [passed, failed] = [0, 0];
+const ran = new Set<string>();
+const skipped = new Set<string>();
+let passed = 0;
+let failed = 0;
 for (const path of positionals) {
   const results = existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Results) : missing;
   passed += results.numPassedTests;

@@ -29,7 +29,8 @@ test('the README shows what was found soonest, of five systems, and the page has
         /^\| \[([A-Za-z ]+) [\d.]+\]\(\S+\) \| (.+?) \|.* (\d+) \|$/gm,
       ),
     ].map(([, server, finding, seconds]) => ({ server, finding, seconds: Number(seconds) }));
-  const [few, all] = [rowsOf('highlights'), rowsOf('trackRecord')];
+  const few = rowsOf('highlights');
+  const all = rowsOf('trackRecord');
   expect(new Set(few.map(({ server }) => server)).size).toBe(5);
   expect(few).toHaveLength(5);
   expect(all).toEqual(expect.arrayContaining(few));

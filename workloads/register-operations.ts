@@ -50,7 +50,8 @@ function lastWritten(random: Random, n: number): Value {
  * Of clients that do this at once, the last to write finds its value, so its comparison succeeds.
  */
 export const registerTrial = ({ lacks = [] }: WorkloadContext, unique: number): Generator => {
-  const [first, second] = [unique, unique + 1];
+  const first = unique;
+  const second = unique + 1;
   const swaps = lacks.includes('compare-and-set')
     ? []
     : [{ f: 'compare-and-set', value: [first, second] }];

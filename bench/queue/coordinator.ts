@@ -42,7 +42,8 @@ async function madeRun(id: string, run: number): Promise<MadeRun> {
 async function measure(name: string, args: string): Promise<Awaited<ReturnType<typeof dsp>>> {
   const limits = `--max-old-space-size=${heapMegabytes} --max-semi-space-size=8`;
   const child = dsp(`${args} --queue ${server.url}`, ['env', `NODE_OPTIONS=${limits}`]);
-  let [cpuSeconds, megabytes] = [0, 0];
+  let cpuSeconds = 0;
+  let megabytes = 0;
   const timer = setInterval(() => {
     if (!existsSync(`/proc/${child.pid}`)) return;
     const read = (file: string): string => readFileSync(`/proc/${child.pid}/${file}`, 'utf8');

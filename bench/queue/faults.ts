@@ -21,7 +21,8 @@ const campaign =
   `campaign --runtime sim --nemesis partition --nemesis kill --seed 1 --seeds ${runs / 2} ` +
   '--bug leader-and-followers/stale-leader-reads --time-limit 2 --rate 10 ' +
   '--fault-seconds 0.5-1 --calm-seconds 0.2-0.5';
-const [here, there] = [join(scratch.path, 'alone'), join(scratch.path, 'queue')];
+const here = join(scratch.path, 'alone');
+const there = join(scratch.path, 'queue');
 const queue = `--queue ${server.url} --out ${there} --quiet`;
 const machine = async () => machines.use(await startMachine(server.url));
 

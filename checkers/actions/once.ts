@@ -28,7 +28,8 @@ export const once: NamedChecker = {
   check({ history }) {
     const operations = actionsIn(eachEntry(history));
     const marks = marksIn(history);
-    const [results, spans] = [actionMarks(marks, 'once'), stepSpans(marks)];
+    const results = actionMarks(marks, 'once');
+    const spans = stepSpans(marks);
     const parts =
       spans.length === 0
         ? results.map((mark) => judge(mark, operations))

@@ -12,7 +12,8 @@ const row = (ms: number, process: unknown, type: string, f: string, value: unkno
 
 /** A payment at api-1, whose id is its time. */
 function pay(ms: number, status = 201, body = 'oops', isCaught = false): Entry[] {
-  const [node, isOk] = ['api-1', status === 201 || isCaught];
+  const node = 'api-1';
+  const isOk = status === 201 || isCaught;
   const mark = { action: 'pay', id: ms, node, request: 'POST /pay', status, body };
   return [
     row(ms, ms, 'invoke', 'pay', ms, { node }),

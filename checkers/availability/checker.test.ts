@@ -95,7 +95,8 @@ describe('vacuity', () => {
     });
 
     test('faults that were not meant for it, or were not installed, are not', async () => {
-      const [other, skipped] = [{ leader: 'n1' }, { leader: 'n1', hitsLeader: true }];
+      const other = { leader: 'n1' };
+      const skipped = { leader: 'n1', hitsLeader: true };
       expect(await verdict(asked, struck(other), struck(skipped, 'fail'))).toBe(
         'unknown (vacuous)',
       );

@@ -43,7 +43,8 @@ export function shortTimeoutIn(
     `${Number(entry.process) % threads} ${kindOf(entry)}`;
   const latencies = new Map<string, number[]>();
   const timeouts: number[] = [];
-  const [served, timedOut] = [new Set<string>(), new Set<string>()];
+  const served = new Set<string>();
+  const timedOut = new Set<string>();
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, end?.index))) {
     if (completion === undefined) continue;
     const tookNs = completion.timeNs - invoke.timeNs;

@@ -41,7 +41,8 @@ function ranOutCalmly(kind: string, history: HistoryEntries): boolean {
   }
   if (success === undefined || !isRefusedAtSameNode) return false;
   if (following.length < refusalsMin || !following.every(isAboutState)) return false;
-  const [from, to] = [success.index, Math.max(...following.map(({ index }) => index))];
+  const from = success.index;
+  const to = Math.max(...following.map(({ index }) => index));
   return faultTimeline(marksIn(history)).every(
     ({ outcome, start, stop }) =>
       outcome === 'skipped' ||

@@ -47,7 +47,8 @@ export function tooFewSuccesses(
 ): string | undefined {
   const phase = (name: string) =>
     marks.find(({ process, f }) => process === phaseProcess && f === name);
-  const [load, heal] = [phase('load'), phase('heal')];
+  const load = phase('load');
+  const heal = phase('heal');
   if (load === undefined || heal === undefined) return undefined;
   const faults = faultSpans(marks);
   const writes = emptyTally();
@@ -76,7 +77,8 @@ export function tooFewSuccesses(
 function faultSpans(marks: readonly Entry[]): readonly Span[] {
   const spans: Span[] = [];
   for (const { start, stop } of faultTimeline(marks)) {
-    const [from, to] = [start.invoke.index, stop?.completion?.index ?? Infinity];
+    const from = start.invoke.index;
+    const to = stop?.completion?.index ?? Infinity;
     const overlapping = from < (spans.at(-1)?.to ?? -1) ? spans.pop() : undefined;
     spans.push({ from: overlapping?.from ?? from, to: Math.max(to, overlapping?.to ?? to) });
   }

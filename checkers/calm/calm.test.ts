@@ -64,7 +64,8 @@ describe('failures', () => {
 
 describe('the first reads', () => {
   const at = (node: string, value: number) => read(1, 1, { node: node as NodeId, value });
-  const [begin, end] = [mark('final-reads', 0), mark('first-reads', 2, { afterSeconds: 5 })];
+  const begin = mark('final-reads', 0);
+  const end = mark('first-reads', 2, { afterSeconds: 5 });
 
   test('must agree, even if a read repairs the node', async () => {
     expect(await found(begin, at('n1', 1), at('n2', 0), at('n2', 1), end)).toEqual([

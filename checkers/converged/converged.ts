@@ -92,11 +92,9 @@ function judge(found: Found): Judged {
       ...(wasEachAnswered ? { notApplicable: true } : {}),
     };
   }
-  const [contradicting, changing, reordered] = [
-    having('contradicting'),
-    having('changing'),
-    having('reordered'),
-  ];
+  const contradicting = having('contradicting');
+  const changing = having('changing');
+  const reordered = having('reordered');
   if (contradicting.length > 0 && !wasCutShort) {
     const findings = contradicting.map(toFinding);
     const more = findings.length > 1 ? ` (and ${counted(findings.length - 1, 'other')})` : '';

@@ -37,7 +37,9 @@ export function boundsOf(
   const reads: BoundedRead[] = [];
   const acknowledged: Operation[] = [];
   const atCall = new Map<Operation, { readonly due: Sums; readonly all: Sums }>();
-  let [possible, all, old] = [none, none, none];
+  let possible = none;
+  let all = none;
+  let old = none;
   const between = ({ up, down }: Sums) => ({
     lower: up + possible.down,
     upper: possible.up + down,

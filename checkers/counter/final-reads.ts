@@ -23,8 +23,10 @@ function inferFinalReads(operations: readonly Operation[]): Operation[] {
   let longestNs = settlingNsMin;
   for (const [at, { invokeIndex, callNs }] of operations.entries()) {
     const pauseNs = callNs - (operations[at - 1]?.callNs ?? callNs);
-    if (invokeIndex > quietFrom && pauseNs >= longestNs)
-      [settledFrom, longestNs] = [invokeIndex, pauseNs];
+    if (invokeIndex > quietFrom && pauseNs >= longestNs) {
+      settledFrom = invokeIndex;
+      longestNs = pauseNs;
+    }
   }
   const lastByClient = new Map(operations.map((each) => [each.process, each]));
   return [...lastByClient.values()].filter(

@@ -25,8 +25,12 @@ export function exploreMarksIn(history: History): ExploreMark[] {
 
 /** Only the fields that the checker relies on. */
 function markSchemas(): Record<string, z.ZodType> {
-  const [text, flag, count] = [z.string(), z.boolean(), z.number().min(0)];
-  const [texts, maybe, row] = [text.array(), text.optional(), z.record(text, z.unknown())];
+  const text = z.string();
+  const flag = z.boolean();
+  const count = z.number().min(0);
+  const texts = text.array();
+  const maybe = text.optional();
+  const row = z.record(text, z.unknown());
   const outcome = z.enum(['accepted', 'refused', 'failed', 'timeout']);
   const protocol = z.enum(['postgresql', 'mysql', 'redis', 'http']).optional();
   const replies = z.object({ outcome, status: text, assertion: maybe }).nullable().array();

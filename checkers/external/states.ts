@@ -73,7 +73,8 @@ function wrongStateOf(
       if (event.place !== 'write' && (!mayHaveHappened || replaced.has(event.value)))
         return [wrongState(key, event, value, writer)];
       replaced.add(value);
-      [value, writer] = [event.value, by];
+      value = event.value;
+      writer = by;
     }
     knownAt = event.time;
   }

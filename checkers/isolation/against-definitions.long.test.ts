@@ -130,7 +130,8 @@ const arrangements = (values: readonly number[]): number[][] => [
 function recorded([first, second]: readonly Mop[][], clients: 'one' | 'two' | 'both'): History {
   const asked = (mops: readonly Mop[]) =>
     mops.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
-  const [a, b] = [0, clients === 'one' ? 0 : 1];
+  const a = 0;
+  const b = clients === 'one' ? 0 : 1;
   const events = [
     [a, 'invoke', asked(first!)],
     [a, 'ok', first!],

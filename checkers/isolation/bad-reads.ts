@@ -32,7 +32,8 @@ function badItems(
   const suspect = keysWithBadItems(txns);
   if (!suspect.includes(1)) return;
   for (let read = 0; read < reads.count; read++) {
-    const [mop, t] = [reads.mop[read]!, reads.transaction[read]!];
+    const mop = reads.mop[read]!;
+    const t = reads.transaction[read]!;
     if (suspect[txns.mopKey[mop]!] === 0) continue;
     const end = txns.mopAt[mop]! + txns.mopLength[mop]!;
     meter.step(txns.mopLength[mop]);

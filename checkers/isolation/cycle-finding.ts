@@ -35,7 +35,8 @@ export function cycleOf(
     const to = cycle.nodes[places[(at + 1) % places.length]!]!;
     const kind = cycle.kinds[place]!;
     const evidence = evidenceOf(from, to, kind, words, explain);
-    const [before, after] = [words.transaction(from), words.transaction(to)];
+    const before = words.transaction(from);
+    const after = words.transaction(to);
     return Object.assign({ from: before, to: after, because: kindNames.get(kind)! }, evidence);
   });
   return { steps: steps.map(withSays) };

@@ -123,7 +123,10 @@ function graphOf(
   order: Order,
 ): Dependencies {
   const matrix = () => txns.map(() => txns.map(() => false));
-  const [ww, wr, rw, before] = [matrix(), matrix(), matrix(), matrix()];
+  const ww = matrix();
+  const wr = matrix();
+  const rw = matrix();
+  const before = matrix();
   for (const [at, key] of keys.entries()) {
     const versions = orders[at]!;
     for (const [i, earlier] of versions.entries())

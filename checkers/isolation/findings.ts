@@ -60,7 +60,8 @@ export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
   const value = (item: number) => describeAtom(txns.itemValue(item));
   const key = (number: number) => describeAtom(txns.keyNames[number]!);
   const found = (mop: number) => {
-    const [at, length] = [txns.mopAt[mop]!, txns.mopLength[mop]!];
+    const at = txns.mopAt[mop]!;
+    const length = txns.mopLength[mop]!;
     if (!isList) return length === 0 ? 'nothing' : value(txns.found[at]!);
     const shown = Array.from(txns.found.subarray(at, at + length), value);
     return shown.length <= shownMax

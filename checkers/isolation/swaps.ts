@@ -81,7 +81,8 @@ export function swapper(meter: Meter): Swapper {
 /** The swaps within the part of the order that these others span. */
 function madeAround(made: readonly Swap[], some: readonly Swap[], place: Int32Array): Swap[] {
   const places = some.flat().map((t) => place[t]!);
-  const [low, high] = [Math.min(...places), Math.max(...places)];
+  const low = Math.min(...places);
+  const high = Math.max(...places);
   const isInside = (t: number) => place[t]! >= low && place[t]! <= high;
   return made.filter((swap) => swap.some(isInside));
 }

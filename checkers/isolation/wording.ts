@@ -13,7 +13,8 @@ export function simpleWording(level: string, meaning: string, description: strin
   return { summary, story: [asSentence(rest)] };
 }
 
-const [namedMax, stepsListedMax] = [3, 6];
+const namedMax = 3;
+const stepsListedMax = 6;
 
 /** `read skew among T6, T2, T4 on key 2 and key 3`. */
 export function cycleWording(

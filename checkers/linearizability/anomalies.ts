@@ -35,7 +35,8 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
   const observed = latestObservations(effects, calls);
   const anomalies: Anomaly[] = [];
   const titleOf = (operation: number): Anomaly['title'] | undefined => {
-    const [value, witness] = [needs[operation]!, witnesses[operation]!];
+    const value = needs[operation]!;
+    const witness = witnesses[operation]!;
     const isRead = readOnly[operation] === 1;
     if (value === nothing || !(isRead || model.refusal !== undefined)) return undefined;
     if (openWrites[value]! + openWrites[values]! > 0) return undefined;
@@ -76,7 +77,8 @@ function latestObservations({ needs, leaves }: Effects, calls: Int32Array) {
   const valueAfter = (operation: number): number =>
     leaves[operation] === nothing ? needs[operation]! : leaves[operation]!;
   const isLater = (a: number, b: number): boolean => b === nothing || calls[a]! > calls[b]!;
-  let [latest, other] = [nothing, nothing];
+  let latest = nothing;
+  let other = nothing;
   return {
     add(operation: number): void {
       if (valueAfter(operation) === nothing) return;

@@ -67,7 +67,8 @@ describe.each<[Family, boolean, boolean]>([
         const history = historyFromTape(family, tape, { ...shape, unique });
         const model = models[family]() as Model;
         const problem = problemOf(model, candidatesOf(model, operationsOf(history), reading));
-        const [reference, ours] = [outcomeOf(wgl, problem), outcomeOf(jit, problem)];
+        const reference = outcomeOf(wgl, problem);
+        const ours = outcomeOf(jit, problem);
         seen.operations += problem.calls.length;
         if (reference === undefined || ours === undefined) return void seen.undecided++;
         expect(ours).toEqual(reference);

@@ -50,7 +50,8 @@ function heldToStep(
   if (model.readOnly?.(call) === true && !leavesAll(effect))
     throw usageError(`the model ${model.name} marks an operation read-only that changes the state`);
   for (const state of [model.initial, ...Object.values(effect)]) {
-    const [declared, reached] = [afterIn(state, effect), model.step(state, call)];
+    const declared = afterIn(state, effect);
+    const reached = model.step(state, call);
     if (!isSame(declared, reached))
       throw usageError(
         `the model ${model.name} declares the effect ${shown(effect)} for ${shown(call)}, but its step differs in the state ${shown(state)}`,

@@ -41,7 +41,8 @@ const registersOf = ({ call }: Candidate): string[] =>
 function join(groupOf: Map<string | undefined, string[]>, registers: readonly string[]): void {
   for (const register of registers) {
     if (!groupOf.has(register)) groupOf.set(register, [register]);
-    const [one, other] = [groupOf.get(registers[0])!, groupOf.get(register)!];
+    const one = groupOf.get(registers[0])!;
+    const other = groupOf.get(register)!;
     if (one === other) continue;
     const [larger, smaller] = one.length < other.length ? [other, one] : [one, other];
     for (const moved of smaller) {

@@ -40,7 +40,9 @@ const engine = (
   };
 };
 
-const [a, b, c] = [problem(), problem(), problem()];
+const a = problem();
+const b = problem();
+const c = problem();
 
 function search(
   answers: Parameters<typeof engine>[0],

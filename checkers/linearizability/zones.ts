@@ -26,7 +26,8 @@ export function firstClash(problem: Problem): Clash | undefined {
   const { events } = problem;
   let clashing = clashWithin(problem, values, events.length - 1);
   if (clashing === undefined) return undefined;
-  let [possible, impossible] = [-1, events.length - 1];
+  let possible = -1;
+  let impossible = events.length - 1;
   // Usually the contradiction in hand is the first one, and two looks replace the bisection.
   const returns = clashing.map((operation) => events.indexOf(~operation));
   const guesses = [Math.max(...returns), Math.max(...returns) - 1];
@@ -35,7 +36,10 @@ export function firstClash(problem: Problem): Clash | undefined {
     if (middle <= possible || middle >= impossible) continue;
     const operations = clashWithin(problem, values, middle);
     if (operations === undefined) possible = middle;
-    else [impossible, clashing] = [middle, operations];
+    else {
+      impossible = middle;
+      clashing = operations;
+    }
   }
   return { event: impossible, operations: clashing };
 }

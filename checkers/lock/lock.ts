@@ -154,7 +154,8 @@ function overlaps(holds: readonly Hold[], endOf: (hold: Hold) => number): Findin
   for (const hold of holds) {
     const isHeld = longest !== undefined && hold.fromNs < endOf(longest);
     if (longest !== undefined && isHeld && hold.fromNs <= endOf(hold)) {
-      const [first, second] = [longest.acquire, hold.acquire];
+      const first = longest.acquire;
+      const second = hold.acquire;
       const summary = `clients ${first.process} and ${second.process} held the lock at the same time`;
       const periods = [longest, hold].map((each) => periodOf(each, endOf(each)));
       findings.push(violation('held-by-two', summary, [first, second], { periods }));

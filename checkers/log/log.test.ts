@@ -247,7 +247,8 @@ const isExplained = (sends: readonly (number | null)[], polls: readonly (readonl
       new Set(offsets).size === offsets.length &&
       sends.every((offset, value) => offset === null || log[value] === offset) &&
       polls.every((poll) => {
-        const [first, last] = [poll[0]![0], poll.at(-1)![0]];
+        const first = poll[0]![0];
+        const last = poll.at(-1)![0];
         const between = log
           .flatMap((offset, value) => (offset === null ? [] : [[offset, value] as Placed]))
           .filter(([offset]) => first <= offset && offset <= last)

@@ -29,7 +29,9 @@ export function anything(tape: readonly number[], options: AnythingOptions): His
   const tried = new Map(keys.map((key): [string, (number | null)[]] => [key, [null]]));
   const open = new Set<number>();
   for (let at = 0; at + 2 < tape.length; at += 3) {
-    const [who, what, how] = [tape[at]!, tape[at + 1]!, tape[at + 2]!];
+    const who = tape[at]!;
+    const what = tape[at + 1]!;
+    const how = tape[at + 2]!;
     const process = who % 3;
     if (open.has(process)) continue;
     const key = keys[(who >> 4) % keys.length]!;

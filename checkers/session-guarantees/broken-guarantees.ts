@@ -52,7 +52,8 @@ function findingOf(kept: readonly Guarantee[], circle: readonly Precedence[]): F
   );
   const evidence = new Set(circle.flatMap((each) => each.evidence));
   const operations = [...evidence].toSorted((a, b) => b.invokeIndex - a.invokeIndex);
-  const [claim, proof] = [`no order of versions explains ${name}`, descriptions.join(', ')];
+  const claim = `no order of versions explains ${name}`;
+  const proof = descriptions.join(', ');
   return descriptions.length <= 2
     ? violation(type, `${claim}: ${proof}`, operations)
     : withStory(violation(type, claim, operations), asSentence(proof));

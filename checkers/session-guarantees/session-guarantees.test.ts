@@ -168,7 +168,8 @@ function isExplained(world: readonly Happened[], promised: readonly Guarantee[])
         may: (a: number, b: number) => boolean,
       ) =>
         pairs.every(([one, other]) => {
-          const [a, b] = [one[first], other[second]];
+          const a = one[first];
+          const b = other[second];
           // A client has not seen a value that it did not receive.
           if (second === 'observed' && other.operation.outcome === 'info') return true;
           return a === undefined || b === undefined || may(age(a), age(b));

@@ -230,7 +230,8 @@ test('small histories are judged as trying all logs judges them', async () => {
             new Set(used).size === used.length &&
             writes.every((at, value) => at === null || log[value] === at) &&
             watches.every(([events, from]) => {
-              const [begin, end] = [from ?? events[0]![0], events.at(-1)![0]];
+              const begin = from ?? events[0]![0];
+              const end = events.at(-1)![0];
               const due = log
                 .flatMap((at, value) => (at === null ? [] : [[at, 'k', value] as Event]))
                 .filter(([at]) => begin <= at && at <= end)

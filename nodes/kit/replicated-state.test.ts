@@ -13,7 +13,8 @@ const piece = (value: unknown) => ({
 
 test('each piece gets back what it saved, whatever the order of the pieces', () => {
   const saved = replicatedState({ values: piece(1), replies: piece(2) }).save();
-  const [replies, values] = [piece(0), piece(0)];
+  const replies = piece(0);
+  const values = piece(0);
   replicatedState({ replies, values }).load(saved);
   expect([values.value, replies.value]).toEqual([1, 2]);
 });

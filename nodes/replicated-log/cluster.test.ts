@@ -286,7 +286,9 @@ test('the same seed gives the same trace, another seed another', async () => {
     await cluster.elect();
     return JSON.stringify(simulation.trace);
   };
-  const [one, again, other] = [await traceOf(1), await traceOf(1), await traceOf(2)];
+  const one = await traceOf(1);
+  const again = await traceOf(1);
+  const other = await traceOf(2);
   expect(again).toBe(one);
   expect(other).not.toBe(one);
 });

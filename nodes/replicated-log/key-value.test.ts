@@ -90,7 +90,8 @@ describe('the key-value store', () => {
   });
 
   test('a saved state replaces another, and does not change with its store', () => {
-    const [one, other] = [storeWithClient(), storeWithClient()];
+    const one = storeWithClient();
+    const other = storeWithClient();
     one.change(put('a', 1));
     const saved = one.store.save();
     one.change(put('a', 2));

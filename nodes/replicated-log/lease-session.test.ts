@@ -6,7 +6,8 @@ describe('locks of the replicated log', () => {
   test('a lock whose client is gone is free after its time, and not while the client lives', async () => {
     const cluster = new LogCluster({ nodes: 3, seed: 1 });
     const leader = await cluster.elect();
-    const [one, other] = [await cluster.session(leader), await cluster.session(leader)];
+    const one = await cluster.session(leader);
+    const other = await cluster.session(leader);
     const token = await cluster.call((signal) => one.lock('a', signal));
     await cluster.simulation.run(10_000);
     expect(await cluster.call((signal) => other.lock('a', signal))).toBe(false);
@@ -23,7 +24,8 @@ describe('locks of the replicated log', () => {
     const cluster = new LogCluster({ nodes: 3, seed: 2 });
     const leader = await cluster.elect();
     const [home] = cluster.others(leader);
-    const [one, other] = [await cluster.session(home!), await cluster.session(home!)];
+    const one = await cluster.session(home!);
+    const other = await cluster.session(home!);
     await cluster.call((signal) => one.lock('a', signal));
     await cluster.simulation.run(5000);
     cluster.simulation.kill(leader);

@@ -37,7 +37,8 @@ describe('a call of the store', () => {
 });
 
 test('the largest requests that a client may send fit into one batch', () => {
-  const [key, value] = ['\0'.repeat(keyLengthMax), '\0'.repeat(valueLengthMax)];
+  const key = '\0'.repeat(keyLengthMax);
+  const value = '\0'.repeat(valueLengthMax);
   const call = { call: 'compare-and-set', key, from: value, to: value };
   expect(readCall(call)).toEqual(call);
   const { 'request-batch-max': size } = readOptions({});

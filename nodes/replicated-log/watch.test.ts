@@ -82,7 +82,8 @@ describe('watches of the replicated log', () => {
   test('the events of a watch fit into frames, however large the values are', () => {
     const watch = stateWatch(simulatedNode().env(), { eventsMax: 100 });
     // JSON needs six bytes for each of these characters.
-    const [key, value] = ['\0'.repeat(keyLengthMax), '\0'.repeat(valueLengthMax)];
+    const key = '\0'.repeat(keyLengthMax);
+    const value = '\0'.repeat(valueLengthMax);
     for (let revision = 1; revision <= 30; revision++)
       watch.changed([logIndex(revision), key, value]);
     let frames = 0;

@@ -25,7 +25,8 @@ export const exportsOf = (file: URL): readonly Exported[] => find(file, () => tr
 function find(file: URL, isWanted: (name: string) => boolean): readonly Exported[] {
   const text = readFileSync(file, 'utf8');
   const found = [...text.matchAll(/^export /gm)].flatMap(({ index }): readonly Exported[] => {
-    const [before, statement] = [text.slice(0, index), text.slice(index)];
+    const before = text.slice(0, index);
+    const statement = text.slice(index);
     const [, keyword, name] = declaration.exec(statement) ?? [];
     if (name !== undefined)
       return isWanted(name)

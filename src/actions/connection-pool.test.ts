@@ -8,7 +8,8 @@ import { HttpConnections } from './http.ts';
 
 /** The number of the connection that served each of four requests, `stepMs` apart. */
 async function connectionsUsed(header: string, stepMs: number): Promise<number[]> {
-  let [accepted, nowMs] = [0, 0];
+  let accepted = 0;
+  let nowMs = 0;
   await using server = createServer((socket) => {
     const response = `HTTP/1.1 200 OK\r\n${header}Content-Length: 1\r\n\r\n${++accepted}`;
     socket.on('error', () => {}).on('data', () => socket.write(response));

@@ -58,7 +58,8 @@ export class Hooks {
     const { headers = {} } = this.#definition;
     const onRequest = (): void => call.onRequest();
     const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
-    const [startNs, timeoutMs] = [clock.now(), this.#timeoutMs(hook)];
+    const startNs = clock.now();
+    const timeoutMs = this.#timeoutMs(hook);
     const abandoned = Promise.withResolvers<never>();
     const abandon = (): void => {
       abandoned.reject(new Error(`it did not end within ${Math.round(timeoutMs / 1000)} s`));

@@ -41,7 +41,9 @@ function client(rules = currentRules) {
 }
 
 test('cookies and headers stay with their client, and old rules have no cookies', async () => {
-  const [{ http }, other, old] = [client(), client().http, client(6).http];
+  const { http } = client();
+  const other = client().http;
+  const old = client(6).http;
   for (const each of [http, old]) await each.get('/?set-cookie=a=1; Secure; Domain=shop.example');
   http.headers['X-Team'] = 'red';
   const headers = { host: 'localhost', cookie: 'a=1', 'x-team': 'red' };

@@ -10,7 +10,8 @@ import type { RunState } from './run-state.ts';
 
 export function inspectionsOf(state: RunState): readonly Inspection[] {
   const { once = {}, invariants = {} } = state.definition;
-  const [anonymous, loggedIn] = [checkCall(state), loggedInCall(state)];
+  const anonymous = checkCall(state);
+  const loggedIn = loggedInCall(state);
   return [
     ...Object.entries(once).map(([action, read]) =>
       typeof read === 'string'

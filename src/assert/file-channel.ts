@@ -11,7 +11,8 @@ import {
 
 /** Undefined outside dsp. */
 export function fileChannel(): Channel | undefined {
-  const [output, control] = [process.env[outputVariable], process.env[failpointsVariable]];
+  const output = process.env[outputVariable];
+  const control = process.env[failpointsVariable];
   if (!output) return undefined;
   const append = (line: string): boolean => {
     try {

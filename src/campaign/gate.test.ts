@@ -197,7 +197,8 @@ describe('a known log line', () => {
   });
 
   test('is not the failure that is shrunk', async () => {
-    const [old, fresh] = [await logged('panic: known 1'), await crash('TypeError: x')];
+    const old = await logged('panic: known 1');
+    const fresh = await crash('TypeError: x');
     const run = runOf(old, notRecovered, fresh);
     const { newFinding } = gatedRun(sample.plan, run, knowing(known));
     const failure = failureOf(run, newFinding)!;

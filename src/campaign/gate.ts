@@ -29,8 +29,10 @@ export interface OpenGate {
 
 /** Judges each run, because an older line may match some runs of a group and not others. */
 export function openGate(policy: Policy): OpenGate {
-  const [failing, unlisted] = [new Set<string>(), new Set<string>()];
-  const [used, inexact] = [new Set<KnownLine>(), new Set<KnownLine>()];
+  const failing = new Set<string>();
+  const unlisted = new Set<string>();
+  const used = new Set<KnownLine>();
+  const inexact = new Set<KnownLine>();
   const textsOf = (lines: readonly KnownLine[]) => [...new Set(lines.map(textOf))];
   const judge = (kind: FailureKind): void => {
     const lines = linesFor(kind, policy);

@@ -71,7 +71,8 @@ function campaignsBelow(folder: string, depth: number): string[] {
 }
 
 function differenceOf(one: Campaign, other: Campaign): string | undefined {
-  const [a, b] = [aspectsOf(one), aspectsOf(other)];
+  const a = aspectsOf(one);
+  const b = aspectsOf(other);
   return Object.keys({ ...a, ...b }).find((name) => !isDeepStrictEqual(a[name], b[name]));
 }
 

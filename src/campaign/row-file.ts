@@ -59,7 +59,8 @@ export function* storedRows(folder: string, campaign: Campaign): Generator<Store
   const path = join(folder, campaignFiles.rows);
   if (!existsSync(path)) return;
   const seen = openRunSet(campaign);
-  let [line, offset] = [0, 0];
+  let line = 0;
+  let offset = 0;
   for (const piece of piecesOfFile(path)) {
     for (let start = 0, end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
       const place = `${path}:${(line += 1)}`;

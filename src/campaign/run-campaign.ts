@@ -62,7 +62,8 @@ export async function runCampaign(
   const { folder, policy } = options;
   const made = openRunSet(campaign);
   let tally = openTally(campaign, policy);
-  let [lastRun, isSorted] = [-1, true];
+  let lastRun = -1;
+  let isSorted = true;
   const count = (run: number, row: Row): void => {
     tally.add(row);
     isSorted &&= run > lastRun;

@@ -19,7 +19,8 @@ test('a folder gives its scripts in the order of their names, and no other files
 });
 
 test('a list keeps its order in a container, and a single folder is mounted whole', () => {
-  const [schema, rows] = [write('schema.sql'), write('rows.sql')];
+  const schema = write('schema.sql');
+  const rows = write('rows.sql');
   expect(initMounts([schema, rows])).toEqual({
     '/docker-entrypoint-initdb.d/0001-schema.sql': schema,
     '/docker-entrypoint-initdb.d/0002-rows.sql': rows,

@@ -19,7 +19,8 @@ export function standInFor(image: string, server: string, given: Settings): Stan
     Object.entries(given)
       .findLast(([each]) => name.test(each))?.[1]
       .toString();
-  const [isMariadb, tag] = [/mariadb/.test(image), tagOf(image)];
+  const isMariadb = /mariadb/.test(image);
+  const tag = tagOf(image);
   // The collation stays the character set's default. Any other would clash with that of a table
   // that names only its character set.
   const characterSet =

@@ -8,7 +8,8 @@ import type { Surveyed } from './survey.ts';
 const shape = { key: ['id'], times: [], generated: [], references: {} };
 const orders = { ...shape, references: { customer: 'users' } };
 const schema = { tables: { stock: shape, users: shape, notes: shape, orders }, ignore: [] };
-const [read, write] = ['SELECT n FROM stock', 'UPDATE stock SET n = 1'];
+const read = 'SELECT n FROM stock';
+const write = 'UPDATE stock SET n = 1';
 
 const statementsOf = (actor: number, texts: readonly string[]): Statement[] =>
   texts.map((text, at) => ({
@@ -59,7 +60,8 @@ function trialsOf(requests: readonly Surveyed[], preemptions = 1): string[] {
 }
 
 test('switches only at conflicts, and between a check and its write first', () => {
-  const [insert, view] = ['INSERT INTO notes VALUES (1)', 'SELECT * FROM some_view'];
+  const insert = 'INSERT INTO notes VALUES (1)';
+  const view = 'SELECT * FROM some_view';
   const buy = request('buy', 'BEGIN', read, 'SELECT 1 FROM users', view, insert, write, 'COMMIT');
   expect(trialsOf([buy, buy])).toEqual([write, insert, 'COMMIT', view]);
 });

@@ -27,7 +27,9 @@ export class Agenda {
   #footprints: Footprint[] = [];
 
   constructor(subject: PlannedSubject, schema: Schema, preemptions: number) {
-    [this.subject, this.#schema, this.#preemptions] = [subject, schema, preemptions];
+    this.subject = subject;
+    this.#schema = schema;
+    this.#preemptions = preemptions;
     this.plan({ alone: subject.requests.map(({ observed }) => [observed]), serial: [] });
   }
 

@@ -22,7 +22,8 @@ class Explorer {
   #agendas: readonly Agenda[] = [];
 
   constructor(context: ExploreContext) {
-    [this.#context, this.#stage] = [context, new Stage(context)];
+    this.#context = context;
+    this.#stage = new Stage(context);
   }
 
   async run(): Promise<void> {
@@ -42,7 +43,8 @@ class Explorer {
   }
 
   async #plan(): Promise<Exploration> {
-    const [context, stage] = [this.#context, this.#stage];
+    const context = this.#context;
+    const stage = this.#stage;
     const { requests, state, settings } = context;
     this.#restless = await watchIdle(context);
     const schema = { tables: state.tables, ignore: [...requests.ignore, ...this.#restless] };

@@ -30,7 +30,8 @@ export function footprintOf(
   { tables }: Schema,
 ): Footprint {
   const known = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));
-  const [reads, writes] = [new Set<string>(), new Set(rows.map(({ table }) => bareName(table)))];
+  const reads = new Set<string>();
+  const writes = new Set(rows.map(({ table }) => bareName(table)));
   for (const statement of statements) {
     const access = accessBy(statement);
     if (['session', 'begin', 'commit', 'rollback'].includes(access.kind)) continue;

@@ -42,7 +42,8 @@ export class Scene {
   readonly #usualMs: number[] = [];
 
   constructor(context: ExploreContext, cast: Cast) {
-    [this.#context, this.cast] = [context, cast];
+    this.#context = context;
+    this.cast = cast;
   }
 
   /** Sends these actors' requests one after the other, or as the race says. */

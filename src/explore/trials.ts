@@ -74,7 +74,9 @@ export class Trials {
     subject: Subject,
     references: References,
   ) {
-    [this.#context, this.#scene, this.#subject] = [context, scene, subject];
+    this.#context = context;
+    this.#scene = scene;
+    this.#subject = subject;
     this.references = references;
     this.oracle = new Oracle(subject, references);
     this.#everyone = [...subject.requests.keys()];

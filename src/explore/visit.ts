@@ -42,7 +42,9 @@ export class Visit {
   #hasReferences = false;
 
   constructor(shared: Exploration, agenda: Agenda, isFirst: boolean) {
-    [this.#shared, this.#agenda, this.#isFirst] = [shared, agenda, isFirst];
+    this.#shared = shared;
+    this.#agenda = agenda;
+    this.#isFirst = isFirst;
   }
 
   /** Rejects with an `Unexplorable` if the subject must be given up. */

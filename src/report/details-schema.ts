@@ -7,7 +7,8 @@ import type { LinearizabilityCounterexample } from '../core/findings/counterexam
 import type { IsolationStep, IsolationTransaction } from '../core/findings/isolation.ts';
 import type { Period } from '../core/findings/period.ts';
 
-const [text, number] = [z.string(), z.number()];
+const text = z.string();
+const number = z.number();
 
 /** Accepts the description as `says` too, its name in verdicts of dsp 0.1. */
 const described = (shape: z.ZodRawShape) =>

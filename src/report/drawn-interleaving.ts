@@ -3,7 +3,9 @@ import type { Interleaving, InterleavingRow } from '../core/findings/statements.
 import type { Finding } from '../core/findings/verdict.ts';
 import { textOfLine } from './text-table.ts';
 
-const [columnsMax, rowsMax, callersMax] = [3, 400, 2];
+const columnsMax = 3;
+const rowsMax = 400;
+const callersMax = 2;
 /** More than the log keeps of a statement, whose `WHERE` comes last. */
 const charsMax = 100_000;
 

@@ -74,7 +74,8 @@ function linesOf(
   logs: LogsAround,
 ): LogLine[] {
   const own = steps.filter(({ action }) => action !== '');
-  const [startUs, endUs] = [own[0]?.timeUs ?? 0, own.at(-1)?.timeUs ?? 0];
+  const startUs = own[0]?.timeUs ?? 0;
+  const endUs = own.at(-1)?.timeUs ?? 0;
   const faultsUs = steps
     .filter(({ kind, timeUs }) => (kind === 'lost' || kind === 'fault') && timeUs >= startUs)
     .map(({ timeUs }) => timeUs);

@@ -35,13 +35,15 @@ export function faultsOf(
 
 function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFault {
   const { start, next, miss } = fault;
-  const [request, result] = [start.invoke.value, start.completion?.value];
+  const request = start.invoke.value;
+  const result = start.completion?.value;
   const outcome = fault.outcome === 'installed' && miss ? 'ineffective' : fault.outcome;
   const startUs = toUs(start.invoke.timeNs);
   const last = next ?? start;
   const lastUs = toUs((last.completion ?? last.invoke).timeNs);
   const over = next === undefined ? Math.max(endUs, lastUs) : lastUs;
-  const [cut, effects] = [cutOf(result), effectsOf(result)];
+  const cut = cutOf(result);
+  const effects = effectsOf(result);
   return {
     family: textOfLine(fault.family, 40),
     label: textOfLine(firedNames(next?.completion?.value), 80) || labelOf(request, result),

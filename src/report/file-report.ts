@@ -96,7 +96,9 @@ export function makeFileReport(file: JudgedFile): Report {
 /** Whether the history has times, its first and last one, and the number of clients. */
 function outlineOf(history: History) {
   const clients = new Set<ProcessId>();
-  let [first, last, isNumbered] = [Number.NaN, 0, true];
+  let first = Number.NaN;
+  let last = 0;
+  let isNumbered = true;
   for (const { index, timeNs, process } of eachEntry(history)) {
     if (isClient(process)) clients.add(process);
     if (Number.isNaN(first) && process !== phaseProcess) first = timeNs;
@@ -127,7 +129,9 @@ function countsOf(
 ): RunCounts {
   const sum = (outcome: 'ok' | 'fail' | 'info') =>
     functions.reduce((total, each) => total + each[outcome], 0);
-  const [ok, fail, info] = [sum('ok'), sum('fail'), sum('info')];
+  const ok = sum('ok');
+  const fail = sum('fail');
+  const info = sum('info');
   const tried = (outcome: ReportFault['outcome']) =>
     faults.filter((each) => each.outcome === outcome).length;
   return {

@@ -11,7 +11,8 @@ export function injectedMoments(
   injected: Injected | undefined,
   momentsUs: readonly number[],
 ): StoryMoment[] {
-  const [startUs, endUs] = [Math.min(...momentsUs), Math.max(...momentsUs)];
+  const startUs = Math.min(...momentsUs);
+  const endUs = Math.max(...momentsUs);
   return (injected?.resets ?? [])
     .filter(({ unanswered }) => unanswered !== undefined && !unanswered.startsWith('GET '))
     .filter(({ atNs }) => startUs <= toUs(atNs) && toUs(atNs) <= endUs)

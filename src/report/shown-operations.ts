@@ -53,7 +53,9 @@ export class OperationSample {
   constructor(named: ReadonlySet<number>, max = operationsShownMax) {
     this.#isNamed = named;
     this.#max = max;
-    [this.#named, this.#notOk, this.#ok] = [new Thinned(max), new Thinned(max), new Thinned(max)];
+    this.#named = new Thinned(max);
+    this.#notOk = new Thinned(max);
+    this.#ok = new Thinned(max);
   }
 
   add(operation: ShownOperation): void {

@@ -64,7 +64,8 @@ export function watchRun(
   const timer = onProgress === undefined ? undefined : setInterval(report, watchIntervalMs);
   return {
     follow(started, running) {
-      [interpreter, cluster] = [started, running];
+      interpreter = started;
+      cluster = running;
     },
     stopping: () => void (stopping = true),
     [Symbol.asyncDispose]: async () => clearInterval(timer),

@@ -69,11 +69,13 @@ export function launchedNodes(
   onReady: (node: NodeId) => void = () => {},
 ): LaunchedNodes {
   const running = new Map<NodeId, RunningNode>();
-  const [outputAtStart, readyAt] = [new Map<NodeId, OutputSizes>(), new Map<NodeId, Date>()];
+  const outputAtStart = new Map<NodeId, OutputSizes>();
+  const readyAt = new Map<NodeId, Date>();
   let closed = false;
   /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
   const restarting = new Set<RunningNode>();
-  const [startingUp, killed] = [new WeakSet<RunningNode>(), new WeakSet<RunningNode>()];
+  const startingUp = new WeakSet<RunningNode>();
+  const killed = new WeakSet<RunningNode>();
   const expectedEnds = new Set<RunningNode | NodeId | undefined>();
   const exits = new Exits(spec, checks.clock);
   const inTurn = mutexPerNode(spec.topology.nodes);

@@ -9,7 +9,8 @@ interface Behaviour {
 }
 
 async function neverReady({ logs, cpu, cpuPerCheck = 0 }: Behaviour, timeoutMs = 15_000) {
-  let [nowNs, checks] = [0, 0];
+  let nowNs = 0;
+  let checks = 0;
   const after = (ns: number, fire: () => void) => ((nowNs += ns), queueMicrotask(fire), () => {});
   const progress: number[] = [];
   const deadline = new StartDeadline({ now: () => nowNs, after } as Clock, timeoutMs, {

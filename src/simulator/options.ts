@@ -34,7 +34,9 @@ const hold = 'sim.hold-share';
 const fileDelay = 'sim.file-delay-ms';
 const busy = 'sim.busy-seconds';
 const memory = 'sim.memory-megabytes';
-const [usualSplitShare, usualHoldShare, usualBusySeconds] = [0.05, 0.05, 10];
+const usualSplitShare = 0.05;
+const usualHoldShare = 0.05;
+const usualBusySeconds = 10;
 
 /** Every option with its description. */
 export const simOptions: Options = {
@@ -107,7 +109,8 @@ const latencyMsLimit = 60_000;
 function latencyOf(text: string | undefined): Partial<Conditions> {
   if (text === undefined) return {};
   const [, least, most = least] = /^(\d[\d.]*)(?:-(\d[\d.]*))?$/.exec(text) ?? [];
-  const [latencyMsMin, latencyMsMax] = [Number(least), Number(most)];
+  const latencyMsMin = Number(least);
+  const latencyMsMax = Number(most);
   if (!(latencyMsMin <= latencyMsMax && latencyMsMax <= latencyMsLimit))
     throw usageError(
       `--option ${latency} is "${text}", not MIN-MAX in milliseconds, at most ${latencyMsLimit}`,

@@ -51,7 +51,8 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const commands = await commandsOf(spec);
   const nodeNamed = nameResolver(spec);
   const lost = new AbortController();
-  const [rules, splitShare] = [rulesOf(spec), splitShareOf(spec.options)];
+  const rules = rulesOf(spec);
+  const splitShare = splitShareOf(spec.options);
   let simulation: Simulation;
   const place = (): SimulatedPlace => ({
     network: simulation.network,

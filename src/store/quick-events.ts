@@ -163,6 +163,10 @@ const timeStart = literal(',"timeNs":');
 const notRead = -1;
 /** Longer numbers may not be exact. */
 const digitsMax = 15;
-const [lineEnd, space, quote, zero, backslash, closingBrace, asciiMax] = [
-  10, 32, 34, 48, 92, 125, 127,
-];
+const lineEnd = 10;
+const space = 32;
+const quote = 34;
+const zero = 48;
+const backslash = 92;
+const closingBrace = 125;
+const asciiMax = 127;

@@ -23,7 +23,8 @@ function* redactLog(path: string): Generator<Rewritten, void> {
   const times = timesPathOf(path);
   const sizes = times !== path && existsSync(times) ? readStamps(times).sizes : [];
   const moved = new Map<number, number>();
-  let [read, written] = [0, 0];
+  let read = 0;
+  let written = 0;
   using lines = redactLines(linesToRewrite(path).map(withoutEnd), redactor());
   const log = rewriteLines(path, (line, encoding) => {
     const text = withoutEnd(line);

@@ -17,7 +17,8 @@ export interface Rewritten {
  * Undefined if no line has changed; then nothing was written.
  */
 export function rewriteLines(path: string, change: Change): Rewritten | undefined {
-  const [draft, original] = [`${path}.tmp`, `${path}.original`];
+  const draft = `${path}.tmp`;
+  const original = `${path}.original`;
   let unchangedBytes = 0;
   let hasChanged = false;
   try {

@@ -6,7 +6,8 @@ import { packSmallRun, unpackSmallRun } from './small-run.ts';
 
 test('a small run keeps the logs of nodes of any role, and none of their data', () => {
   using folder = temporaryFolder();
-  const [small, unpacked] = [join(folder.path, 'small'), join(folder.path, 'unpacked')];
+  const small = join(folder.path, 'small');
+  const unpacked = join(folder.path, 'unpacked');
   const logs = ['nodes/api-1/stdout.log', 'nodes/db/stderr.log', 'nodes/n1/trace.jsonl'];
   for (const path of [...logs, 'nodes/db/data/stdout.log']) {
     mkdirSync(dirname(join(small, path)), { recursive: true });

@@ -34,6 +34,7 @@ function callOf(exchange: Exchange): object {
   const request = protocol === undefined ? text : briefOf(protocol, text);
   const times = { sentNs: arrivedNs - heldNs, arrivedNs, answeredNs: endedNs, endedNs };
   const end = exchange.isReplyLost ? 'reset' : endedNs === undefined ? 'open' : 'replied';
-  const [place, reply] = [exchange.frames?.[0], exchange.result];
+  const place = exchange.frames?.[0];
+  const reply = exchange.result;
   return { action, from, to, request, place, ...times, reply, end };
 }

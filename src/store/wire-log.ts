@@ -51,7 +51,8 @@ export const readWireLog = (folder: string): WireLog | undefined =>
 function openLog(path: string): WireLog | undefined {
   if (!statSync(path).isFile()) return undefined;
   const [blocks, unread]: [Block[], UnreadLink[]] = [[], []];
-  let [offset, lastPart] = [0, 0];
+  let offset = 0;
+  let lastPart = 0;
   let full: { fullAtNs: number } | undefined;
   for (const piece of piecesOfFile(path)) {
     const block = { offset, length: piece.length, fromNs: Infinity, toNs: -Infinity, lastPart };

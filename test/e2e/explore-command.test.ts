@@ -150,7 +150,8 @@ describe.runIf(hasPostgres)('as processes', () => {
   });
 
   test.runIf(hasUserNamespaces())('needs neither root nor a compiler', full, async () => {
-    const [bin, tmp] = [join(project.elsewhere, 'bin'), join(project.elsewhere, 'tmp')];
+    const bin = join(project.elsewhere, 'bin');
+    const tmp = join(project.elsewhere, 'tmp');
     for (const folder of [bin, tmp]) mkdirSync(folder);
     for (const name of ['cc', 'gcc', 'clang'])
       writeFileSync(join(bin, name), '#!/bin/sh\nexit 127\n', { mode: 0o755 });

@@ -96,7 +96,8 @@ describe.runIf(canRun)('rules', () => {
   });
 
   test('reports a service that stops working', full, async () => {
-    const [subjects, flags] = ['leak,hang,crash,trip', '--recovery-bound-seconds 2'];
+    const subjects = 'leak,hang,crash,trip';
+    const flags = '--recovery-bound-seconds 2';
     expect(findingsOf(await explore('broken', subjects, 1, { flags }))).toEqual([
       expect.stringMatching(/^liveness crash /),
       'liveness hang hang',

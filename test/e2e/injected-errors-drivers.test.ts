@@ -40,7 +40,8 @@ function served(start: servers.Start) {
     return () => server[Symbol.asyncDispose]();
   });
   return async () => {
-    const [relay, listen] = [createRelay(), { host, port: await freePort(host) }];
+    const relay = createRelay();
+    const listen = { host, port: await freePort(host) };
     onTestFinished(() => relay[Symbol.dispose]());
     await relay.open([{ link, listen, proxy: members['localhost']!, probe: '' }], 'seed', true);
     return { relay, at: { ...listen, user: 'postgres' } };
@@ -58,7 +59,8 @@ async function scenario(driver: string, { relay, at }: Relayed) {
   return { codes: Object.keys(errors), rows };
 }
 
-const [insert, select] = ['INSERT INTO pairs VALUES (1)', 'SELECT n FROM pairs ORDER BY n'];
+const insert = 'INSERT INTO pairs VALUES (1)';
+const select = 'SELECT n FROM pairs ORDER BY n';
 
 describe.runIf(has('postgresql', 'initdb'))('PostgreSQL', () => {
   const open = served(servers.postgresql);
@@ -122,7 +124,8 @@ describe.runIf(has('redis', 'redis-server'))('Redis', () => {
 
   test('an old connection only reads, also in pipelines and transactions', async () => {
     const { relay, at } = await open();
-    const [old, fresh] = [new Redis(at), new Redis({ ...at, lazyConnect: true })];
+    const old = new Redis(at);
+    const fresh = new Redis({ ...at, lazyConnect: true });
     onTestFinished(() => [old, fresh].forEach((each) => each.disconnect()));
     await old.incr('n');
     await relay.demote([link]);

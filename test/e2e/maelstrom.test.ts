@@ -13,7 +13,8 @@ beforeEach(() => {
 });
 
 const fixtures = join(import.meta.dirname, '../fixtures/maelstrom');
-const [node, beginner] = [join(fixtures, 'node.mjs'), join(fixtures, 'beginner.mjs')];
+const node = join(fixtures, 'node.mjs');
+const beginner = join(fixtures, 'beginner.mjs');
 
 const maelstrom = (flags: string, words = '', action = 'test') =>
   dsp(`maelstrom ${action} --out ${folder} --seed 1 ${flags} -- ${words}`.trim(), {

@@ -63,7 +63,8 @@ describe.runIf(hasNetworks)('servers with networks of their own', () => {
     {
       await using _ = cluster;
       await verifyLinks(cluster, 30_000, never);
-      const [of1, of3] = [await viewsOf(cluster, n1), await viewsOf(cluster, n3)];
+      const of1 = await viewsOf(cluster, n1);
+      const of3 = await viewsOf(cluster, n3);
       const { address } = of1.find(({ peer }) => peer === n2)!;
       expect(address).toBe(cluster.clientAddress(n2).host);
       expect(of3.find(({ peer }) => peer === n2)!.address).toBe(address);

@@ -61,7 +61,8 @@ describe.runIf(hasRedis)('a campaign over a queue', () => {
     const out = at('queued');
     const queue = `--queue ${url} --lost-seconds 5 --out ${out}`;
     const env = { DSP_QUEUE: server.url, DSP_QUEUE_PASSWORD: 'se/cret' };
-    const [first, doomed] = [start(`${mixed} ${queue}`), start('worker --workers 1', folder, env)];
+    const first = start(`${mixed} ${queue}`);
+    const doomed = start('worker --workers 1', folder, env);
     await until(() => rowsIn(out) >= 1, first);
     first.kill('SIGKILL');
     const second = start(`campaign --resume latest ${queue}`);

@@ -92,7 +92,8 @@ describe.skipIf(!hasBrowser())('report.html', () => {
       const page = await open({ seed: '2', kind: 'invalid' });
       const row = page.locator('.rows .tr.named').last();
       const cell = (at: number) => row.locator('span[role=cell]').nth(at).innerText();
-      const [number, client] = [await cell(0), await cell(2)];
+      const number = await cell(0);
+      const client = await cell(2);
       const name = `operation ${number} by client ${client}`;
       await row.click();
       await page.locator('.inspector dd', { hasText: new RegExp(`^${number} `) }).waitFor();
@@ -211,10 +212,8 @@ describe.skipIf(!hasBrowser())('report.html', () => {
         await page.locator('.rows .tr').first().locator('span').nth(2).innerText(),
       );
       const { lanesTop, laneHeight } = await lanesOf(page);
-      const [x, y] = [
-        box.x + (104 + box.width - 12) / 2,
-        box.y + lanesTop + (lane + 0.5) * laneHeight,
-      ];
+      const x = box.x + (104 + box.width - 12) / 2;
+      const y = box.y + lanesTop + (lane + 0.5) * laneHeight;
       await page.mouse.click(x, y);
       await eventually(() => page.locator('.inspector strong').innerText()).toBe(chosen);
       await page.mouse.click(x, box.y + 8);

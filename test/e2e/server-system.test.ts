@@ -100,7 +100,9 @@ describe('servers that know their peers by name and port', () => {
       const heard = await ask<Record<string, number>>(n2, '/heard');
       return [heard['n1 at 4702'], heard['n1 at 4703']];
     };
-    const [before, of1, of2] = [await lastOf1(), await round(n1), await round(n2)];
+    const before = await lastOf1();
+    const of1 = await round(n1);
+    const of2 = await round(n2);
     expect(of1.answered).toMatchObject({ [n2]: neither });
     expect(of2.answered).toMatchObject({ [n1]: neither });
     expect(await lastOf1()).toEqual(before);

@@ -22,7 +22,8 @@ createServer(({ method, url }, response) => {
   const book = () => fetch('http://ledger:3000' + url + '/' + ${token}, { method });
   book().catch(book).then(() => response.end(), () => response.writeHead(500).end());
 }).listen(3000);`;
-const [buggy, fixed] = [api('++attempts'), api('0')];
+const buggy = api('++attempts');
+const fixed = api('0');
 
 const config = `
 import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';

@@ -49,7 +49,8 @@ test.runIf(hasUserNamespaces())(
   async () => {
     const { folder, remove } = isolatedFolder();
     onTestFinished(remove);
-    const [mac, program] = [join(folder, 'mac.cjs'), join(folder, 'node')];
+    const mac = join(folder, 'mac.cjs');
+    const program = join(folder, 'node');
     writeFileSync(mac, imitateMac);
     writeFileSync(program, node, { mode: 0o755 });
     writeFileSync(`${program}.mjs`, echo);

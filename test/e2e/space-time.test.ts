@@ -34,10 +34,8 @@ describe.skipIf(!hasBrowser())('the messages around a finding', () => {
     const page = await open(simulated);
     const blocked = page.locator('.space-time-view .bar.blocked');
     await blocked.scrollIntoViewIfNeeded();
-    const [view, bar] = [
-      (await page.locator('.space-time-view').boundingBox())!,
-      (await blocked.boundingBox())!,
-    ];
+    const view = (await page.locator('.space-time-view').boundingBox())!;
+    const bar = (await blocked.boundingBox())!;
     expect(bar.y).toBeGreaterThan(view.y);
     expect(bar.y).toBeLessThan(view.y + view.height);
     await blocked.click({ position: { x: 20, y: 12 } });

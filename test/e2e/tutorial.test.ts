@@ -58,7 +58,8 @@ test.runIf(hasDatabases())('finds and fixes both bugs as processes', { timeout }
 
 /** The local base image has no npm, so the packages are installed outside of it. */
 async function buildWithoutRegistry(project: string, base: string): Promise<void> {
-  const [path, packages] = [join(project, 'Dockerfile'), join(project, 'packages')];
+  const path = join(project, 'Dockerfile');
+  const packages = join(project, 'packages');
   const dockerfile = fs.readFileSync(path, 'utf8');
   const [run, install] = /^RUN (.*)/m.exec(dockerfile)!;
   fs.mkdirSync(packages);

@@ -39,7 +39,9 @@ test('clients connect anew after a fault, and meet the second primary under load
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   const entries = [...readHistory(join(out, 'latest')).entries];
   const place = (name: string) => entries.findIndex(({ f }) => f === name);
-  const [load, fault, heal] = [place('load'), place('start'), place('heal')];
+  const load = place('load');
+  const fault = place('start');
+  const heal = place('heal');
   const nodesIn = (from: number, to: number) =>
     new Set(entries.slice(from, to).flatMap(({ type, node }) => (type === 'ok' ? [node] : [])));
   expect(nodesIn(load, fault)).not.toContain('n2');

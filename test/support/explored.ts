@@ -21,7 +21,8 @@ export const observation = (changes: Partial<Observation> = {}): Observation => 
 /** Each line is `actor text → result`, and also the id. */
 export const statements = (lines: readonly string[]): Statement[] =>
   lines.map((id, i) => {
-    const [actor, [text = '', result = 'no rows']] = [Number(id[0]), id.slice(2).split(' → ')];
+    const actor = Number(id[0]);
+    const [text = '', result = 'no rows'] = id.slice(2).split(' → ');
     const link = { protocol: 'postgresql', from: 'api', to: 'db', connection: actor } as const;
     const times = { arrivedNs: 10 * i, endedNs: 10 * i + 5 };
     return {

@@ -32,7 +32,8 @@ const script = 'mount -t ext4 -o loop,commit=600 "$0" "$1" && echo && read -r _;
 
 async function mounted(create: (image: string) => Promise<unknown>): Promise<Ext4> {
   const folder = mkdtempSync(join(tmpdir(), 'dsp-ext4-'));
-  const [image, top] = [join(folder, 'image'), join(folder, 'top')];
+  const image = join(folder, 'image');
+  const top = join(folder, 'top');
   mkdirSync(top);
   await create(image);
   const keeper = spawn('unshare', ['--mount', 'sh', '-c', script, image, top], {

@@ -10,7 +10,8 @@ export async function readTraffic(
 ): Promise<string[]> {
   const lines: string[] = [];
   await using proxy = createServer((near) => {
-    const [reader, far] = [readerInto(lines), connect(port, '127.0.0.1')];
+    const reader = readerInto(lines);
+    const far = connect(port, '127.0.0.1');
     near.on('data', (bytes: Buffer) => reader.fromClient(bytes)).on('error', () => far.destroy());
     far.on('data', (bytes: Buffer) => reader.fromServer(bytes)).on('error', () => near.destroy());
     near.pipe(far).pipe(near);

@@ -36,7 +36,8 @@ export const uniqueIds = maelstromWorkload('unique-ids', {
   checks: () => [{ checker: 'unique-ids' }],
 });
 
-const [keyDoesNotExist, preconditionFailed] = [20, 22];
+const keyDoesNotExist = 20;
+const preconditionFailed = 22;
 const trialKey = 1_000_000;
 const otherValue = fail('other value');
 

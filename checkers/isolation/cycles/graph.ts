@@ -31,7 +31,9 @@ export interface EdgeList {
 export function edgeList(meter: Meter, sizeExpected = 1024): EdgeList {
   const room = Math.max(16, sizeExpected);
   meter.take(room * bytesPerEdge);
-  const [from, to, kind] = [new Int32Array(room), new Int32Array(room), new Int32Array(room)];
+  const from = new Int32Array(room);
+  const to = new Int32Array(room);
+  const kind = new Int32Array(room);
   // All lists share their methods, so that loops which add edges are compiled once.
   const list: GrowingEdges = { from, to, kind, size: 0, meter, add, toGraph };
   return list;
@@ -109,7 +111,9 @@ export function withEdges(
   const room = size + pairs.length;
   meter.room(room * bytesPerEdge);
   meter.step(room);
-  const [from, to, kind] = [new Int32Array(room), new Int32Array(room), new Int32Array(room)];
+  const from = new Int32Array(room);
+  const to = new Int32Array(room);
+  const kind = new Int32Array(room);
   for (let node = 0; node < graph.nodes; node++)
     from.fill(node, graph.offsets[node], graph.offsets[node + 1]);
   to.set(graph.targets);

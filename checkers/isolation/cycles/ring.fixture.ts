@@ -19,7 +19,8 @@ export function ring(shape: 'list' | 'register', kinds: readonly RingKind[]): Hi
   const witnesses: Mop[][] = [];
   for (const [at, kind] of kinds.entries()) {
     const key = `k${at}`;
-    const [before, after] = [mops[at]!, mops[(at + 1) % kinds.length]!];
+    const before = mops[at]!;
+    const after = mops[(at + 1) % kinds.length]!;
     if (kind === 'wr') {
       before.push([write, key, 1]);
       after.push(['r', key, found(1)]);

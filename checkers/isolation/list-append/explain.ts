@@ -30,7 +30,8 @@ const placeIn =
   };
 
 function mopsOf(txns: Transactions, transaction: number, kind: number): number[] {
-  const [begin, end] = [txns.first[transaction]!, txns.first[transaction + 1]!];
+  const begin = txns.first[transaction]!;
+  const end = txns.first[transaction + 1]!;
   return Array.from({ length: end - begin }, (_, i) => begin + i).filter(
     (mop) => txns.mopKind[mop] === kind,
   );
@@ -58,7 +59,8 @@ function overwritten(txns: Transactions, words: Words, place: Place, from: numbe
   for (const a of mopsOf(txns, from, mopKinds.write))
     for (const b of mopsOf(txns, to, mopKinds.write)) {
       if (txns.mopKey[a] !== txns.mopKey[b]) continue;
-      const [earlier, later] = [txns.mopAt[a]!, txns.mopAt[b]!];
+      const earlier = txns.mopAt[a]!;
+      const later = txns.mopAt[b]!;
       const distance = place(later) - place(earlier);
       if (distance > 0 && (best === undefined || distance < best.distance))
         best = { earlier, later, distance };

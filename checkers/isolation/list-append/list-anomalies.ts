@@ -31,7 +31,8 @@ export function findListAnomalies(
   }
   for (const mop of orders.incompatible) {
     const whole = orders.longest[txns.mopKey[mop]!]!;
-    const [t, other] = [transactionOf(txns, mop), transactionOf(txns, whole)];
+    const t = transactionOf(txns, mop);
+    const other = transactionOf(txns, whole);
     anomalies.add('incompatible-order', [t, other], () => fork(txns, words, mop, whole));
   }
   findBadReads(txns, orders.reads, later, words, anomalies, meter);
@@ -44,7 +45,8 @@ function fork(txns: Transactions, { name, key, value }: Words, one: number, othe
   const itemOf = (mop: number, at: number) => txns.found[txns.mopAt[mop]! + at]!;
   let at = 0;
   while (at < txns.mopLength[one]! - 1 && itemOf(one, at) === itemOf(other, at)) at++;
-  const [a, b] = [txns.writer[itemOf(one, at)]!, txns.writer[itemOf(other, at)]!];
+  const a = txns.writer[itemOf(one, at)]!;
+  const b = txns.writer[itemOf(other, at)]!;
   const branch = (mop: number, writer: number) =>
     `${name(transactionOf(txns, mop))} read ${value(itemOf(mop, at))}${writer < 0 ? '' : ` (appended by ${name(writer)})`}`;
   const overlap =
@@ -68,7 +70,8 @@ function againstOwnOrder(
 ): void {
   const shown = new Uint8Array(txns.itemCount);
   const report = (mop: number, item: number, before: number): void => {
-    const [reader, writer] = [transactionOf(txns, mop), txns.writer[item]!];
+    const reader = transactionOf(txns, mop);
+    const writer = txns.writer[item]!;
     anomalies.add(
       'incompatible-order',
       [reader, writer],
@@ -106,7 +109,8 @@ function dirtyUpdates(
       const writer = txns.writer[item]!;
       if (writer >= 0 && txns.outcome[writer] === outcomes.fail) dirty = item;
       else if (dirty >= 0 && writer >= 0 && known[writer] === 1) {
-        const [failed, from] = [txns.writer[dirty]!, dirty];
+        const failed = txns.writer[dirty]!;
+        const from = dirty;
         anomalies.add(
           'dirty-update',
           [writer, failed],

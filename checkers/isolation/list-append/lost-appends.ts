@@ -19,7 +19,8 @@ export function withLostAppends(result: CheckResult, history: History, level: st
   if (result.verdict.verdict !== 'invalid' || history.header.order !== undefined) return result;
   const hasRealTime = excludedBy(['G-single-item-realtime']).has(level);
   const findings = result.findings.map((finding) => asLostAppend(finding, history, hasRealTime));
-  const [before, after] = [result.findings[0]!, findings[0]!];
+  const before = result.findings[0]!;
+  const after = findings[0]!;
   if (before === after) return { ...result, findings };
   return {
     ...result,
@@ -35,7 +36,8 @@ function asLostAppend(finding: Finding, history: History, hasRealTime: boolean):
   if (missed?.to.outcome !== 'ok' || missed.to.completeIndex! > missed.from.invokeIndex)
     return finding;
   const { from: read, to: write, key, values, neverRead } = missed;
-  const [reader, writer] = [`T${read.invokeIndex}`, `T${write.invokeIndex}`];
+  const reader = `T${read.invokeIndex}`;
+  const writer = `T${write.invokeIndex}`;
   const order: IsolationStep = {
     from: write,
     to: read,

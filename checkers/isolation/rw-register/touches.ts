@@ -46,8 +46,10 @@ export function touchesOf(
   const { count, first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
   const room = mopKind.length;
   meter.take(room * 16);
-  const [transaction, key] = [new Int32Array(room), new Int32Array(room)];
-  const [met, left] = [new Int32Array(room), new Int32Array(room)];
+  const transaction = new Int32Array(room);
+  const key = new Int32Array(room);
+  const met = new Int32Array(room);
+  const left = new Int32Array(room);
   let size = 0;
   const touched = new Int32Array(keyNames.length).fill(-1);
   const stateOf = (mop: number) => {

@@ -45,7 +45,8 @@ export function inferCausal(
     for (let read = readFirst[t3]!; read < readFirst[t3 + 1]!; read++)
       if (readFrom[read] !== count) join(clocks, own, readFrom[read]! * width, width);
     for (let read = readFirst[t3]!; read < readFirst[t3 + 1]!; read++) {
-      const [key, t1] = [readKey[read]!, readFrom[read]!];
+      const key = readKey[read]!;
+      const t1 = readFrom[read]!;
       const end = writers.keyFirst[key + 1]!;
       for (let run = writers.keyFirst[key]!; run < end; run++) {
         const s = writers.session[run]!;

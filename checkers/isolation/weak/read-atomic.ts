@@ -20,9 +20,11 @@ export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter
   const source = new Int32Array(keys);
   for (const session of sessions) {
     for (const t3 of session) {
-      const [begin, end] = [readFirst[t3]!, readFirst[t3 + 1]!];
+      const begin = readFirst[t3]!;
+      const end = readFirst[t3 + 1]!;
       for (let read = begin; read < end; read++) {
-        const [key, t1] = [readKey[read]!, readFrom[read]!];
+        const key = readKey[read]!;
+        const t1 = readFrom[read]!;
         readBy[key] = t3;
         source[key] = t1;
         const t2 = lastWriter[key]!;

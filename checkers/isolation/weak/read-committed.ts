@@ -21,7 +21,8 @@ export function inferReadCommitted(all: Sessions, keys: number, infer: Infer, me
   const second = new Int32Array(keys).fill(-1);
   const firstRead = new Int32Array(count + 1);
   for (let t3 = 0; t3 < count; t3++) {
-    const [begin, end] = [readFirst[t3]!, readFirst[t3 + 1]!];
+    const begin = readFirst[t3]!;
+    const end = readFirst[t3 + 1]!;
     for (let read = end - 1; read >= begin; read--) firstRead[readFrom[read]!] = read;
     const seen: number[] = [];
     for (let read = end - 1; read >= begin; read--) {

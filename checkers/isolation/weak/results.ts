@@ -124,7 +124,8 @@ function readFrom(
   to: number,
 ): Evidence {
   const mop = readBy(txns, to, from);
-  const [of, read] = [key(txns.mopKey[mop]!), value(lastItem(txns, mop))];
+  const of = key(txns.mopKey[mop]!);
+  const read = value(lastItem(txns, mop));
   const description = `${name(to)} read ${read} of key ${of}, which ${name(from)} wrote`;
   return { because: 'wr', key: of, values: [read], description };
 }

@@ -85,7 +85,8 @@ function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
 function differenceOf(call: EtcdCall, store: Store) {
   for (const [at, step] of stepsTaken(call).entries()) {
     if (step.kind !== 'range') return undefined;
-    const [recorded, expected] = [call.results?.[at]?.rows ?? [], rangeIn(store, step).rows];
+    const recorded = call.results?.[at]?.rows ?? [];
+    const expected = rangeIn(store, step).rows;
     for (const { key } of [...recorded, ...expected]) {
       const [read, due] = [recorded, expected].map((rows) => rows.find((row) => row.key === key));
       if (read === undefined || !isSameRow(read, due)) return { key, read, due };

@@ -47,10 +47,8 @@ export function etcdReport({ requests, failing, overlap, keys, seed }: Traffic):
     const output = isFailed && below(2) === 0 ? undefined : apply();
     const Output =
       isFailed || output === undefined ? { Error: 'context deadline exceeded' } : output;
-    const [Call, Return] = [
-      10 * (at + overlap - below(overlap + 1)),
-      10 * (at + overlap + below(overlap + 1)) + 5,
-    ];
+    const Call = 10 * (at + overlap - below(overlap + 1));
+    const Return = 10 * (at + overlap + below(overlap + 1)) + 5;
     records.push({ ClientId: at, Input, Call, Output, Return });
   }
   return { records, events: store.events };
@@ -72,7 +70,8 @@ function smallStore() {
     events: [] as object[],
     revision: 1,
     put(Key: string, value: string, lease: number): void {
-      const [Value, Revision] = [{ Value: value }, ++store.revision];
+      const Value = { Value: value };
+      const Revision = ++store.revision;
       rows.set(Key, {
         Key,
         Value,

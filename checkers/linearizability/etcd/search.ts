@@ -41,7 +41,9 @@ export function searchByRevisions(
   const movesFrom = movesOf(problem, walk);
   const choices: { readonly from: Position; readonly moves: Move[] }[] = [];
   const visited = new Set<string>();
-  let [placedMax, furthestEvent, bytes] = [-1, 0, 0];
+  let placedMax = -1;
+  let furthestEvent = 0;
+  let bytes = 0;
   const budget = stepCounter(limits, {
     linearizedMax: () => Math.max(0, placedMax),
     bytes: () => bytes,
@@ -59,7 +61,8 @@ export function searchByRevisions(
     const isFurther = problem.required - position.left > placedMax;
     if (moves.length > 0) choices.push({ from: position, moves });
     else if (isFurther) {
-      [placedMax, furthestEvent] = [problem.required - position.left, position.event];
+      placedMax = problem.required - position.left;
+      furthestEvent = position.event;
       onDeadEnd?.({ position, order: [...walk.order] });
     }
     const choice = choices.at(-1);

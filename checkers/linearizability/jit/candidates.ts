@@ -172,7 +172,8 @@ function enablesStep(rules: Rules, walk: Walk, required: number): Enables {
   const isOther = (ring: number, operation: number, after: number): boolean => {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!) {
       if (each === operation) continue;
-      const [then, now] = [rules.step(after, each), rules.step(walk.state(), each)];
+      const then = rules.step(after, each);
+      const now = rules.step(walk.state(), each);
       if (ring === pending.readers ? then >= 0 && now < 0 : then !== now) return true;
     }
     return false;

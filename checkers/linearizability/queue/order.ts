@@ -88,7 +88,8 @@ function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
     const spans = elements.map((element) => element[side]);
     const byCall = sortedBy(numbers, (number) => spans[number]!.call);
     const byEnd = sortedBy(numbers, (number) => spans[number]!.end);
-    let [called, ended] = [0, 0];
+    let called = 0;
+    let ended = 0;
     return (): void => {
       while (called < spans.length) {
         while (free[byEnd[ended]!] === 2) ended++;
@@ -113,7 +114,8 @@ function emptyMoments(
 ): Placed[] | undefined {
   const arrivals = sortedBy(elements, ({ enqueue }) => enqueue.end);
   const moments: Placed[] = [];
-  let [at, arrived] = [0, 0];
+  let at = 0;
+  let arrived = 0;
   for (const { number, call, end } of sortedBy(empties, (span) => span.call)) {
     at = Math.max(at, call);
     while (arrived < arrivals.length && arrivals[arrived]!.enqueue.end <= at)

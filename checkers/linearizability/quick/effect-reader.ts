@@ -81,7 +81,8 @@ export function effectReader(
   return reader;
 }
 
-const [slotBits, slotLength] = [14, 8];
+const slotBits = 14;
+const slotLength = 8;
 
 /** The upper bits of a product depend on all bits of its factors. */
 const slotOf = (input: number, output: number, kind: number): number =>

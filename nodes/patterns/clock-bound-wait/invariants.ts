@@ -8,7 +8,8 @@ export const toldTimesAreOver = eventInvariant<'started' | 'time-told'>({
   reads: ['started', 'time-told'],
   provedByItsEvents: true,
   begin() {
-    let [starts, acknowledged] = [0, 0];
+    let starts = 0;
+    let acknowledged = 0;
     return {
       onEvent(event) {
         if (event.event === 'started') {

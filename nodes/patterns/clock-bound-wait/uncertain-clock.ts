@@ -97,7 +97,8 @@ export function uncertainClock(
     receive(from, { askedMs, wallMs }) {
       if (newest?.monotonicMs !== askedMs) return;
       // The other clock was read at some moment after the question was sent.
-      const [atFirst, atLast] = [newest.wallMs, newest.wallMs + env.monotonicNow() - askedMs];
+      const atFirst = newest.wallMs;
+      const atLast = newest.wallMs + env.monotonicNow() - askedMs;
       compared(newest, from, Math.max(Math.abs(wallMs - atFirst), Math.abs(wallMs - atLast)));
     },
   };

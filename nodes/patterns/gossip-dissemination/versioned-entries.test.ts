@@ -35,7 +35,8 @@ describe('versioned entries', () => {
     );
     fc.assert(
       fc.property(writes, deliveries, (keys, steps) => {
-        const [from, to] = [versionedEntries(), versionedEntries()];
+        const from = versionedEntries();
+        const to = versionedEntries();
         keys.forEach((key, place) => from.apply(update(place, entry(key, place + 1))));
         const rest = keys.map(() => ({ sizeMax: 1, isLost: false }));
         for (const { sizeMax, isLost } of [...steps, ...rest]) {

@@ -11,7 +11,9 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
   description: "no time is ahead of all dates that the hosts' clocks have shown",
   reads: ['started', 'dated-time-given'],
   begin() {
-    let [starts, given, latest] = [0, 0, 0];
+    let starts = 0;
+    let given = 0;
+    let latest = 0;
     return {
       onEvent(event) {
         if (event.event === 'started') {

@@ -89,10 +89,8 @@ describe('idempotent receiver', () => {
   test.prop([requests, fc.integer({ min: 1, max: 6 })])(
     'two nodes with the same entries have the same replies, expiry included',
     (given, kept) => {
-      const [one, other] = [
-        counterBehind(idempotentReceiver, kept),
-        counterBehind(idempotentReceiver, kept),
-      ];
+      const one = counterBehind(idempotentReceiver, kept);
+      const other = counterBehind(idempotentReceiver, kept);
       for (const { client, number } of given)
         expect(one.request(client, number)).toBe(other.request(client, number));
       expect(one.receiver.clients()).toBe(other.receiver.clients());
@@ -116,7 +114,8 @@ describe('planted receivers', () => {
 
   test('dedup-only-on-leader executes a request again that another node was asked for', () => {
     const { part } = idempotentReceiverBugs['dedup-only-on-leader'];
-    const [leader, follower] = [counterBehind(part), counterBehind(part)];
+    const leader = counterBehind(part);
+    const follower = counterBehind(part);
     leader.receiver.replyTo({ client: 'a', number: 1 });
     expect([leader.request('a', 1), leader.request('a', 1)]).toEqual([1, 1]);
     expect([follower.request('a', 1), follower.request('a', 1)]).toEqual([1, 2]);

@@ -62,7 +62,8 @@ const voteForOlderLog = clueFinder({
     for (const event of events) {
       logs.note(event);
       if (event.event !== 'vote-granted' || !won.has(`${event.to} ${event.generation}`)) continue;
-      const [own, other] = [logs.endOf(event.node), logs.endOf(event.to)];
+      const own = logs.endOf(event.node);
+      const other = logs.endOf(event.to);
       if (own.generation === undefined || other.generation === undefined) continue;
       if ((own.generation - other.generation || own.index - other.index) > 0)
         yield clue(

@@ -15,7 +15,8 @@ const logOf = (generations: readonly number[]): FollowersLog => ({
  * failed appends.
  */
 function search(leader: readonly number[], follower: readonly number[]) {
-  const [leaders, followers] = [logOf(leader), logOf(follower)];
+  const leaders = logOf(leader);
+  const followers = logOf(follower);
   let next: LogIndex = logIndex(leader.length + 1);
   for (let inVain = 0; ; inVain++) {
     const index = logIndex(next - 1);

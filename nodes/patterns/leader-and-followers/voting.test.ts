@@ -6,7 +6,8 @@ import { logIndex, type LogPosition } from '../write-ahead-log/entry.ts';
 import { votingBugs } from './bugs.ts';
 import { isUpToDate, voting } from './voting.ts';
 
-const [a, b] = [nodeId(1), nodeId(2)];
+const a = nodeId(1);
+const b = nodeId(2);
 const at = (index: number, of: number): LogPosition => ({
   index: logIndex(index),
   generation: generation(of),

@@ -69,7 +69,8 @@ describe('leases', () => {
   });
 
   test('are carried by a snapshot, with their tokens', () => {
-    const [one, other] = [node().leases, node().leases];
+    const one = node().leases;
+    const other = node().leases;
     one.grant('a', at(1));
     other.grant('b', at(2));
     other.load(JSON.parse(JSON.stringify(one.save())) as ReturnType<typeof one.save>);

@@ -25,11 +25,13 @@ export function tracedBatch<Item extends RequestId, Reply>(
     send(items, batch) {
       const isSent = options.send(items, {
         receive(results) {
-          [endedItems, endedResults] = [items, results];
+          endedItems = items;
+          endedResults = results;
           batch.receive(results);
         },
         lost() {
-          [endedItems, endedResults] = [items, []];
+          endedItems = items;
+          endedResults = [];
           batch.lost();
         },
       });
@@ -42,7 +44,8 @@ export function tracedBatch<Item extends RequestId, Reply>(
     add(item, receive) {
       added.add(item);
       batches.add(item, (result) => {
-        const [from, to] = [endedResults.indexOf(result), endedItems.indexOf(item)];
+        const from = endedResults.indexOf(result);
+        const to = endedItems.indexOf(item);
         if (from >= 0 && to >= 0 && endedItems[from] !== item)
           env.trace('result-moved', { peer, from: from + 1, to: to + 1, refused: refusals() });
         receive(result);

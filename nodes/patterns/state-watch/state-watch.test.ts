@@ -39,10 +39,8 @@ describe('a state watch', () => {
 
   test('has the events of its key, or of the keys that begin so', () => {
     const { from, change } = watched();
-    const [one, some] = [
-      from(0, { match: 'key', key: 'a' }),
-      from(0, { match: 'prefix', key: 'a' }),
-    ];
+    const one = from(0, { match: 'key', key: 'a' });
+    const some = from(0, { match: 'prefix', key: 'a' });
     change(event(1, 'a'), event(2, 'ab'), event(3, 'b'));
     expect([one.got, some.got]).toEqual([[1], [1, 2]]);
   });
@@ -72,7 +70,8 @@ describe('a state watch', () => {
   });
 
   test('goes on over a snapshot, with the events that it carries', () => {
-    const [behind, ahead] = [watched(), watched()];
+    const behind = watched();
+    const ahead = watched();
     const { got } = behind.from(0);
     behind.change(event(1));
     ahead.change(event(1), event(2), event(3));
@@ -82,7 +81,8 @@ describe('a state watch', () => {
   });
 
   test('ends where a snapshot no longer has all that it missed', () => {
-    const [behind, ahead] = [watched(1), watched(1)];
+    const behind = watched(1);
+    const ahead = watched(1);
     const { got } = behind.from(0);
     behind.change(event(1));
     ahead.change(event(1), event(2), event(3));

@@ -33,8 +33,10 @@ export function clusterAfter(
   /** For each write, what its client had seen, and null for a deletion. */
   const writes: { readonly seen: ReadonlySet<number>; readonly value: Value }[] = [];
   for (const number of tape) {
-    const [at, other] = [number % 3, Math.floor(number / 3) % 3];
-    const [replica, client] = [replicas[at]!, clients[other]!];
+    const at = number % 3;
+    const other = Math.floor(number / 3) % 3;
+    const replica = replicas[at]!;
+    const client = clients[other]!;
     const kind = Math.floor(number / 9);
     if (kind < 2) Object.assign(client, replica);
     else if (kind < 4) {

@@ -70,7 +70,8 @@ export const appliedIndexBugs = {
     },
     async part(env) {
       const fileName = 'applied-index';
-      const [snapshot, applied] = [await readSnapshot(env.files), await env.files.read(fileName)];
+      const snapshot = await readSnapshot(env.files);
+      const applied = await env.files.read(fileName);
       const at = applied && (JSON.parse(Buffer.from(applied).toString()) as LogPosition);
       return keptSnapshots(env, snapshot && at && { ...snapshot, at }, async (next) => {
         await replaceFile(env.files, fileName, Buffer.from(JSON.stringify(next.at)));

@@ -53,10 +53,12 @@ const refusal = clueFinder({
   reads: ['refused', 'started', 'entry-appended'],
   *find(events, { type, summary }) {
     if (type !== 'unexpected-exit') return;
-    const [starts, appends] = [only(events, 'started'), only(events, 'entry-appended')];
+    const starts = only(events, 'started');
+    const appends = only(events, 'entry-appended');
     for (const event of only(events, 'refused')) {
       if (!summary.includes(` ${event.node} `)) continue;
-      const [start, append] = [lastAt(starts, event), lastAt(appends, event)];
+      const start = lastAt(starts, event);
+      const append = lastAt(appends, event);
       const when = start
         ? ` ${offsetText(event.timeNs, start.timeNs)} its start number ${start.incarnation}`
         : '';

@@ -67,7 +67,10 @@ export function replay(
     if (problem !== undefined) return stopped({ kind: 'damaged', why: problem });
     sound += record.length;
     if (record.entry === undefined) {
-      if (entries.length === 0) [before, head] = [record.at, sound];
+      if (entries.length === 0) {
+        before = record.at;
+        head = sound;
+      }
       continue;
     }
     entries.push(record.entry);

@@ -25,7 +25,8 @@ export class TraceFile {
 
   /** Buffers the event until `flush`. */
   add<Name extends TraceEventName>(event: Name, fields: TraceEvents[Name]): void {
-    const [node, number] = [this.#node, this.#count++];
+    const node = this.#node;
+    const number = this.#count++;
     const timeNs = trueTimeNow() + this.#clockOffsetNs;
     const line = { node, number, timeNs, event, ...fields };
     this.#lines += `${JSON.stringify(line)}\n`;

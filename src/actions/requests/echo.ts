@@ -16,7 +16,8 @@ export function translated(received: Received, captured: string[], replayed: str
   const replacements = new Map<string, string>();
   for (const [index, text] of captured.entries()) {
     if (text === replayed[index]) continue;
-    const [from, to] = [text.match(token) ?? [], replayed[index]!.match(token) ?? []];
+    const from = text.match(token) ?? [];
+    const to = replayed[index]!.match(token) ?? [];
     if (from.length === to.length)
       for (const [at, word] of from.entries()) replacements.set(word, to[at]!);
   }

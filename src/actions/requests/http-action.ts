@@ -54,9 +54,11 @@ export class HttpAction implements PausedAction {
 
   /** Lets the action run up to its next request. */
   async pause(): Promise<this> {
-    const [original, index] = [this.#original, this.#responses.length];
+    const original = this.#original;
+    const index = this.#responses.length;
     const next = (await original.reaches(index)) ? original.exchanges[index] : undefined;
-    [this.line, this.isRead] = [next?.request, next?.isRead ?? false];
+    this.line = next?.request;
+    this.isRead = next?.isRead ?? false;
     if (next === undefined) original[Symbol.dispose]();
     original.throwIfBuggy();
     if (next ?? original.ending) return this;
@@ -83,7 +85,8 @@ export class HttpAction implements PausedAction {
   /** A polled read counts once, so that the later requests keep their numbers. */
   async advance(timeoutMs: number): Promise<Reply> {
     const { state, call } = this.#scope;
-    const [original, line] = [this.#original, this.line!];
+    const original = this.#original;
+    const line = this.line!;
     const deadlineMs = state.surroundings.now() + timeoutMs;
     do {
       const received = await this.#transmit(timeoutMs, call.node);
@@ -136,7 +139,8 @@ export class HttpAction implements PausedAction {
   /** Resolves to whether the replay has made exactly the captured requests. */
   async #feed(replay: Execution, index: number, received: Received): Promise<boolean> {
     const textsOf = ({ requests }: Execution) => requests.slice(0, index + 1).map(textOf);
-    const [captured, replayed] = [textsOf(this.#original), textsOf(replay)];
+    const captured = textsOf(this.#original);
+    const replayed = textsOf(replay);
     await replay.respond(index, translated(received, captured, replayed));
     return captured.every((text, at) => text === replayed[at]);
   }

@@ -37,7 +37,8 @@ describe.runIf(hasDatabases()).each([
     expect(await sql(sessionId)).not.toEqual(first);
   });
 
-  const [one, none] = ['FROM (SELECT 1 AS id) jobs', 'FROM (SELECT 1 AS id) jobs WHERE id > 1'];
+  const one = 'FROM (SELECT 1 AS id) jobs';
+  const none = 'FROM (SELECT 1 AS id) jobs WHERE id > 1';
 
   test.each([
     [`SELECT id ${none}`, true],

@@ -35,7 +35,9 @@ export class ActionRequests implements Requests {
     this.idempotent = state.definition.idempotent ?? [];
     this.ignore = state.definition.explore?.ignore ?? [];
     this.isSettled = settledCheck(state, run);
-    [this.#state, this.#run, this.#inspections] = [state, run, inspections];
+    this.#state = state;
+    this.#run = run;
+    this.#inspections = inspections;
     this.#sessions = new SystemSessions(run);
     state.databases.reusesConnections = true;
   }
@@ -107,7 +109,8 @@ export class ActionRequests implements Requests {
   }
 
   async #scopeOf(call: ActionCall): Promise<ActionScope> {
-    const [state, run] = [this.#state, this.#run];
+    const state = this.#state;
+    const run = this.#run;
     const { client, node, key } = call;
     if (state.session(client, node) === undefined) await state.logIn(client, node);
     await state.prepare(key, run.clientNodes[0]!);

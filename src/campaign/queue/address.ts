@@ -40,7 +40,8 @@ export function queueAddress(text: string, password?: string, files: TlsFiles = 
   if (login.username !== undefined && login.password === undefined)
     throw usageError('--queue names a user, but no password', `${form}, or DSP_QUEUE_PASSWORD`);
   url.password = '';
-  const [port, db] = [Number(url.port || 6379), Number(url.pathname.slice(1))];
+  const port = Number(url.port || 6379);
+  const db = Number(url.pathname.slice(1));
   return { shown: url.href, options: { host, port, db, ...login } };
 }
 

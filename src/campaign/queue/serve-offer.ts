@@ -27,7 +27,8 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   const { server, name } = options;
   const { redis, onError } = server;
   const { campaign } = offer;
-  const [over, broken] = [new AbortController(), new AbortController()];
+  const over = new AbortController();
+  const broken = new AbortController();
   const stopNow = AbortSignal.any([options.stopNow, server.failed, over.signal]);
   const signal = AbortSignal.any([options.signal, stopNow, broken.signal]);
   setMaxListeners(0, stopNow, signal);

@@ -37,7 +37,8 @@ describe.runIf(hasRedis)('connecting', () => {
 
   test('TLS needs the private authority, and the certificate that the server asks for', async () => {
     using folder = temporaryFolder();
-    const [cert, key] = [join(folder.path, 'cert.pem'), join(folder.path, 'key.pem')];
+    const cert = join(folder.path, 'cert.pem');
+    const key = join(folder.path, 'key.pem');
     await execa`openssl req -x509 -newkey ed25519 -nodes -subj /CN=queue -addext subjectAltName=IP:127.0.0.1 -out ${cert} -keyout ${key}`;
     const tls = `--tls-port PORT --tls-cert-file ${cert} --tls-key-file ${key} --tls-ca-cert-file ${cert}`;
     await using server = await startRedis(`--port 0 ${tls}`.split(' '));

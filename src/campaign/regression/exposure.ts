@@ -102,7 +102,8 @@ const overlapping = (subject: string): Condition => ({
   text: `${subject} ran concurrently`,
   needed: momentsNeeded,
   countIn(calls) {
-    let [count, busyUntilNs] = [0, -Infinity];
+    let count = 0;
+    let busyUntilNs = -Infinity;
     for (const { fromNs, toNs } of calls) {
       if (fromNs < busyUntilNs) count++;
       busyUntilNs = Math.max(busyUntilNs, toNs);

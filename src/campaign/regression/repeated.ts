@@ -14,8 +14,10 @@ type Operations = readonly ScheduledOperation[];
 const startsPerFamily = 3;
 const actionsWithoutFaults = 100;
 /** Actions cost CPU time, so they are dense only around the start of a fault. */
-const [beforeFaultNs, denseNs] = [300 * nsPerMs, 1200 * nsPerMs];
-const [denseGapNs, sparseGapNs] = [20 * nsPerMs, 250 * nsPerMs];
+const beforeFaultNs = 300 * nsPerMs;
+const denseNs = 1200 * nsPerMs;
+const denseGapNs = 20 * nsPerMs;
+const sparseGapNs = 250 * nsPerMs;
 
 /** The plan's schedule must have an action. `keys` are those that the workload may use. */
 export function repeated(plan: ScheduledPlan, keys: readonly Key[], random: Random): Operations {

@@ -43,8 +43,11 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
   const { finding, rounds, budgetSeconds, elapsedSeconds } = options;
   const exposure = new Exposure(recorded);
   let passed: Decided | undefined;
-  let [runs, longestSeconds] = [0, 0];
-  let [otherFailure, unjudged, timeout] = ['', '', ''];
+  let runs = 0;
+  let longestSeconds = 0;
+  let otherFailure = '';
+  let unjudged = '';
+  let timeout = '';
   for (let round = 0; round < rounds + extraRounds && timeout === ''; round++) {
     if (round >= rounds && passed !== undefined && exposure.missing().length === 0) break;
     for (const plan of options.variations(round)) {

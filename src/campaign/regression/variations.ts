@@ -19,7 +19,8 @@ import { repeated } from './repeated.ts';
 const cheapCopies = 20;
 const shortLengthMax = 100;
 const drawnSeconds = 20;
-const [drawnActions, drawnActionsPerSecond] = [90, 30];
+const drawnActions = 90;
+const drawnActionsPerSecond = 30;
 const resets = 'sim.losses-per-hour';
 const resetsPerHour = 36_000;
 /** Lets delayed clients finish their schedule. */

@@ -14,7 +14,8 @@ const coldStarts = 3;
 const finalRuns = 3;
 
 /** The reserve until a candidate has failed, and its maximum, as shares of the limit. */
-const [initialShare, shareMax] = [1 / 3, 1 / 2];
+const initialShare = 1 / 3;
+const shareMax = 1 / 2;
 
 export function timeLimited(
   worker: Pick<Worker, 'run'>,

@@ -22,7 +22,8 @@ export interface Stops {
  * cannot be created.
  */
 export async function perform(task: Task, stops: Stops): Promise<Performance> {
-  const [before, ofChildrenBefore] = [process.cpuUsage(), childrenCpuSeconds()];
+  const before = process.cpuUsage();
+  const ofChildrenBefore = childrenCpuSeconds();
   const definitions = await definitionsFor(task.plan, process.cwd());
   const { verdict, folder, coverage } = await (task.mode === 'simulate'
     ? simulated(task, definitions, stops)

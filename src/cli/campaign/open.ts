@@ -51,7 +51,8 @@ export interface OpenedCampaign {
 
 /** Throws a usage error for invalid flags. */
 export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
-  const [resumed, merged] = [text(flags, 'resume'), texts(flags, 'merge')];
+  const resumed = text(flags, 'resume');
+  const merged = texts(flags, 'merge');
   if (resumed !== undefined) return resumeCampaign(flags, resumed);
   return merged === undefined ? beginCampaign(flags) : mergeCampaigns(flags, merged);
 }

@@ -23,7 +23,8 @@ import { interleavingLines } from '../../report/text/interleaving-lines.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { summaries } from './summaries.ts';
 
-const [secondsDefault, megabytesDefault] = [60, 4096];
+const secondsDefault = 60;
+const megabytesDefault = 4096;
 
 export class Check extends DspCommand {
   static override summary = summaries.check;

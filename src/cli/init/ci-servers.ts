@@ -74,7 +74,8 @@ function composeImages(code: string, folder: string): string[] {
   };
   const files = strings('compose|files');
   try {
-    const [profiles, exclude] = [strings('profiles'), strings('exclude')];
+    const profiles = strings('profiles');
+    const exclude = strings('exclude');
     const source = {
       files: files.length === 1 ? files[0]! : files,
       exclude,

@@ -45,7 +45,8 @@ export function chooseRuntime(
 ): RuntimeChoice {
   const rolesWith = (need: Need): string =>
     [...needs.keys()].filter((role) => needs.get(role) === need).join(', ');
-  const [images, built] = [rolesWith('image'), rolesWith('toolchain')];
+  const images = rolesWith('image');
+  const built = rolesWith('toolchain');
   const missing = programs
     .filter(([kind]) => rolesWith(kind) !== '' && !host.installed.includes(kind))
     .map(([kind]) => serverOfImage(kind)!);

@@ -78,7 +78,8 @@ describe('a server behind sh -c', () => {
 
 describe('configuration files', () => {
   function settingsOf(kind: ReadyMade, target: string, words: readonly string[], content: Files) {
-    const [folder, ignored] = [projectFolder(content), [] as string[]];
+    const folder = projectFolder(content);
+    const ignored = [] as string[];
     const source = { image: kind, files: mountedFiles({ [target]: folder }), ignored };
     return {
       folder,

@@ -162,7 +162,8 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
     const prefixes = imageName(image) === 'mysql' ? ['MYSQL', 'MARIADB'] : ['MARIADB', 'MYSQL'];
     const either = (name: string) => variable(...prefixes.map((prefix) => `${prefix}_${name}`));
     variable('MYSQL_ALLOW_EMPTY_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD');
-    const [user, password] = [either('USER'), either('PASSWORD')];
+    const user = either('USER');
+    const password = either('PASSWORD');
     const options = {
       image,
       init,

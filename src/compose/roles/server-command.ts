@@ -48,7 +48,9 @@ const programOf = (words: readonly string[]): readonly string[] =>
 const needsShell = (): Error => usageError('its script does more than start the server');
 
 /** Noncharacters, which mark the structure of an expanded script. `quote` keeps `""` a word. */
-const [wordEnd, commandEnd, quote] = ['\uFDD0', '\uFDD1', '\uFDD2'];
+const wordEnd = '\uFDD0';
+const commandEnd = '\uFDD1';
+const quote = '\uFDD2';
 
 const escapeOrExpansion =
   /\\[^]|\$[A-Za-z_]\w*|\$\{(?:[^{}]|\{\w+\})*\}|\$\((?:cat |<)[\w /."${}-]+\)|[$`]/g;

@@ -117,7 +117,8 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
       const [, key, quoted, plain = ''] =
         /^([\w.]+)\s*=?\s*(?:'((?:''|\\.|[^'\\])*)'|([^\s#]*))/.exec(line) ?? [];
       if (key === undefined) return [];
-      const [name, value] = [key.toLowerCase(), quoted?.replaceAll(/['\\](.)/g, '$1') ?? plain];
+      const name = key.toLowerCase();
+      const value = quoted?.replaceAll(/['\\](.)/g, '$1') ?? plain;
       if (!/^include(_dir|_if_exists)?$/.test(name)) return [[name, value]];
       const other = posix.resolve(path, '..', value);
       return (name === 'include_dir' ? files.list(other, '.conf') : [other])

@@ -89,7 +89,8 @@ const addressForm = /^(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\])(?::(\d{1,5}))?$/;
 
 function addressIn(field: string, text: string, portDefault: number): Address {
   const [, name, ipv6, digits] = addressForm.exec(text) ?? [];
-  const [host, port] = [name ?? ipv6, Number(digits ?? portDefault)];
+  const host = name ?? ipv6;
+  const port = Number(digits ?? portDefault);
   if (host !== undefined && port > 0 && port < 65_536) return { host, port };
   throw usageError(
     `${field} must be a host or host:port, and is ${shown(text)}`,

@@ -53,7 +53,8 @@ export function plannedRoles(
 function plannedRole(name: string, role: RoleDefinition, servesClients: boolean): PlannedRole {
   const { addresses, ports, faults = true, job = false } = role;
   const count = addresses ? Object.keys(addresses) : (role.count ?? 1);
-  const [listens, hasPeers] = [ports !== undefined, ports?.peers?.length !== 0];
+  const listens = ports !== undefined;
+  const hasPeers = ports?.peers?.length !== 0;
   const isReplicated = hasPeers && (ports?.peers !== undefined || role.status !== undefined);
   return {
     name,

@@ -5,7 +5,8 @@
  * predicate must also be true for all later indexes.
  */
 export function firstWhere(from: number, to: number, predicate: (at: number) => boolean): number {
-  let [low, high] = [from, to];
+  let low = from;
+  let high = to;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (predicate(middle)) high = middle;

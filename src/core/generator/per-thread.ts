@@ -117,7 +117,10 @@ function nextDue(
     }
     if (first === 'longest-free') return { thread };
     const wait = index < turn ? index + threads.length : index;
-    if (wait < waitMin) [waitMin, next] = [wait, thread];
+    if (wait < waitMin) {
+      waitMin = wait;
+      next = thread;
+    }
   }
   if (next !== undefined) return { thread: next };
   return soonestNs === Infinity ? {} : { untilNs: soonestNs };

@@ -42,7 +42,8 @@ export function randomResponse(operation: OperationSpec, random: Random): Simula
 export function checkedForPurity(generator: Generator): Generator {
   return {
     step(context) {
-      const [first, second] = [generator.step(context), generator.step(context)];
+      const first = generator.step(context);
+      const second = generator.step(context);
       if (!isDeepStrictEqual(comparable(first), comparable(second)))
         throw new Error(`asked twice: ${JSON.stringify([comparable(first), comparable(second)])}`);
       return first.kind === 'done' ? first : { ...first, next: checkedForPurity(first.next) };

@@ -24,7 +24,8 @@ export function stepSpans(marks: readonly Entry[]): StepSpan[] {
     // What shows only after the last of several steps has passed may be the work of any of them.
     const isClosed = at > 1 && ended?.isInspected === true && ended.recoverySeconds !== undefined;
     const end = next ?? (isClosed ? own.find(isMark('heal')) : undefined);
-    const [to, toNs] = [end?.index ?? Infinity, end?.timeNs ?? Infinity];
+    const to = end?.index ?? Infinity;
+    const toNs = end?.timeNs ?? Infinity;
     return Object.assign(stepIn(value), { from, to, fromNs, toNs, marks: own, ended });
   });
 }

@@ -8,7 +8,8 @@ export type OutsideAddress = Address | { readonly path: string };
 export function parseOutside(written: string): OutsideAddress | undefined {
   if (written.startsWith('/')) return { path: written };
   const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*)):(\d+)$/i.exec(written) ?? [];
-  const [host, port] = [ipv6 ?? name, Number(digits)];
+  const host = ipv6 ?? name;
+  const port = Number(digits);
   if (host === undefined || port < 1 || port > 65_535) return undefined;
   return { host: host.toLowerCase(), port };
 }

@@ -20,7 +20,9 @@ type Redact = <Name extends keyof ExploreMarks>(
   value: ExploreMarks[Name],
 ) => ExploreMarks[Name];
 
-const [lengthMax, searchedLengthMax, sessionLengthMin] = [1000, 20_000, 40];
+const lengthMax = 1000;
+const searchedLengthMax = 20_000;
+const sessionLengthMin = 40;
 
 export function exploreRedactor(): Redact {
   const ids = new Map<string, string>();

@@ -3,12 +3,15 @@
 /** The function gives the end of the string around a position. The positions must ascend. */
 export function jsonStringFinder(text: string): (position: number) => number | undefined {
   const edges = /\\.|["\n]/g;
-  let [before, after] = [-1, -1];
+  let before = -1;
+  let after = -1;
   return (position) => {
     while (after < position) {
       const match = edges.exec(text);
-      if (match === null || match[0].length === 1)
-        [before, after] = [after, match?.index ?? text.length];
+      if (match === null || match[0].length === 1) {
+        before = after;
+        after = match?.index ?? text.length;
+      }
     }
     if (text[before] !== '"' || text[after] !== '"') return undefined;
     const opens = /(?:^|[\n:=,[{])\s*$/.test(text.slice(Math.max(0, before - 40), before));

@@ -26,7 +26,8 @@ const double = String.raw`(?:\\{0,7}"|&quot;|&#34;|\\{1,4}u0022)`;
 const single = String.raw`(?:(?:\\{4}|\\{1,2})?'|&#0?39;|&#x27;|\\{1,4}u0027)`;
 export const anyQuote = `(?:${double}|${single}|\x60)`;
 
-const [inDouble, inSingle] = [`(?<quote>${double})`, `(?<quote>${single})`];
+const inDouble = `(?<quote>${double})`;
+const inSingle = `(?<quote>${single})`;
 const columnList = String.raw`\((?<columns>[^=\n]{1,500}?)\)`;
 const qualifiedColumn = String.raw`(?<columns>[^\s,]{1,200}) at row`;
 const nextParameter = String.raw`(?:\$\d+ = NULL, ){0,1000}\$\d+ = `;

@@ -43,7 +43,8 @@ export function* quotedValues(
   for (const [i, match] of matches.entries()) {
     if (match.index < consumed) continue;
     const which = match.indexOf(match[0], 1) - 1;
-    const [form, pattern] = [messageForms[which]!, starts[which]!];
+    const form = messageForms[which]!;
+    const pattern = starts[which]!;
     pattern.lastIndex = match.index;
     const groups = { ...pattern.exec(text)!.groups };
     const start = match.index + match[0].length;

@@ -41,7 +41,8 @@ test.each([
   'at /app/auth/loginController.js, POST /password/reset, http://auth:3000/v1/users',
   '{"token":17,"key":"a1b2c3d4","session":"client-3","password":null}',
 ])('redacts %s', (marked) => {
-  const [text, redactor] = [marked.replaceAll(/[‹›]/g, ''), new Redactor()];
+  const text = marked.replaceAll(/[‹›]/g, '');
+  const redactor = new Redactor();
   expect(masked(text, redactor)).toBe(marked.replaceAll(/‹.*?›/g, '#'));
   expect(redactor.text(redactor.text(text))).toBe(redactor.text(text));
 });

@@ -33,8 +33,13 @@ export function redactSql(
   const tokens = sqlTokens(dialect === 'log' ? withoutEscapedSpace(sql) : sql, dialect);
   const words = tokens.map((token) => token.text);
   const positional = byPosition(words, names);
-  const [parameters, aliases] = [new Map<number, Secrecy>(), new Map<string, Secrecy>()];
-  let [text, copied, depth, namedDepth, questionMarks] = ['', 0, 0, 0, 0];
+  const parameters = new Map<number, Secrecy>();
+  const aliases = new Map<string, Secrecy>();
+  let text = '';
+  let copied = 0;
+  let depth = 0;
+  let namedDepth = 0;
+  let questionMarks = 0;
   let named: Secrecy;
   const rewrite = (start: number, end: number, secrecy?: Secrecy): void => {
     text += sql.slice(copied, start) + redact(sql.slice(start, end), secrecy);
@@ -72,11 +77,14 @@ export function redactSql(
         positional.set(i + 2, positional.get(i + 2) ?? names.secrecyOf(word));
     } else if (named !== undefined && /^as$/i.test(before))
       aliases.set(word.replaceAll(/["`]/g, '').toLowerCase(), named);
-    else if (named === undefined && after !== '.' && !/^(?:into|table|from|update)$/i.test(before))
-      [named, namedDepth] = [
-        /^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word),
-        depth,
-      ];
+    else if (
+      named === undefined &&
+      after !== '.' &&
+      !/^(?:into|table|from|update)$/i.test(before)
+    ) {
+      named = /^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word);
+      namedDepth = depth;
+    }
   }
   rewrite(end, sql.length);
   return { text, parameters, aliases };

@@ -8,7 +8,8 @@ export function strictJson(text: string): string {
   const parts: string[] = [];
   let copied = 0;
   /** The last character that is neither space nor comment, and its part if it is a comma. */
-  let [last, commaPart] = ['', -1];
+  let last = '';
+  let commaPart = -1;
   for (let i = 0; i < text.length; i++) {
     const character = text[i]!;
     comment.lastIndex = i;

@@ -15,7 +15,10 @@ interface Piece extends Token {
   isKept: boolean;
 }
 
-const [listCharsMax, joinsCharsMax, rowCharsMax, valueCharsMax] = [44, 70, 110, 40];
+const listCharsMax = 44;
+const joinsCharsMax = 70;
+const rowCharsMax = 110;
+const valueCharsMax = 40;
 
 /** One line, with the parameters in their places. */
 export function foldedText(sent: Pick<Exchange, 'protocol' | 'text' | 'parameters'>): string {
@@ -44,7 +47,8 @@ export function foldedSql(tokens: readonly Token[], parameters: readonly string[
 }
 
 function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piece[] {
-  let [position, keptUntil] = [0, 0];
+  let position = 0;
+  let keptUntil = 0;
   return tokens.map(({ kind, text, key, start, isSpaced }, i) => {
     if (key === 'WHERE' && i >= keptUntil) keptUntil = endOf(tokens, i + 1, conditionEnds);
     const isKept = i < keptUntil;
@@ -62,7 +66,9 @@ function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piec
 const conditionEnds = clauses.difference(keywords('FROM'));
 
 function textOf(pieces: readonly Piece[]): string {
-  let [text, last, isSpaced] = ['', '(', false];
+  let text = '';
+  let last = '(';
+  let isSpaced = false;
   for (const piece of pieces) {
     isSpaced ||= piece.isSpaced;
     if (piece.shown === '') continue;
@@ -168,7 +174,10 @@ function foldParentheses(pieces: readonly Piece[], start: number): void {
       /^(WHERE|AND|\()$/.test(pieces[i - 1]!.key) &&
       (close + 1 === end || /^(AND|\))$/.test(pieces[close + 1]?.key ?? ''));
     if (isOperand && endOf(pieces, i + 1, needParentheses) === close)
-      for (const piece of [pieces[i]!, pieces[close]!]) [piece.shown, piece.isSpaced] = ['', true];
+      for (const piece of [pieces[i]!, pieces[close]!]) {
+        piece.shown = '';
+        piece.isSpaced = true;
+      }
     else i = close;
   }
 }
@@ -179,13 +188,16 @@ function foldRows(pieces: readonly Piece[], start: number): void {
   const keyword = hasColumns ? endOf(pieces, start + 1) + 1 : start;
   if (pieces[keyword]?.key !== 'VALUES') return;
   const firstEnd = endOf(pieces, keyword + 2) + 1;
-  let [end, rows] = [firstEnd, 1];
+  let end = firstEnd;
+  let rows = 1;
   for (; pieces[end]?.key === ','; rows++) end = endOf(pieces, end + 2) + 1;
   if (textOf(pieces.slice(start, end)).length <= rowCharsMax) return;
   fold(pieces.slice(firstEnd, end), `, … ${rows} rows`);
-  const [columns, values] = [listAt(pieces, start + 1), listAt(pieces, keyword + 2)];
+  const columns = listAt(pieces, start + 1);
+  const values = listAt(pieces, keyword + 2);
   if (!hasColumns || columns.length !== values.length) return;
-  const [names, texts] = [columns.map(itemText), values.map(itemText)];
+  const names = columns.map(itemText);
+  const texts = values.map(itemText);
   let chars = 0;
   const kept = [...texts.keys()]
     .filter((i) => !/^(DEFAULT|NULL|''|'\{\}'|'\[\]')$/i.test(texts[i]!))

@@ -118,8 +118,12 @@ interface Scanned {
 }
 
 function scan(tokens: readonly Token[]): Scanned {
-  const [temporary, targets] = [new Set<string>(), [] as Target[]];
-  let [locks, callsWriter, callsUnknown, isUpdate] = [false, false, false, false];
+  const temporary = new Set<string>();
+  const targets = [] as Target[];
+  let locks = false;
+  let callsWriter = false;
+  let callsUnknown = false;
+  let isUpdate = false;
   for (let i = 0; i < tokens.length; i++) {
     const { key, kind } = tokens[i]!;
     if (kind !== 'word' && kind !== 'name') continue;

@@ -34,7 +34,9 @@ export function tablesIn(tokens: readonly Token[]): TableUse[] {
   /** The current clause at each depth. There is none in `extract(day FROM d)`. */
   const open = [''];
   for (let i = 0; i < tokens.length; i++) {
-    const [{ key }, before, current] = [tokens[i]!, tokens[i - 1]?.key ?? ';', open.at(-1)!];
+    const { key } = tokens[i]!;
+    const before = tokens[i - 1]?.key ?? ';';
+    const current = open.at(-1)!;
     if (key === '' || before === '.') continue;
     let clause: string | undefined;
     if (key === '(') {

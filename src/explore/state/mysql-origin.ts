@@ -45,7 +45,8 @@ async function pathsOf(query: Query): Promise<string[]> {
 
 /** MariaDB before 10.6 has no such column, and a server may have turned the table's plugin off. */
 function unlessUnknown(error: unknown): [] {
-  const [unknownColumn, unknownTable] = [1054, 1109];
+  const unknownColumn = 1054;
+  const unknownTable = 1109;
   if ([unknownColumn, unknownTable].includes((error as { errno: number }).errno)) return [];
   throw error;
 }

@@ -72,7 +72,8 @@ export async function readTables(query: Query): Promise<MysqlTable[]> {
   const keys = Map.groupBy(links, ({ db, owner, id }) => quoted(db, owner, id));
   for (const [index, parts] of [...keys.values()].entries()) {
     const { db, owner, toDb, toTable, rules } = parts[0]!;
-    const [child, parent] = [tables.get(quoted(db, owner)), tables.get(quoted(toDb, toTable))];
+    const child = tables.get(quoted(db, owner));
+    const parent = tables.get(quoted(toDb, toTable));
     if (!child || !parent) continue;
     for (const { name } of parts) child.references[name] = parent.id;
     if (!/CASCADE|SET/.test(rules)) continue;

@@ -130,7 +130,8 @@ function testServerIn(path: string): void {
 
   test('adds no serialization failure, and shortens the wait for a deadlock', async () => {
     await using opened = await open(`${accounts}; CREATE TABLE others AS TABLE accounts`);
-    const [first, second] = [opened.sql, await opened.connect()];
+    const first = opened.sql;
+    const second = await opened.connect();
     for (const sql of [first, second]) await sql('BEGIN ISOLATION LEVEL SERIALIZABLE');
     for (const end of ['', 'COMMIT']) {
       await first(`UPDATE accounts SET n = n + 1; ${end}`);

@@ -135,7 +135,8 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
 
   test('a reset ends a leaked lock, but no reader', async () => {
     await using opened = await open(accounts);
-    const [leaker, reader] = [await opened.connect(), await opened.connect()];
+    const leaker = await opened.connect();
+    const reader = await opened.connect();
     await opened.sql('UPDATE accounts SET n = 1');
     await reader('BEGIN; SELECT * FROM accounts');
     await leaker('BEGIN; SELECT * FROM accounts FOR UPDATE');

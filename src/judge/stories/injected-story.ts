@@ -43,7 +43,8 @@ function resetStory({ resets }: Injected, { fromNs, toNs, calls }: Span): string
       : 0;
   const best = (some: readonly InjectedReset[]) =>
     some.toSorted((a, b) => weight(a) - weight(b)).at(-1);
-  const [earlier, then] = [best(before), best(during)];
+  const earlier = best(before);
+  const then = best(during);
   const among = during.length === 1 ? '' : `${grouped(during.length)} connections, among them `;
   return [
     ...(earlier === undefined || (then !== undefined && weight(then) >= weight(earlier))

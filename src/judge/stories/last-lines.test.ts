@@ -15,7 +15,8 @@ function quoted(printed: Readonly<Record<number, string>>, finding = crash): str
   const folder = mkdtempSync(join(tmpdir(), 'dsp-last-lines-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'nodes/n1'), { recursive: true });
-  let [log, stamps] = ['', ''];
+  let log = '';
+  let stamps = '';
   for (const [ms, text] of Object.entries(printed)) {
     log += `${text}\n`;
     stamps += `${Number(ms) * 1e6} ${log.length}\n`;

@@ -97,10 +97,8 @@ test.each([
 });
 
 test('the files that a node of the finding lost are named beside the sum', () => {
-  const [n1, n2] = [
-    { bytesLost: 5, filesLost: ['log-7'] },
-    { bytesLost: 2, filesLost: ['a', 'b'] },
-  ];
+  const n1 = { bytesLost: 5, filesLost: ['log-7'] };
+  const n2 = { bytesLost: 2, filesLost: ['a', 'b'] };
   expect(storyWith(traceOf([]), 'ok', stale, { n1, n2 })[1]).toContain(
     '(lost 7 unsynced bytes in all and 3 files; n1 lost 5 unsynced bytes and the file log-7)',
   );

@@ -16,7 +16,9 @@ async function replyOf(options: TlsOptions): Promise<Buffer> {
   return reply;
 }
 
-const [alert, handshake, serverHello] = [21, 22, 2];
+const alert = 21;
+const handshake = 22;
+const serverHello = 2;
 
 test.each(['TLSv1.2', 'TLSv1.3'] as const)('a %s server sends its ServerHello', async (version) => {
   const reply = await replyOf({ minVersion: version, maxVersion: version });

@@ -23,7 +23,8 @@ export function clientHello(): Uint8Array {
     vector(1, hex('00')), // No compression.
     vector(2, ...extensions),
   );
-  const [handshakeRecord, typeClientHello] = [hex('16 0301'), hex('01')];
+  const handshakeRecord = hex('16 0301');
+  const typeClientHello = hex('01');
   return Buffer.concat([handshakeRecord, vector(2, typeClientHello, body)]);
 }
 

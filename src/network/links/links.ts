@@ -171,7 +171,8 @@ async function openProxies(
   if (relay && !relayed) return openProxies(toxiproxy, { links, proxyAddresses });
   const known = new Map(
     hostPairsOf(links).map((pair) => {
-      const [name, back] = [linkName(pair), linkName({ from: pair.to, to: pair.from })];
+      const name = linkName(pair);
+      const back = linkName({ from: pair.to, to: pair.from });
       const routeOf = (wanted: string) => routes.find(({ link }) => linkName(link) === wanted);
       const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
       const address = relay ? listen : proxy;

@@ -38,7 +38,10 @@ function mysqlLogin(): Uint8Array {
 function mongodbHello(): Uint8Array {
   const elements = Buffer.from('\x10hello\0\x01\0\0\0\x02$db\0\x06\0\0\0admin\0\0', 'latin1');
   const documentLength = 4 + elements.length;
-  const [opMsg, flags, responseTo, requestId] = [2013, 0, 0, 1];
+  const opMsg = 2013;
+  const flags = 0;
+  const responseTo = 0;
+  const requestId = 1;
   const header = int32s(21 + documentLength, requestId, responseTo, opMsg, flags);
   const sectionKind = Buffer.of(0);
   return Buffer.concat([header, sectionKind, int32s(documentLength), elements]);

@@ -28,7 +28,8 @@ export class Backlog {
 
   take(): { readonly exchanges: Exchange[]; readonly unread: UnreadLink[] } {
     const taken = { exchanges: this.#exchanges, unread: [...this.#unread.values()] };
-    [this.#exchanges, this.#chars] = [[], 0];
+    this.#exchanges = [];
+    this.#chars = 0;
     this.#unread.clear();
     return taken;
   }

@@ -16,7 +16,8 @@ export class RationedHolds implements Policy {
   #earnedAtNs = -Infinity;
 
   use(policy: Policy, msMax: number): void {
-    [this.#policy, this.#msMax] = [policy, Math.min(msMax, holdMsMax)];
+    this.#policy = policy;
+    this.#msMax = Math.min(msMax, holdMsMax);
   }
 
   request(request: OpenExchange): RequestDecision | undefined {

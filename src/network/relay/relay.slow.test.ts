@@ -72,7 +72,8 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
   });
 
   test('makes one message late, and lets other connections and probes pass it', async () => {
-    const [one, other] = [await greeted(), await greeted()];
+    const one = await greeted();
+    const other = await greeted();
     await links.connections!.delay([link], 60_000);
     expect(await links.probe(link, answerMs)).toMatchObject({ forward: 'open' });
     let isAnswered = false;

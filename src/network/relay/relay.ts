@@ -55,7 +55,9 @@ export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
   const fraction = (): number => random.fraction();
   const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
-  const [late, holds, backlog] = [new LateMessages(), new RationedHolds(), new Backlog()];
+  const late = new LateMessages();
+  const holds = new RationedHolds();
+  const backlog = new Backlog();
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
   const gate = new RelayGate();
   const policies = [holds, dropper, policy, gate.policy];

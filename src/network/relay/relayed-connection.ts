@@ -47,12 +47,16 @@ export class RelayedConnection {
 
   /** `ask` is what a probe sends, once or several times, and nothing else. */
   constructor(link: Link, sender: Socket, receiver: Socket, ask: Uint8Array, state: RelayState) {
-    [this.#link, this.#sender, this.#receiver, this.#state] = [link, sender, receiver, state];
+    this.#link = link;
+    this.#sender = sender;
+    this.#receiver = receiver;
+    this.#state = state;
     this.#number = ++state.accepted;
     const tap = (this.#tap = this.#openTap());
     const forward = this.#lane(sender, receiver, link);
     const backward = this.#lane(receiver, sender, { from: link.to, to: link.from });
-    let [sentBytes, wasAnswered] = [0, false];
+    let sentBytes = 0;
+    let wasAnswered = false;
     sender.on('data', (bytes: Buffer) => {
       if (this.#isProbe && bytes.some((byte, i) => byte !== ask[(sentBytes + i) % ask.length])) {
         this.#isProbe = false;
@@ -139,7 +143,8 @@ export class RelayedConnection {
   }
 
   #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
-    const [chunk, execution] = [this.#tap.fromSender(bytes), this.#state.gate.execution];
+    const chunk = this.#tap.fromSender(bytes);
+    const execution = this.#state.gate.execution;
     if (execution && this.#channel)
       execution.forward(this.#channel, chunk, () => pass(bytes, chunk));
     else pass(bytes, chunk);

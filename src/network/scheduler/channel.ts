@@ -41,7 +41,8 @@ export class Channel {
   readonly #reset: () => void;
 
   constructor(tap: Tap, reset: () => void) {
-    [this.tap, this.#reset] = [tap, reset];
+    this.tap = tap;
+    this.#reset = reset;
   }
 
   cut(): void {

@@ -12,7 +12,8 @@ function gated() {
   gate.channels.set(1, channel);
   /** Returns the reply as the sender gets it. */
   function ask(commands: string, replies = '+OK'): string | undefined {
-    const [chunk, bytes] = [tap.fromSender(resp(commands)), Buffer.from(`${replies}\r\n`)];
+    const chunk = tap.fromSender(resp(commands));
+    const bytes = Buffer.from(`${replies}\r\n`);
     gate.execution!.forward(channel, chunk, () => tap.deliver(chunk));
     const awaited = gate.execution!.trackedOf(tap.open);
     let got: string | undefined;
@@ -113,7 +114,8 @@ function gatedSql() {
   return { api: gate.api, ask };
 }
 
-const [write, poll] = ['UPDATE a SET n = 1', 'SELECT n FROM b'];
+const write = 'UPDATE a SET n = 1';
+const poll = 'SELECT n FROM b';
 
 test.each([
   ['stays open', [], [], write],

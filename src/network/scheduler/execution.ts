@@ -28,13 +28,16 @@ export class Execution {
     habits: Habits,
     disturbance: Disturbance | null,
   ) {
-    [this.#channels, this.#habits, this.#disturbance] = [channels, habits, disturbance];
+    this.#channels = channels;
+    this.#habits = habits;
+    this.#disturbance = disturbance;
     this.recording = new Recording(habits);
     if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
   }
 
   announce(requests: readonly GatedRequest[]): Actor | null {
-    const [{ recording }, planned] = [this, this.#disturbance];
+    const { recording } = this;
+    const planned = this.#disturbance;
     const race = planned?.kind === 'race' && requests.length === 2 && !this.turns && planned;
     const owners = requests.map((request) => ({
       ...request,
@@ -68,7 +71,8 @@ export class Execution {
   }
 
   forward(channel: Channel, { requests, brief }: Chunk, pass: () => void): void {
-    const [{ recording }, { tap }] = [this, channel];
+    const { recording } = this;
+    const { tap } = channel;
     if (tap.unreadReason)
       this.#unread.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
     for (const each of requests) recording.track(channel, each, this.#armed?.failure.statement);
@@ -142,7 +146,9 @@ export class Execution {
       (each) => each.channel.tap.isInTransaction && this.#awaited?.has(each) !== false,
     );
     for (const { channel } of open) channel.cut();
-    const [[first], all, leaked] = [owners, [...tracked.values()], takenOver ?? open[0]];
+    const [first] = owners;
+    const all = [...tracked.values()];
+    const leaked = takenOver ?? open[0];
     if (first && !this.#disturbance)
       this.#habits.learnRequest(
         first,

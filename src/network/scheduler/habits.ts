@@ -20,7 +20,8 @@ export class Habits {
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
 
   learnIdle(exchange: Exchange): void {
-    const [key, values] = [keyOf(exchange), withoutTimes(exchange)];
+    const key = keyOf(exchange);
+    const values = withoutTimes(exchange);
     const known = this.#idle.get(key) ?? { isPoll: false, values };
     known.isPoll ||= isEmpty(exchange);
     if (known.values !== values || isClaim(exchange)) known.values = undefined;
@@ -28,7 +29,8 @@ export class Habits {
   }
 
   learnRequest({ actor, isConcurrent = false }: Owner, statements: readonly Tracked[]): void {
-    const [ids, before] = [new Set(statements.map(({ facts }) => facts.id)), this.usual.get(actor)];
+    const ids = new Set(statements.map(({ facts }) => facts.id));
+    const before = this.usual.get(actor);
     const predecessors = new Map<string, string | undefined>();
     for (const [at, { request, facts, channel }] of statements.entries()) {
       const previous = statements[at - 1];

@@ -52,8 +52,10 @@ export class Turns {
     second: Owner,
     switches: readonly Switch[],
   ) {
-    [this.#recording, this.#channels] = [recording, channels];
-    [this.#other, this.#switches] = [second, [...switches]];
+    this.#recording = recording;
+    this.#channels = channels;
+    this.#other = second;
+    this.#switches = [...switches];
   }
 
   /** Behind a lock, a request may reach a later switch only when the other one has finished. */
@@ -78,7 +80,8 @@ export class Turns {
       return true;
     this.#switches.shift();
     this.#hasSwitched = true;
-    [this.#stop, this.#sinceMs] = [parcel, performance.now()];
+    this.#stop = parcel;
+    this.#sinceMs = performance.now();
     return false;
   }
 
@@ -90,7 +93,8 @@ export class Turns {
   }
 
   lockQueries(): LockQuery[] {
-    const [nowMs, { activeMs }] = [performance.now(), this.#recording];
+    const nowMs = performance.now();
+    const { activeMs } = this.#recording;
     const pauseMs = Math.max(lockQueryMs, (nowMs - activeMs) / 4);
     const lastMs = Math.max(this.#queriedMs, this.#turn.activeMs);
     if (!this.#other.isSent || nowMs - lastMs < pauseMs) return [];
@@ -112,7 +116,9 @@ export class Turns {
 
   /** Passes the turn on, if that is due. */
   step(): void {
-    const [turn, other, nowMs] = [this.#turn, this.#other, performance.now()];
+    const turn = this.#turn;
+    const other = this.#other;
+    const nowMs = performance.now();
     const isRunning = this.#isRunning(turn);
     const isCalm = !isRunning && nowMs - turn.activeMs >= (turn.isConcurrent ? concurrentMs : 0);
     const slackMs = 5 * turn.usualMs;
@@ -137,8 +143,10 @@ export class Turns {
   }
 
   #pass(): void {
-    [this.#recording.turn, this.#other] = [this.#other, this.#turn];
-    [this.#turn.isSent, this.#stop] = [true, undefined];
+    this.#recording.turn = this.#other;
+    this.#other = this.#turn;
+    this.#turn.isSent = true;
+    this.#stop = undefined;
     this.#sinceMs = this.#turn.activeMs = performance.now();
   }
 

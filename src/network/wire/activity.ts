@@ -105,7 +105,8 @@ export class Activity implements TapObserver {
   #sessionOf(tap: Tap): Session {
     const known = this.#sessions.get(tap);
     if (known !== undefined) return known;
-    const [{ from, to }, name] = [tap.link, linkName(tap.link)];
+    const { from, to } = tap.link;
+    const name = linkName(tap.link);
     const totals = this.#links.get(name) ?? { from, to, requests: 0, writes: 0, polls: new Map() };
     const session = { totals, subscriptions: new Set<string>() };
     this.#links.set(name, totals);
@@ -118,7 +119,8 @@ const unused = { replies: 0, emptyReplies: 0, isListening: false };
 
 function countPoll({ polls }: Totals, { exchange, access }: OpenExchange, result: Result): void {
   if (access.kind !== 'read' && access.kind !== 'write') return;
-  const [shape, isEmpty] = [shapeOf(exchange), isEmptyResult(result.text)];
+  const shape = shapeOf(exchange);
+  const isEmpty = isEmptyResult(result.text);
   const kind = isClaim(exchange) ? 'claim' : 'poll';
   if (kind === 'poll' && !isEmpty && !polls.has(shape)) return;
   const poll = polls.get(shape) ?? { shape, kind, text: exchange.text, ...unused, last: '' };

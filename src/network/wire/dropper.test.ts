@@ -11,7 +11,8 @@ function dropperAt(fraction: number) {
 
 test('a reply is lost on an older connection too, but only on the links of the fault', () => {
   const { dropper, connect } = dropperAt(0);
-  const [hit, reverse] = [connect(), connect({ link: { from: link.to, to: link.from } })];
+  const hit = connect();
+  const reverse = connect({ link: { from: link.to, to: link.from } });
   expect(hit.ask('GET a')).toBe(true);
   dropper.start([link], { mode: 'reset', share: 0.1 });
   expect([hit.ask('SET a hunter2'), reverse.ask('SET a b')]).toEqual([false, true]);

@@ -63,7 +63,8 @@ export class ReplyDropper implements Policy {
     const { mode, share, durableShare = share * commitFactor } = this.#fault;
     if (this.#world.fraction(link) >= (isCommit ? durableShare : share)) return false;
     if (++this.#count <= listedMax) {
-      const [{ from, to }, request] = [link, brief()];
+      const { from, to } = link;
+      const request = brief();
       this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
     }
     if (mode === 'reset') reset();

@@ -31,7 +31,8 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   const isFailing = (link: Link): boolean => failing.size > 0 && failing.has(linkName(link));
 
   function decide(by: ErrorFamily, code: ErrorDecision['code'], isAfter = false): ErrorDecision {
-    const [own, name] = [counts[by], isAfter ? `${code} after` : code];
+    const own = counts[by];
+    const name = isAfter ? `${code} after` : code;
     return { by, code, isAfter, injected: () => void (own[name] = (own[name] ?? 0) + 1) };
   }
 
@@ -83,7 +84,8 @@ class Refusals {
   add({ from, to }: Link, { exchange: { connection, arrivedNs } }: OpenExchange): void {
     const own = this.#byConnection.get(connection) ?? { firstNs: arrivedNs, count: 0 };
     this.#byConnection.set(connection, own);
-    const [seconds, refusals] = [(arrivedNs - own.firstNs) / nsPerSecond, ++own.count];
+    const seconds = (arrivedNs - own.firstNs) / nsPerSecond;
+    const refusals = ++own.count;
     if (seconds > (this.longest?.seconds ?? 0)) this.longest = { from, to, seconds, refusals };
   }
 }

@@ -57,7 +57,9 @@ export class Frames {
       this.start = this.offset;
       this.offset += this.#size;
       this.#handle(this.#kept, 0, this.#size);
-      [this.#kept, this.#size, this.#arrived] = [undefined, undefined, 0];
+      this.#kept = undefined;
+      this.#size = undefined;
+      this.#arrived = 0;
     }
     return taken;
   }

@@ -9,7 +9,8 @@ import { type Listener, type ProtocolReader, type Result, Unreadable } from './r
 
 type Head = Parameters<OnHeadersCompleteParser>[0];
 
-const [bodyBytesMax, targetCharsMax] = [1000, 1000];
+const bodyBytesMax = 1000;
+const targetCharsMax = 1000;
 
 interface Pending {
   readonly method: string;
@@ -148,7 +149,8 @@ class Messages {
     this.#parser = new HTTPParser(type);
     this.#parser[HTTPParser.kOnMessageComplete] = () => {
       complete();
-      [this.start, this.isInBody] = [this.offset, false];
+      this.start = this.offset;
+      this.isInBody = false;
     };
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
       this.head = head;

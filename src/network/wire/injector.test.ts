@@ -32,7 +32,8 @@ function connection(login: readonly Turn[] = [], size = Infinity) {
     for (let at = 0; at < text.length;) yield Buffer.from(text.slice(at, (at += size)), 'latin1');
   }
   function turn(client: string, server = ''): Turn {
-    let [sent, received] = ['', ''];
+    let sent = '';
+    let received = '';
     const reply = (bytes: Uint8Array): void => {
       if (tap.fromReceiver(bytes)) received += textOf(tap.editedReply ?? bytes);
     };
@@ -51,7 +52,8 @@ function connection(login: readonly Turn[] = [], size = Infinity) {
 
 const failure = pg('E', `SERROR\0C34000\0Mportal "${marker}" does not exist\0\0`);
 const query = (sql: string): string => pg('Q', `${sql}\0`);
-const [serializable, insert] = ['BEGIN ISOLATION LEVEL SERIALIZABLE', 'INSERT INTO t VALUES (1)'];
+const serializable = 'BEGIN ISOLATION LEVEL SERIALIZABLE';
+const insert = 'INSERT INTO t VALUES (1)';
 
 async function postgresAfter(statements: readonly string[], size?: number) {
   const opened = connection(postgresLogin, size);
@@ -112,7 +114,8 @@ describe.each([1, 7, Infinity])('in chunks of %d bytes', (size) => {
     const prepared = my(1, '\0\x01\0\0\0\0\0\x01\0\0\0\0', column('?', 1), eof);
     turn(my(0, '\x16INSERT INTO t VALUES (?)'), prepared);
     const run = (types: string): string => my(0, `\x17\x01\0\0\0\0\x01\0\0\0\0${types}\x07`);
-    const [typed, untyped] = [run('\x01\x01\0'), run('\0')];
+    const typed = run('\x01\x01\0');
+    const untyped = run('\0');
     await fail();
     for (const each of [typed, untyped])
       expect(turn(each, my(1, ok)).join()).toMatch(/ROLLBACK.*#40001Deadlock/s);

@@ -35,7 +35,9 @@ export class Injector {
   #hasInjected = false;
 
   constructor(link: Link, connection: number, policies: readonly Policy[]) {
-    [this.#link, this.#connection, this.#policies] = [link, connection, policies];
+    this.#link = link;
+    this.#connection = connection;
+    this.#policies = policies;
   }
 
   /** Whether incomplete messages must wait. An injection may need edits after its fault's end. */
@@ -68,7 +70,8 @@ export class Injector {
     if (decision === undefined) return undefined;
     const { by, code, isAfter, injected } = decision;
     if (code === 'reset') {
-      [this.response, exchange.injectedBy] = [code, by];
+      this.response = code;
+      exchange.injectedBy = by;
       injected();
       return undefined;
     }
@@ -78,7 +81,8 @@ export class Injector {
     this.#hasInjected = true;
     const inject = (replacedStatus?: number): Buffer => {
       const { text, bytes } = errorReply(protocol, code, exchange.text);
-      [exchange.injectedBy, exchange.result] = [by, text];
+      exchange.injectedBy = by;
+      exchange.result = text;
       if (replacedStatus !== undefined) exchange.replacedStatus = replacedStatus;
       injected();
       return bytes;

@@ -98,7 +98,8 @@ export class Packet extends Fields {
 
   binaryValue(type: ValueType | undefined): string {
     if (type === undefined || this.lacks(9 + valueBytesMax)) return skipped;
-    const [{ code, isUnsigned }, { bytes }] = [type, this];
+    const { code, isUnsigned } = type;
+    const { bytes } = this;
     const size = integerBytes[code];
     if (size !== undefined) {
       const bits = size === 8 ? bytes.readBigUInt64LE(this.skip(8)) : BigInt(this.integer(size));

@@ -25,7 +25,8 @@ const capabilities = {
 /** Among MariaDB's extended capabilities. */
 const cachedColumns = 1 << 4;
 const status = { inTransaction: 0x01, moreResults: 0x08, cursor: 0x40 };
-const [okMark, fileMark] = [0x00, 0xfb];
+const okMark = 0x00;
+const fileMark = 0xfb;
 const tableColumnsMax = 0xff_ff;
 
 /** An SSLRequest is a login that ends before the user's name. The handshake of TLS follows it. */

@@ -201,7 +201,8 @@ export class MysqlReader implements ProtocolReader {
   }
 
   #inject(): Injection | undefined {
-    const [{ injector }, { start, offset }] = [this.#listener, this.#client];
+    const { injector } = this.#listener;
+    const { start, offset } = this.#client;
     const injection = injector?.decide(start);
     if (injection === undefined) return undefined;
     const substitute = mysqlSubstitute(this.#session.has('attributes'), injection.rollsBack);
@@ -212,12 +213,14 @@ export class MysqlReader implements ProtocolReader {
   /** Moves the types of a replaced execution into the next one that has none. */
   #keepTypes(prepared: Prepared, { bytes }: Packet, packetAt: number, isReplaced: boolean): void {
     if (this.#typesAt === undefined) return;
-    const [[from, to], { unsentTypes }] = [this.#typesAt, prepared];
+    const [from, to] = this.#typesAt;
+    const { unsentTypes } = prepared;
     const hasTypes = bytes[from] === 1;
     if (!isReplaced) prepared.unsentTypes = undefined;
     else if (hasTypes) prepared.unsentTypes = Buffer.from(bytes.subarray(from, to));
     if (isReplaced || hasTypes || unsentTypes === undefined) return;
-    const [injector, { start, offset }] = [this.#listener.injector!, this.#client];
+    const injector = this.#listener.injector!;
+    const { start, offset } = this.#client;
     // Too large to be edited. Without its types the server would misread the values.
     if (!injector.requests.canReplaceFrom(start)) return void (injector.response = 'reset');
     const header = mysqlHeader(offset - start - 5 + unsentTypes.length);

@@ -18,7 +18,10 @@ export class SqlState {
   /** Called for each statement, before `conflictsOf`. */
   follow(request: OpenExchange, dialect: Dialect): void {
     const { text } = request.exchange;
-    if (!request.isInTransaction) [this.#level, this.#hasWritten] = [this.#sessionLevel, false];
+    if (!request.isInTransaction) {
+      this.#level = this.#sessionLevel;
+      this.#hasWritten = false;
+    }
     if (this.#level === 'SERIALIZABLE') this.#hasWritten ||= request.access.writes.length > 0;
     if (!/isolation|\b(DISCARD|RESET|XA|LOCK|TEMP|TEMPORARY)\b/i.test(text)) return;
     for (const words of wordsOf(text, dialect)) {

@@ -54,7 +54,8 @@ function timestampText(bytes: Buffer, zone: string): string {
 }
 
 function intervalText(bytes: Buffer): string {
-  const [days, months] = [bytes.readInt32BE(8), bytes.readInt32BE(12)];
+  const days = bytes.readInt32BE(8);
+  const months = bytes.readInt32BE(12);
   const time = timeText(Number(bytes.readBigInt64BE()));
   return [months && `${months} mons`, days && `${days} days`, time].filter(Boolean).join(' ');
 }
@@ -67,11 +68,9 @@ const specialNumerics: Readonly<Record<number, string>> = {
 
 /** The digits have the base 10,000, and `weight` is the exponent of the first. */
 function numericText(bytes: Buffer): string {
-  const [count, weight, scale] = [
-    bytes.readUInt16BE(),
-    bytes.readInt16BE(2),
-    bytes.readUInt16BE(6),
-  ];
+  const count = bytes.readUInt16BE();
+  const weight = bytes.readInt16BE(2);
+  const scale = bytes.readUInt16BE(6);
   const digits = (from: number, length: number): string =>
     Array.from({ length: Math.min(length, elementsMax) }, (_, i) =>
       padded(from + i >= 0 && from + i < count ? bytes.readUInt16BE(8 + 2 * (from + i)) : 0, 4),
@@ -87,10 +86,12 @@ const elementsMax = 128;
 /** Recognised by its header, because an array of an enum has another OID in each database. */
 function arrayLiteral(bytes: Buffer): string | undefined {
   if (bytes.length < 12 || bytes.readUInt32BE() > 6 || bytes.readUInt32BE(4) > 1) return undefined;
-  const [dimensions, type] = [bytes.readUInt32BE(), bytes.readInt32BE(8)];
+  const dimensions = bytes.readUInt32BE();
+  const type = bytes.readInt32BE(8);
   if (dimensions === 0) return bytes.length === 12 ? "'{}'" : undefined;
   const decode = decoders.get(type) ?? literalOf;
-  let [at, count] = [12 + 8 * dimensions, 0];
+  let at = 12 + 8 * dimensions;
+  let count = 0;
   const element = (): string => {
     const size = bytes.readInt32BE(at);
     at += 4;

@@ -36,10 +36,8 @@ interface Pending {
   injection?: Injection | undefined;
 }
 
-const [clientFraming, serverFraming] = [
-  framingOf('\0BCDEFHPQSXcdfp'),
-  framingOf('123ACDEGHIKNRSTVWZcdnstv'),
-];
+const clientFraming = framingOf('\0BCDEFHPQSXcdfp');
+const serverFraming = framingOf('123ACDEGHIKNRSTVWZcdnstv');
 /** The codes that stand in place of a version in SSLRequest and GSSENCRequest. */
 const encryptionRequests = new Set([80_877_103, 80_877_104]);
 const notRun: Result = { text: 'skipped after the error', isError: true };
@@ -100,7 +98,8 @@ export class PostgresReader implements ProtocolReader {
     else if (type === 'S') this.#sync();
     else if (type === 'P') this.#parse(message);
     else if (type === 'D' || type === 'C') {
-      const [isPortal, name] = [message.byte() === 0x50, message.string()];
+      const isPortal = message.byte() === 0x50;
+      const name = message.string();
       if (type === 'C') return (isPortal ? this.#portals : this.#prepared).delete(name);
       const statement = isPortal ? this.#portals.get(name)?.statement : this.#prepared.get(name);
       if (statement && !isPortal) this.#described.set(statement.sql, statement);
@@ -116,7 +115,8 @@ export class PostgresReader implements ProtocolReader {
   }
 
   #inject(isSimple: boolean): void {
-    const [{ injector }, { start, offset }] = [this.#listener, this.#client];
+    const { injector } = this.#listener;
+    const { start, offset } = this.#client;
     const injection = injector?.decide(start, !this.#isAborted && this.#running === 1);
     if (injection === undefined) return;
     this.#pending.last!.injection = injection;
@@ -124,7 +124,9 @@ export class PostgresReader implements ProtocolReader {
   }
 
   #parse(message: Message): void {
-    const [name, sql, given] = [message.string(), message.string(), message.integers(4)];
+    const name = message.string();
+    const sql = message.string();
+    const given = message.integers(4);
     const previous = this.#prepared.get(name);
     const known = this.#described.get(sql) ?? (previous?.sql === sql ? previous : undefined);
     const types = known?.types.map((type, i) => given[i] || type) ?? [];
@@ -137,9 +139,11 @@ export class PostgresReader implements ProtocolReader {
   }
 
   #bind(message: Message): void {
-    const [name, statement] = [message.string(), this.#prepared.get(message.string())];
+    const name = message.string();
+    const statement = this.#prepared.get(message.string());
     if (statement === undefined) return this.#portals.delete(name);
-    const [given, count] = [message.integers(2), message.int16()];
+    const given = message.integers(2);
+    const count = message.int16();
     const parameters: string[] = [];
     for (let i = 0; i < count; i++)
       if (i < parametersMax)

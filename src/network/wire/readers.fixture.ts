@@ -56,7 +56,8 @@ export const parse = (sql: string): string => pg('P', `\0${sql}\0\0\0`);
 /** With binary parameters and results. */
 export const execute = (...all: readonly string[]): string =>
   pg('B', `\0\0\0\x01\0\x01${values(...all)}\0\x01\0\x01`) + pg('E', `\0${int32(0)}`);
-export const [sync, ready] = [pg('S'), pg('Z', 'I')];
+export const sync = pg('S');
+export const ready = pg('Z', 'I');
 export const postgresLogin: readonly Turn[] = [
   [pg('', int32(80_877_103)), 'N'],
   [pg('', '\0\x03\0\0\0'), pg('R', int32(3))],
@@ -72,7 +73,8 @@ export const my = (sequence: number, ...bodies: readonly string[]): string =>
     .join('');
 export const column = (name: string, type: number): string =>
   `\x03def\0\0\0${byte(name.length)}${name}\0\x0c\0\0\0\0\0\0${byte(type)}\0\0\0\0\0`;
-export const [ok, eof] = ['\0\0\0\x02\0\0\0', '\xfe\0\0\x02\0'];
+export const ok = '\0\0\0\x02\0\0\0';
+export const eof = '\xfe\0\0\x02\0';
 /** The server offers everything. */
 export const mysqlLogin = (capabilities = '\0\x02\0\0', extended = '\0'): Turn[] => [
   ['', my(0, `\n10.11\0\x05\0\0\0saltsalt\0\xfe\xff\0\0\0\xff\xff${'\0'.repeat(7)}\xff\0\0\0`)],

@@ -61,7 +61,8 @@ test.each<[string, Turn[], Turn]>([
 
 test('reads a reply that is longer than a string can be', () => {
   const lines: string[] = [];
-  const [reader, chunk] = [readerInto(lines), Buffer.alloc(1e5)];
+  const reader = readerInto(lines);
+  const chunk = Buffer.alloc(1e5);
   reader.fromClient(Buffer.from(commands('get a')));
   reader.fromServer(Buffer.from('$5000000000\r\n'));
   for (let i = 0; i < 50_000; i++) reader.fromServer(chunk);

@@ -14,8 +14,11 @@ export interface Collection {
 type Handle = (type: string, value: string | Collection) => void;
 
 /** A line has the limit that Redis has for inline commands. */
-const [lineCharsMax, depthMax, innerCharsMax] = [65_536, 1000, 2000];
-const [wordsMax, itemsMax] = [41, 8];
+const lineCharsMax = 65_536;
+const depthMax = 1000;
+const innerCharsMax = 2000;
+const wordsMax = 41;
+const itemsMax = 8;
 
 export class Values {
   /** Where the last complete value ends. */

@@ -89,8 +89,10 @@ export class RedisReader implements ProtocolReader {
     const { name, isPrivate, finish, injection } = pending;
     injection?.replaceReply(start, this.#replyEnd);
     if (name === 'MONITOR') this.#isMonitor = true;
-    if (name === 'RESET')
-      [this.#subscriptions, this.#arraysAreMessages] = [{ '': 0, p: 0, s: 0 }, false];
+    if (name === 'RESET') {
+      this.#subscriptions = { '': 0, p: 0, s: 0 };
+      this.#arraysAreMessages = false;
+    }
     const text = textOf(value);
     // Even an error may quote the arguments, so only its code is kept.
     finish({ text: isPrivate ? (/^[A-Z]+/.exec(text)?.[0] ?? '…') : text, isError });
@@ -104,7 +106,8 @@ export class RedisReader implements ProtocolReader {
       return false;
     const [, name, prefix] = /^'(([ps]?)(?:message|(?:un)?subscribe))'$/.exec(items[0]!) ?? [];
     if (name === undefined || name.endsWith('message')) return name !== undefined;
-    const [counts, kind] = [this.#subscriptions, prefix as '' | 'p' | 's'];
+    const counts = this.#subscriptions;
+    const kind = prefix as '' | 'p' | 's';
     // The server counts channels and patterns together.
     counts[kind] = Number(items[2]) - { '': counts.p, p: counts[''], s: 0 }[kind];
     this.#arraysAreMessages = type === '*' && counts[''] + counts.p + counts.s > 0;

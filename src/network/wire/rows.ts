@@ -3,7 +3,8 @@
 /** An ORM reads every column, and the one that matters may come late. */
 export const columnsMax = 48;
 export const parametersMax = 100;
-const [rowsMax, resultsMax] = [3, 20];
+const rowsMax = 3;
+const resultsMax = 20;
 
 /** Redaction finds a value's column in the result, so a name has no `=`, comma or quote. */
 export const columnName = (name: string): string => name.replaceAll(/[^\w?]/g, '_') || '_';

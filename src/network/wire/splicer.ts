@@ -32,14 +32,17 @@ export class Splicer {
     }
     this.#held.push(bytes);
     if (upTo === this.#heldFrom) return Buffer.alloc(0);
-    const [all, from, parts] = [Buffer.concat(this.#held), this.#heldFrom, [] as Uint8Array[]];
+    const all = Buffer.concat(this.#held);
+    const from = this.#heldFrom;
+    const parts = [] as Uint8Array[];
     for (const edit of this.#edits.splice(0)) {
       parts.push(all.subarray(this.#done - from, edit.start - from), edit.bytes);
       this.#done = edit.end;
     }
     parts.push(all.subarray(this.#done - from, upTo - from));
     this.#held = upTo < received ? [all.subarray(upTo - from)] : [];
-    [this.#done, this.#heldFrom] = [Math.max(this.#done, upTo), upTo];
+    this.#done = Math.max(this.#done, upTo);
+    this.#heldFrom = upTo;
     return Buffer.concat(parts);
   }
 }

@@ -3,7 +3,8 @@
  * used for long are forgotten: when the newer of two generations is full, the older is dropped.
  */
 
-const [generationCharsMax, entryChars] = [4_000_000, 500];
+const generationCharsMax = 4_000_000;
+const entryChars = 500;
 
 /** Its parameters are not recorded: without their columns, a password could not be recognised. */
 export const unknownStatement = 'a prepared statement';
@@ -22,8 +23,11 @@ export class StatementCache<Key, Value extends { readonly sql: string }> {
   set(key: Key, value: Value): Value {
     this.#chars += charsOf(value) - charsOf(this.#newer.get(key));
     this.#newer.set(key, value);
-    if (this.#chars > generationCharsMax)
-      [this.#older, this.#newer, this.#chars] = [this.#newer, new Map(), 0];
+    if (this.#chars > generationCharsMax) {
+      this.#older = this.#newer;
+      this.#newer = new Map();
+      this.#chars = 0;
+    }
     return value;
   }
 

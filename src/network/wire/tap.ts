@@ -55,7 +55,8 @@ export interface Chunk {
   readonly resets?: boolean;
 }
 
-const [briefRequestsMax, briefCharsMax] = [20, 80];
+const briefRequestsMax = 20;
+const briefCharsMax = 80;
 
 export class Tap {
   /** Whether a reply was lost. */
@@ -197,7 +198,8 @@ export class Tap {
   /** Returns whether to reset. That waits until the reply is read, since it may close the tap. */
   #decideReply(chunk: Chunk): boolean {
     const { link, policies, reset } = this.#options;
-    let [isDeciding, mustReset] = [true, false];
+    let isDeciding = true;
+    let mustReset = false;
     const reply = {
       link,
       requests: this.open,

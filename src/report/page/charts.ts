@@ -22,7 +22,8 @@ export function charts(context: Context): HTMLElement {
   const build = () => {
     for (const plot of plots) plot.destroy();
     const theme = currentTheme();
-    const [throughput, latency] = [el('figure'), el('figure')];
+    const throughput = el('figure');
+    const latency = el('figure');
     fill(box, throughput, latency);
     plots = [
       new uPlot(throughputChart(context, theme, width(box)), throughputData(report), throughput),

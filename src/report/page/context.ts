@@ -76,7 +76,8 @@ export function eventsOf(report: Report, finding: number | undefined): readonly 
 /** Selects an operation, and moves the timeline to it if it is not in view. */
 export function chooseOperation({ operations, store }: Context, place: number): void {
   const { window } = store.get();
-  const [startUs, endUs] = [operations.callUs[place]!, operations.endUs[place]!];
+  const startUs = operations.callUs[place]!;
+  const endUs = operations.endUs[place]!;
   const visible = endUs >= window.startUs && startUs <= window.endUs;
   const half = (window.endUs - window.startUs) / 2;
   store.set({

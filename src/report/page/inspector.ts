@@ -56,7 +56,8 @@ function contentOf(context: Context, place: number): Element[] {
 
 function factsOf({ operations, report }: Context, place: number): [string, string][] {
   const { text, callUs, endUs, process, invokeIndex, completeIndex, isOpen } = operations;
-  const [startUs, untilUs] = [callUs[place]!, endUs[place]!];
+  const startUs = callUs[place]!;
+  const untilUs = endUs[place]!;
   const done = completeIndex[place]!;
   const answer = done < 0 ? 'no response' : `its response is entry ${done}`;
   const lasted = isOpen(place) ? 'without an end' : `for ${duration(untilUs - startUs)}`;

@@ -6,7 +6,9 @@ import { duration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
-const [rowsMin, rowsMax, trialRowsMax] = [4, 24, 14];
+const rowsMin = 4;
+const rowsMax = 24;
+const trialRowsMax = 14;
 const screenPx = 900;
 
 /** In a trial, times say only how long dsp waited, and each statement's request is known. */

@@ -79,11 +79,9 @@ export function unpack(
 /** `read → 4`, `write 4`, `write 4: timeout`. */
 export function textOf(operations: Operations, place: number): string {
   const { text, outcome } = operations;
-  const [f, input, result] = [
-    text(place, 'functions'),
-    text(place, 'inputs'),
-    text(place, 'results'),
-  ];
+  const f = text(place, 'functions');
+  const input = text(place, 'inputs');
+  const result = text(place, 'results');
   const asked = input === '' ? f : `${f} ${input}`;
   if (result === '' || (outcome[place] === 0 && result === input)) return asked;
   return outcome[place] === 0 ? `${asked} → ${result}` : `${asked}: ${result}`;

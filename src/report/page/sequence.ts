@@ -67,7 +67,8 @@ function arrow(
   x: (lane: number) => number,
   namesAction: boolean,
 ): HTMLElement[] {
-  const [left, right] = [x(Math.min(from, to)), x(Math.max(from, to))];
+  const left = x(Math.min(from, to));
+  const right = x(Math.max(from, to));
   const line = el('div', {
     class: `sequence-arrow sequence-${kind} ${to < from ? 'leftward' : 'rightward'}`,
     role: 'img',

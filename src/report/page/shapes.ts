@@ -24,7 +24,8 @@ export const hatching = (id: string, size: number, lineWidth: number): SVGElemen
 /** The path of a triangle at the end of a line. */
 export function arrowHead(from: Point, to: Point, length: number, halfWidth: number): string {
   const distance = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [dx, dy] = [(to.x - from.x) / distance, (to.y - from.y) / distance];
+  const dx = (to.x - from.x) / distance;
+  const dy = (to.y - from.y) / distance;
   const corner = (side: number) =>
     `${to.x - length * dx - side * halfWidth * dy} ${to.y - length * dy + side * halfWidth * dx}`;
   return `M${to.x} ${to.y}L${corner(1)}L${corner(-1)}Z`;

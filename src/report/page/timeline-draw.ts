@@ -85,7 +85,8 @@ function drawAxis({ pen, theme, geometry: at }: Ground): void {
 function drawPhases({ pen, theme, geometry: at }: Ground, report: Report): void {
   pen.textAlign = 'left';
   for (const phase of report.phases) {
-    const [from, to] = [at.x(phase.startUs), at.x(phase.endUs)];
+    const from = at.x(phase.startUs);
+    const to = at.x(phase.endUs);
     if (to < gutter || from > at.width) continue;
     pen.fillStyle = theme.line;
     pen.fillRect(from, at.phasesTop, 1, at.height - at.phasesTop);
@@ -101,7 +102,8 @@ function drawPhases({ pen, theme, geometry: at }: Ground, report: Report): void 
  */
 function drawFaultBands({ pen, theme, geometry: at }: Ground, report: Report): void {
   for (const fault of report.faults) {
-    const [from, to] = [at.x(fault.startUs), at.x(fault.endUs)];
+    const from = at.x(fault.startUs);
+    const to = at.x(fault.endUs);
     if (fault.outcome === 'skipped' || to < gutter || from > at.width) continue;
     const top = at.faultsTop + at.families.indexOf(fault.family) * at.rowHeight;
     pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
@@ -114,7 +116,8 @@ function drawFaultBands({ pen, theme, geometry: at }: Ground, report: Report): v
 function drawFaultLabels({ pen, theme, geometry: at }: Ground, report: Report): void {
   pen.textAlign = 'left';
   for (const fault of report.faults) {
-    const [from, to] = [at.x(fault.startUs), at.x(fault.endUs)];
+    const from = at.x(fault.startUs);
+    const to = at.x(fault.endUs);
     if (to < gutter || from > at.width) continue;
     const top = at.faultsTop + at.families.indexOf(fault.family) * at.rowHeight;
     const left = Math.max(from, gutter);

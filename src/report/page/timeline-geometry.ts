@@ -124,7 +124,8 @@ function operationAt(
   let best: { place: number; distance: number; length: number } | undefined;
   for (let i = firstEndingAfter(lane, endUs, us(x - tolerance)); i < lane.length; i++) {
     const place = lane[i]!;
-    const [from, to] = [toX(callUs[place]!), toX(endUs[place]!)];
+    const from = toX(callUs[place]!);
+    const to = toX(endUs[place]!);
     if (from > x + tolerance) break;
     if (!isShown(place)) continue;
     const distance = Math.max(0, from - x, x - to);
@@ -161,7 +162,8 @@ export function clientsOf(
   const first = firstEndingAfter(lane, endUs, startUs);
   const next = firstEndingAfter(lane, callUs, untilUs);
   const clientAt = (at: number) => process[lane[Math.max(0, Math.min(at, lane.length - 1))]!];
-  const [from, to] = [clientAt(Math.min(first, next - 1)), clientAt(next - 1)];
+  const from = clientAt(Math.min(first, next - 1));
+  const to = clientAt(next - 1);
   return from === to ? `client ${from}` : `client ${from}…${to}`;
 }
 

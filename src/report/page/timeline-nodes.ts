@@ -26,7 +26,8 @@ export function drawNodeFaults({ pen, theme, geometry: at }: Ground, { faults }:
     const top = at.nodesTop + lane * at.nodeHeight;
     const own = faults.filter(({ nodes }) => nodes?.includes(node));
     for (const [i, { family, startUs, endUs, outcome }] of own.entries()) {
-      const [from, to] = [at.x(startUs), at.x(endUs)];
+      const from = at.x(startUs);
+      const to = at.x(endUs);
       if (to < gutter || from > at.width) continue;
       pen.globalAlpha = outcome === 'installed' ? 0.25 : 0.1;
       pen.fillRect(from, top + 2, Math.max(2, to - from), at.nodeHeight - 4);

@@ -48,7 +48,8 @@ export const touches = (a: TimeRange, b: TimeRange): boolean =>
   a.startUs <= b.endUs && a.endUs >= b.startUs;
 
 function hull(ranges: readonly TimeRange[]): TimeRange {
-  let [startUs, endUs] = [Infinity, -Infinity];
+  let startUs = Infinity;
+  let endUs = -Infinity;
   for (const range of ranges) {
     startUs = Math.min(startUs, range.startUs);
     endUs = Math.max(endUs, range.endUs);

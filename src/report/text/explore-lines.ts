@@ -7,7 +7,11 @@ import { statementLines } from './interleaving-lines.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
 
-const [statementsMax, rowsMax, cellLinesMax, findingsMax, subjectsMax] = [14, 8, 3, 30, 100];
+const statementsMax = 14;
+const rowsMax = 8;
+const cellLinesMax = 3;
+const findingsMax = 30;
+const subjectsMax = 100;
 
 /** The statements of a finding's trial, and what it left beside the undisturbed runs. */
 export function trialLines(finding: Finding, columns = Infinity): string[] {
@@ -102,7 +106,8 @@ export const coverageRows = (verdict: VerdictFile): string[][] =>
 
 export function explorationMarkdown(verdict: VerdictFile): string[] {
   const { tried, remarks } = shownExploration(verdict)!;
-  const [findings, subjects] = [reported(verdict), coverageRows(verdict)];
+  const findings = reported(verdict);
+  const subjects = coverageRows(verdict);
   const more = findings.splice(findingsMax).length + subjects.splice(subjectsMax).length;
   const paragraphsOf = (finding: Finding, i: number): string[] => {
     const lines = [...trialLines(finding), '', ...adviceLines(finding)]

@@ -197,7 +197,8 @@ describe('timeouts', () => {
     await clock.until(
       interpreter.interpret(limit(8, stagger(seededRandom(1), 10, constant(read)))),
     );
-    const [invoked, given] = [timesMs(entries, 'invoke'), timesMs(entries, 'info')];
+    const invoked = timesMs(entries, 'invoke');
+    const given = timesMs(entries, 'info');
     expect(given.map((each) => each.toFixed(6))).toEqual(
       invoked.map((each) => (each + 1_000).toFixed(6)),
     );

@@ -246,7 +246,8 @@ describe('the same seed', () => {
   };
 
   test('gives the same operations, whatever the answers and their order', async () => {
-    const [a, b] = [await operations(7, 1), await operations(7, 2)];
+    const a = await operations(7, 1);
+    const b = await operations(7, 2);
     const length = Math.min(a.length, b.length);
     expect(length).toBeGreaterThan(100);
     expect(a.slice(0, length)).toEqual(b.slice(0, length));

@@ -15,7 +15,8 @@ import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { LoadWatch } from './load-watch.ts';
 
 /** Messages that contain values would otherwise make the history grow without bound. */
-const [goalsMax, violationsMax] = [2000, 200];
+const goalsMax = 2000;
+const violationsMax = 200;
 
 /** Disposal stops the recording, and is idempotent. */
 export function recordAssertions(
@@ -25,7 +26,8 @@ export function recordAssertions(
   loadWatch?: Pick<LoadWatch, 'report'>,
 ): Disposable | undefined {
   if (assertions === undefined) return undefined;
-  const [evaluated, violated] = [new Set<string>(), new Set<string>()];
+  const evaluated = new Set<string>();
+  const violated = new Set<string>();
   const goals = new Map<string, Goal>();
   let isClosed = false;
   let misused: string | undefined;

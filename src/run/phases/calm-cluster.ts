@@ -35,9 +35,11 @@ export async function noteIdleTraffic(
   signal: AbortSignal,
 ): Promise<void> {
   if (max === undefined) return;
-  let [perSecond, seconds] = [Infinity, 0];
+  let perSecond = Infinity;
+  let seconds = 0;
   while (perSecond > max && (seconds === 0 || seconds < secondsMax)) {
-    const [fromNs, before] = [clock.now(), await links.connections!.messageCount()];
+    const fromNs = clock.now();
+    const before = await links.connections!.messageCount();
     await sleep(clock, nsPerSecond);
     if (signal.aborted) return;
     const sent = (await links.connections!.messageCount()) - before;

@@ -51,7 +51,8 @@ async function runCounts(
 ): Promise<Record<string, Held>> {
   const held: Record<string, Held> = {};
   for (const [name, resource] of Object.entries(counts)) {
-    const [controller, timeout] = [new AbortController(), Promise.withResolvers<never>()];
+    const controller = new AbortController();
+    const timeout = Promise.withResolvers<never>();
     const cancel = clock.after(countSecondsMax * nsPerSecond, () => {
       timeout.reject(new Error(`no result within ${countSecondsMax} s`));
       controller.abort();

@@ -30,7 +30,8 @@ export function trackObservations(workload: Workload): Observations {
   let collected: Entry[] | undefined;
   const baseline = new Baseline();
   let recovery: RecoveryProgress | undefined;
-  let [invoked, timedOut] = [0, 0];
+  let invoked = 0;
+  let timedOut = 0;
   const backlog = new Backlog();
   return {
     backlog,

@@ -5,7 +5,8 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 import { wireOptions } from './wire-options.ts';
 
-export const [valueBytes, readOnlyPhases] = ['load.value-bytes', 'load.read-only-phases'];
+export const valueBytes = 'load.value-bytes';
+export const readOnlyPhases = 'load.read-only-phases';
 
 /** The load options that apply to a workload with these calls, with their descriptions. */
 export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<string, string> => ({

@@ -6,7 +6,8 @@ import { hasExternalRoles } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 
-const [wireRead, wireHoldShare] = ['wire.read', 'wire.hold-share'];
+const wireRead = 'wire.read';
+const wireHoldShare = 'wire.hold-share';
 const usualHoldShare = 0.05;
 
 export const wireOptions = {

@@ -99,10 +99,8 @@ describe('a simulated run', () => {
 
 test('many seeds repeat, each in this process and in memory', async () => {
   for (let seed = 0; seed < scaled(10); seed++) {
-    const [one, two] = [
-      await simulate(planOf(`${seed}`), builtIn),
-      await simulate(planOf(`${seed}`), builtIn),
-    ];
+    const one = await simulate(planOf(`${seed}`), builtIn);
+    const two = await simulate(planOf(`${seed}`), builtIn);
     expect(JSON.stringify([two.history, two.events])).toBe(
       JSON.stringify([one.history, one.events]),
     );

@@ -66,7 +66,8 @@ export async function recordMessages(
   if (times.length === 0) return;
   const periods = periodsAround(times);
   const messages: Message[] = [];
-  const [{ roles }, topology] = [definitions.systems[plan.system]!, topologyOf(plan)];
+  const { roles } = definitions.systems[plan.system]!;
+  const topology = topologyOf(plan);
   const isDatabase = (host: string): boolean =>
     roles[roleOf(topology, host as HostId)?.name ?? '']?.stepped !== undefined;
   const record = ({ sentMs, arrivedMs, ...rest }: Delivery): void => {

@@ -35,7 +35,8 @@ export class WireRecording implements AsyncDisposable {
   #isEnding = false;
 
   constructor(links: Pick<Links, 'all' | 'wire'>, settings: WireSettings) {
-    [this.#links, this.#settings] = [links, settings];
+    this.#links = links;
+    this.#settings = settings;
     this.#timeoutMs = settings.operationTimeoutMs;
   }
 
@@ -54,7 +55,8 @@ export class WireRecording implements AsyncDisposable {
   /** A sweep passes the timeout that it has derived. */
   onLoad(isRunning: boolean, timeoutMs = this.#timeoutMs): void {
     if (timeoutMs !== this.#timeoutMs) this.#slow.clear();
-    [this.#isLoading, this.#timeoutMs] = [isRunning, timeoutMs];
+    this.#isLoading = isRunning;
+    this.#timeoutMs = timeoutMs;
     this.#setHolds();
   }
 
@@ -67,10 +69,8 @@ export class WireRecording implements AsyncDisposable {
     // Timeouts are usual under faults.
     if (type === 'info') return;
     const isSlow = tookMs > this.#timeoutMs / 2;
-    const [before, needed] = [
-      this.#slow.size,
-      isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1,
-    ];
+    const before = this.#slow.size;
+    const needed = isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1;
     if (needed > 0) this.#slow.set(f, needed);
     else this.#slow.delete(f);
     if (this.#slow.size !== before) this.#setHolds();

@@ -21,7 +21,8 @@ import { simulate } from '../simulate.ts';
 import { budgetOf } from '../verdict/checker-specs.ts';
 import { compareRuns, linesInFolder, linesOf, type RunLines } from './same-run.ts';
 
-const [findingsMax, suspectsMax] = [20, 50];
+const findingsMax = 20;
+const suspectsMax = 50;
 
 const aboutActions = ({ findings }: VerdictFile): Finding[] =>
   findings.filter(({ type }) => actionFindings.has(type)).slice(0, findingsMax);
@@ -71,7 +72,8 @@ const comparable = (run: RunLines): RunLines =>
 
 /** The actions that the picture will probably show: those it cites, and rivals for their keys. */
 function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): number[] {
-  const [ids, cited] = [shownIds(finding), new Set(finding.entries)];
+  const ids = shownIds(finding);
+  const cited = new Set(finding.entries);
   const shown = performed.filter(({ id }) => ids.includes(id));
   const isSuspect = ({ index, key, callNs, returnNs }: PerformedAction): boolean =>
     cited.has(index) ||

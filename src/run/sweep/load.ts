@@ -70,7 +70,8 @@ export class SweepLoad {
    */
   around({ family, value, seconds }: Fault, settings: LoadSettings): Generator {
     const before = this.#faultOperations;
-    const [start, stop] = [once({ f: 'start', value }), once({ f: 'stop', value: null })];
+    const start = once({ f: 'start', value });
+    const stop = once({ f: 'stop', value: null });
     const fault = any(
       onNemesis(family, phases(start, sleep(seconds), stop)),
       until(() => this.#faultOperations > before, this.#surge(settings, 6)),

@@ -48,7 +48,8 @@ export const roleFaults = {
   pause: (role) => ({ family: 'pause', value: aimAt(role, 'one'), seconds: 6 }),
 } satisfies Record<string, (role: RoleNodes) => Fault>;
 
-const [shareMax, durableShareMax] = [0.2, 0.6];
+const shareMax = 0.2;
+const durableShareMax = 0.6;
 
 /** At a fixed share, an action of 30 statements would always fail before it got to its commit. */
 const onceIn = (count: number, limit = shareMax): number =>

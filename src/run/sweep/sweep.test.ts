@@ -37,7 +37,8 @@ test('eases only the derived settings for a saturated service', () => {
 });
 
 test('uses each id once across steps, and starts a fault while requests are in flight', async () => {
-  const [clock, random] = [new VirtualClock(), seededRandom('1')];
+  const clock = new VirtualClock();
+  const random = seededRandom('1');
   const load = new SweepLoad(
     actionLoad({ actions: { buy: async () => {} } }, random),
     random,

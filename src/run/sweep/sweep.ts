@@ -69,7 +69,8 @@ export class Sweep {
     cluster.onLoad?.(false);
     cluster.allowResets?.(false);
     this.#begin(calmStep);
-    const [boundSeconds, burst] = [plan.recoveryBoundSeconds, () => this.#burst()];
+    const boundSeconds = plan.recoveryBoundSeconds;
+    const burst = () => this.#burst();
     this.#watcher = await watchLeftovers({ cluster, boundSeconds, burst, signal });
     this.#settings = await this.#measure();
     const { timeoutMs } = this.#settings;
@@ -144,7 +145,8 @@ export class Sweep {
   /** Resolves to whether the fault hit something, and a busy host let it meet enough actions. */
   async #inject(planned: PlannedStep): Promise<boolean> {
     const { history, actions } = this.#run;
-    const [from, before] = [history.length, actions!.log.actions.length];
+    const from = history.length;
+    const before = actions!.log.actions.length;
     const size = planned.isSampled ? sampled : faulty;
     const seconds = this.#lengthOf({ ...size, seconds: planned.seconds });
     const load = this.#load.around({ ...planned, seconds }, this.#settings);

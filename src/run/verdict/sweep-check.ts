@@ -128,7 +128,9 @@ function gapIn(
   const all = (outcome: StepResult['outcome']) => steps.filter((step) => step.outcome === outcome);
   const share = ({ length }: readonly StepResult[]) =>
     `${length} of ${counted(steps.length, 'step')}`;
-  const [cut, notRun, missed] = [all('cut-off'), all('not-run'), all('hit-nothing')];
+  const cut = all('cut-off');
+  const notRun = all('not-run');
+  const missed = all('hit-nothing');
   const open = all('undecided').find(({ why }) => why !== alreadyBroken);
   if (open) return ['undecided', `after step ${open.id}, ${open.why}`];
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';

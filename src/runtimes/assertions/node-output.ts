@@ -25,7 +25,9 @@ export class NodeOutput {
   #nextRead: NodeJS.Immediate | undefined;
 
   constructor(folder: string, start: number, onLine: (line: string) => void) {
-    [this.#folder, this.start, this.#onLine] = [folder, start, onLine];
+    this.#folder = folder;
+    this.start = start;
+    this.#onLine = onLine;
     this.#path = join(folder, outputName);
     this.#current = new OutputFile(this.#path, onLine);
     try {

@@ -6,7 +6,8 @@ import { OutputFile } from './output-file.ts';
 
 function linesAfter(write: (path: string, file: OutputFile) => void): string[] {
   using folder = temporaryFolder();
-  const [path, lines] = [join(folder.path, 'out'), [] as string[]];
+  const path = join(folder.path, 'out');
+  const lines = [] as string[];
   const file = new OutputFile(path, (line) => lines.push(line));
   write(path, file);
   file.close();

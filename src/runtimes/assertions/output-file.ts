@@ -76,7 +76,8 @@ export class OutputFile {
     let start = 0;
     for (let end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
       const line = Buffer.concat([...this.#pending, piece.subarray(start, end)]);
-      [this.#pending, this.#pendingBytes] = [[], 0];
+      this.#pending = [];
+      this.#pendingBytes = 0;
       this.#onLine(line.toString('utf8').replaceAll('\0', '').trimStart());
     }
     if (start === piece.length || this.#pendingBytes >= lineBytesMax) return;

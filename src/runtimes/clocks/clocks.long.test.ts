@@ -34,7 +34,8 @@ async function start(node: NodeId, command = [process.execPath, '-e', program]):
   clocks.started(node, child.pid!);
   const lines = createInterface({ input: child.stdout });
   const ahead = async () => {
-    const [wallBefore, before] = [hostDate().getTime(), performance.now()];
+    const wallBefore = hostDate().getTime();
+    const before = performance.now();
     child.stdin.write('\n');
     const [line] = (await once(lines, 'line')) as [string];
     const tookMs = performance.now() - before;

@@ -49,11 +49,14 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
   eachMapping(own.map, (mapping) => {
     if (mapping.source === null) return;
     let file = sources(own)(mapping.source);
-    let [line, column] = [mapping.originalLine, mapping.originalColumn];
+    let line = mapping.originalLine;
+    let column = mapping.originalColumn;
     if (file?.next !== undefined) {
       const original = originalPositionFor(file.next.map, { line, column });
       if (original.source === null) return;
-      [file, line, column] = [sources(file.next)(original.source), original.line, original.column];
+      file = sources(file.next)(original.source);
+      line = original.line;
+      column = original.column;
     }
     const inScript = scriptOffset(script, mapping.generatedLine, mapping.generatedColumn);
     file?.pairs.push([(file.lineStarts[line - 1] ?? Infinity) + column, inScript]);

@@ -8,7 +8,8 @@ export const lineStartsOf = (text: string): number[] => [
 
 /** The number of sorted values that are below `limit`. */
 export function countBelow(sorted: ArrayLike<number>, limit: number): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (sorted[middle]! < limit) low = middle + 1;

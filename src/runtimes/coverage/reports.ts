@@ -26,7 +26,8 @@ function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): Fil
   });
   const counted = points.map((point, at) => ({ point, count: counts[at]! }));
   const ofKind = (kind: Point['kind']) => counted.filter(({ point }) => point.kind === kind);
-  const [statements, functions] = [ofKind('statement'), ofKind('function')];
+  const statements = ofKind('statement');
+  const functions = ofKind('function');
   const choices = [...Map.groupBy(ofKind('branch'), ({ point }) => point.choice).values()];
   const byIndex = <T, U>(items: readonly T[], of: (item: T, at: number) => U): Record<string, U> =>
     Object.fromEntries(items.map((item, at) => [at, of(item, at)]));

@@ -10,7 +10,8 @@ import { textOf } from './text-of.ts';
 import { lineStartsOf, positionAt } from './positions.ts';
 import type { SyntaxNode } from './syntax.ts';
 
-const [entriesMax, fileBytesMax] = [50_000, 2 ** 20];
+const entriesMax = 50_000;
+const fileBytesMax = 2 ** 20;
 const skipped = /^(\..*|node_modules|results|coverage|tests?|__tests__)$|\.(test|spec|d)\.\w+$/;
 
 /** The folders are searched breadth first, up to a limit. */

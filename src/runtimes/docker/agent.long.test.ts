@@ -14,7 +14,8 @@ import { agentAt, type Agent, type AgentConfig } from './agent.ts';
 import { containerFaults } from './host-faults.ts';
 import { proberBy } from './prober.ts';
 
-const [n1, n2] = [nodeId(1), nodeId(2)];
+const n1 = nodeId(1);
+const n2 = nodeId(2);
 const program = fileURLToPath(new URL('./agent-main.ts', import.meta.url));
 
 let folder: string;

@@ -53,7 +53,8 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
   const folder = runFile(run.spec, 'docker-probe');
   using cleanUp = new DisposableStack();
   cleanUp.defer(() => fs.rmSync(folder, { recursive: true, force: true }));
-  const [shared, log] = [join(folder, 'shared'), join(folder, 'log')];
+  const shared = join(folder, 'shared');
+  const log = join(folder, 'log');
   const token = randomUUID();
   fs.mkdirSync(shared, { recursive: true });
   fs.chmodSync(shared, 0o1777);

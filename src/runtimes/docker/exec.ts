@@ -30,7 +30,8 @@ export async function execProgram(
   });
   const stream = await exec.start({ hijack: true, stdin: true });
   if (stream instanceof Socket) stream.setNoDelay(true);
-  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const stdout = new PassThrough();
+  const stderr = new PassThrough();
   container.modem.demuxStream(stream, stdout, stderr);
   const end = (): void => [stdout, stderr].forEach((each) => each.end());
   stream.once('end', end).once('close', end);

@@ -109,7 +109,8 @@ export function nodeContainers(
   const { faults, disks, versions } = equipment;
   const containers = new Map<NodeId, RunningContainer>();
   const created = new Map<NodeId, Version>();
-  const [copiesOf, volumesOf] = [copiesFor(run), sharedVolumesFor(run)];
+  const copiesOf = copiesFor(run);
+  const volumesOf = sharedVolumesFor(run);
   const readOnlyOf = readOnlyFilesFor(run);
   const startOnDisk = async (node: NodeId, start: () => Promise<RunningContainer>) => {
     try {

@@ -33,7 +33,8 @@ export async function roleImages(
   const { system, images, needs } = spec;
   const imageOf = async (role: string): Promise<RoleImage> => {
     const { module, build, next } = system.roles[role]!;
-    const [name, named] = [nameOfRole(system, role), namedImageOf(system, role, images)];
+    const name = nameOfRole(system, role);
+    const named = namedImageOf(system, role, images);
     // The role's platform is that of its own image, not of one that `--image` puts in its place.
     const platform = images[name] === undefined ? system.roles[role]!.platform : undefined;
     const current = named ?? (await (build ? builtImage(role, build, platform, signal) : ownImage));

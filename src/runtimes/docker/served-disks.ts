@@ -66,7 +66,8 @@ export async function disksOfContainers(
   };
 }
 
-const [pollMs, exitNoticeMsMax] = [50, 2000];
+const pollMs = 50;
+const exitNoticeMsMax = 2000;
 
 const outOfReach = (): Error =>
   environmentError(

@@ -20,7 +20,8 @@ const open = (address = 'h:1') => openLedger(folder, [address], () => {});
 
 /** Its first `idleUndos` calls of `undo` do nothing. */
 function fault(idleUndos: number, more: Partial<ExternalFault> = {}): ExternalFault {
-  let [isActive, left] = [false, idleUndos];
+  let isActive = false;
+  let left = idleUndos;
   return {
     name: 'x',
     timeoutMs: 0,

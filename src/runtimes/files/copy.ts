@@ -38,7 +38,8 @@ export function entriesOf(source: string, excluded: readonly string[]): readonly
 
 export function copyFiles(source: string, target: string, excluded: readonly string[] = []): void {
   for (const { name, stats } of entriesOf(source, excluded)) {
-    const [from, to] = [join(source, name), join(target, name)];
+    const from = join(source, name);
+    const to = join(target, name);
     // The owner needs every right to a folder in order to remove it.
     if (stats.isDirectory()) fs.mkdirSync(to, { recursive: true, mode: stats.mode | 0o700 });
     else if (stats.isSymbolicLink()) fs.symlinkSync(fs.readlinkSync(from), to);

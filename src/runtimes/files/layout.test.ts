@@ -9,7 +9,8 @@ const mount = (content: HostMount['content'], source: string, isShared = true): 
   isShared,
   paths: ['/at'],
 });
-const [image, disk] = [mount('copy', '/p', false), mount('disk', '/p/data', false)];
+const image = mount('copy', '/p', false);
+const disk = mount('disk', '/p/data', false);
 const volume = mount('empty', '/p/data');
 
 test.each([

@@ -58,7 +58,8 @@ const existingParent = (path: string): string =>
 function standIn(real: string, folder: string, root: string): string[] {
   fs.mkdirSync(folder);
   const lines = entriesIn(real).flatMap((entry) => {
-    const [from, point] = [join(real, entry.name), join(folder, entry.name)];
+    const from = join(real, entry.name);
+    const point = join(folder, entry.name);
     if (entry.isSymbolicLink()) {
       fs.symlinkSync(fs.readlinkSync(from), point);
       return [];

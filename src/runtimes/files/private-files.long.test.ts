@@ -36,7 +36,8 @@ describe.runIf(isAvailable('namespaces', noHostsFile()))('in the root of a node'
 });
 
 test('a copy beyond the limit is refused, unless the large part is excluded', () => {
-  const [source, target] = [projectFolder({ small: '', 'results/large': '' }), projectFolder({})];
+  const source = projectFolder({ small: '', 'results/large': '' });
+  const target = projectFolder({});
   truncateSync(join(source, 'results/large'), 5e9);
   expect(() => copyFiles(source, target)).toThrow('exceeds the limit of 4 GB');
   copyFiles(source, target, [join(source, 'results')]);

@@ -19,7 +19,8 @@ test('addresses of a second run avoid those that the first is using', async () =
 test.runIf(process.platform === 'linux')(
   'two runs of one controller get different hosts',
   async () => {
-    const [first, second] = [await freeAddresses(3), await freeAddresses(3)];
+    const first = await freeAddresses(3);
+    const second = await freeAddresses(3);
     expect(second[0]!.host).not.toBe(first[0]!.host);
   },
 );
@@ -35,7 +36,8 @@ describe.runIf(process.platform === 'linux')('hosts of a run', () => {
   });
 
   test('of two runs of one controller do not meet', async () => {
-    const [first, second] = [await freeHosts(31, [2379]), await freeHosts(31, [2379])];
+    const first = await freeHosts(31, [2379]);
+    const second = await freeHosts(31, [2379]);
     expect(first.filter((host) => second.includes(host))).toEqual([]);
   });
 

@@ -7,8 +7,10 @@ const pollMs = 100;
 /** Creates the file. Disposal passes on the last lines. */
 export function echoLog(path: string, onLine: (line: string) => void): Disposable {
   const file = openSync(path, 'a+');
-  const [buffer, decoder] = [Buffer.alloc(2 ** 16), new StringDecoder()];
-  let [position, rest] = [0, ''];
+  const buffer = Buffer.alloc(2 ** 16);
+  const decoder = new StringDecoder();
+  let position = 0;
+  let rest = '';
   const read = (): void => {
     for (
       let bytes;

@@ -54,7 +54,8 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
       healAll: async (kinds) => installed.forEach((_, name) => heal(name, kinds)),
       // A node would not understand a probe, so it asks the function that decides each message.
       async probe(link) {
-        const [there, back] = [delayMsOf(link), delayMsOf({ from: link.to, to: link.from })];
+        const there = delayMsOf(link);
+        const back = delayMsOf({ from: link.to, to: link.from });
         const backward = back === undefined ? 'silent' : 'open';
         if (there === undefined || back === undefined) return { link, forward: 'silent', backward };
         return { link, forward: 'open', backward, roundTripMs: there + back };

@@ -53,7 +53,8 @@ const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
 function startOf(path: string): string {
-  const [file, buffer] = [openSync(path, 'r'), Buffer.alloc(200)];
+  const file = openSync(path, 'r');
+  const buffer = Buffer.alloc(200);
   try {
     return buffer.toString('utf8', 0, readSync(file, buffer));
   } finally {

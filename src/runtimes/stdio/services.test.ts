@@ -16,11 +16,9 @@ async function verdictOf(name: string, checker: string, seed: number): Promise<s
   const random = seededRandom(seed);
   const entries: RecordedEntry[] = [];
   for (; clock.ms < 40; clock.ms++) {
-    const [process, key, f] = [
-      random.integer(0, 2),
-      random.integer(0, 1),
-      random.pick(['read', 'write']),
-    ];
+    const process = random.integer(0, 2);
+    const key = random.integer(0, 1);
+    const f = random.pick(['read', 'write']);
     const value = f === 'write' ? clock.ms : null;
     const response = ask(`n${process}`, { type: f, key, value });
     entries.push(

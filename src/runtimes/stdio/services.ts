@@ -94,7 +94,9 @@ function sequentialStore(random: Random): Service {
   });
 }
 
-const [replicaCount, gossipMs, clockErrorMs] = [5, 2, 5];
+const replicaCount = 5;
+const gossipMs = 2;
+const clockErrorMs = 5;
 /** After this many exchanges the replicas have as good as certainly converged. */
 const exchangesMax = 200;
 
@@ -119,7 +121,8 @@ function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service 
     const exchanges = Math.floor((nowMs - own.gossipedMs) / gossipMs);
     own.gossipedMs += exchanges * gossipMs;
     for (let count = 0; count < Math.min(exchanges, exchangesMax); count++) {
-      const [from, to] = [anyReplica(), anyReplica()];
+      const from = anyReplica();
+      const to = anyReplica();
       if (replicas[from]!.writtenMs > replicas[to]!.writtenMs) replicas[to] = replicas[from]!;
     }
     const at = anyReplica();

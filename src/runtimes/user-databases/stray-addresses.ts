@@ -50,7 +50,8 @@ export function isAllowed({ system }: Guarded, address: OutsideAddress): boolean
 function covers(allowed: OutsideAddress, address: OutsideAddress): boolean {
   if ('path' in allowed && 'path' in address) {
     // libpq names a socket by its folder.
-    const [a, b] = [realPath(allowed.path), realPath(address.path)];
+    const a = realPath(allowed.path);
+    const b = realPath(address.path);
     return a === b || a === dirname(b) || dirname(a) === b;
   }
   if ('path' in allowed || 'path' in address) return false;

@@ -8,7 +8,8 @@ import { simulatedConnections } from './connection-faults.ts';
 import type { NetworkProcess } from './medium.ts';
 import { SimulatedNetwork } from './network.ts';
 
-const [from, to] = [nodeId(1), nodeId(2)];
+const from = nodeId(1);
+const to = nodeId(2);
 
 /** n1 dials n2, which answers every frame. */
 function twoHosts() {
@@ -42,7 +43,8 @@ function twoHosts() {
 
 test('a late message holds up its own connection, in order, and no other', async () => {
   const { faults, dial, wait } = twoHosts();
-  const [one, other] = [await dial(), await dial()];
+  const one = await dial();
+  const other = await dial();
   await faults.delay([{ from, to }], 2000);
   await one.send('a');
   await one.send('b');
@@ -56,7 +58,8 @@ test('a late message holds up its own connection, in order, and no other', async
 describe('a host that has vanished', () => {
   test('is silent, also to new connections, and resets what was used when it is back', async () => {
     const { faults, dial, vanish } = twoHosts();
-    const [used, idle] = [await dial(), await dial()];
+    const used = await dial();
+    const idle = await dial();
     await vanish('stay');
     await used.send('a');
     const fresh = await dial();

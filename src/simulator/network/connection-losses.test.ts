@@ -64,7 +64,8 @@ test('a connection that is always reopened is lost at the rate, never twice at o
 test('other connections, on the same link or another, do not change when a connection is lost', async () => {
   const { open, runForAnHour } = networkWith(100);
   open(n3);
-  const [first, second] = [open(), open()];
+  const first = open();
+  const second = open();
   await runForAnHour();
   expect(first.lostAtMs).toEqual(await lossAlone(100));
   expect(second.lostAtMs).not.toEqual(first.lostAtMs);

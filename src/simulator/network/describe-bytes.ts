@@ -42,7 +42,8 @@ function httpIn(bytes: Uint8Array): FrameDescription | undefined {
   const isResponse = start.toString('latin1', 0, 5) === 'HTTP/';
   if (!isResponse && !start.includes(' HTTP/1.')) return undefined;
   const parser = new HTTPParser(isResponse ? 'RESPONSE' : 'REQUEST');
-  let [kind, text] = ['', ''];
+  let kind = '';
+  let text = '';
   parser[HTTPParser.kOnHeadersComplete] = ({ method, url, statusCode, statusMessage }) => {
     kind ||= isResponse ? `${statusCode} ${statusMessage}` : `${HTTPParser.methods[method]} ${url}`;
   };

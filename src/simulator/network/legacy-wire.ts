@@ -136,7 +136,9 @@ function postgres(bytes: Buffer, prepared: Map<string, string>): string | undefi
   return run.length > 0 ? run.join('; ') : parsed && `PREPARE ${parsed}`;
 }
 
-const [comQuery, comPrepare, comExecute] = [0x03, 0x16, 0x17];
+const comQuery = 0x03;
+const comPrepare = 0x16;
+const comExecute = 0x17;
 
 /** A packet has a length of three bytes and a sequence number, which is 0 for a command. */
 function mysql(bytes: Buffer): string | undefined {

@@ -37,11 +37,9 @@ describe('a link without a fault', () => {
 
   test('takes the same time for a frame whatever else is sent, and another time in each direction', () => {
     const conditions = { latencyMsMin: 0, latencyMsMax: 10, slowShare: 0.2 };
-    const [idle, busy, back] = [
-      linkWith(conditions),
-      linkWith(conditions),
-      linkWith(conditions, 1, [n2, n1]),
-    ];
+    const idle = linkWith(conditions);
+    const busy = linkWith(conditions);
+    const back = linkWith(conditions, 1, [n2, n1]);
     for (const ms of times(50)) {
       busy.transitMs(ms + 0.1, 0);
       expect(busy.transitMs(ms, 0)).toBe(idle.transitMs(ms, 0));

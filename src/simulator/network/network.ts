@@ -211,4 +211,5 @@ export class SimulatedNetwork {
 const framesPort = 0;
 
 /** The first of the ports that diallers get, and how many there are. */
-const [ephemeralPort, ephemeralPorts] = [32_768, 28_232];
+const ephemeralPort = 32_768;
+const ephemeralPorts = 28_232;

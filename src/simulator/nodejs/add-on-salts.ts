@@ -28,7 +28,8 @@ export function seededArgon2(real: Binding, newSalt: () => Buffer): Binding {
     ...replace(real, 'hash', (hash, [password, given]) => {
       const options = salted(given);
       return mapResult(hash(password, options), (result) => {
-        const [fields, salt] = [result.split('$'), base64(options.salt)];
+        const fields = result.split('$');
+        const salt = base64(options.salt);
         if (fields.at(-2) === salt) return result;
         // Version 1 uses the option only for raw hashes.
         const raw = real['hashRawSync']!(password, options) as Uint8Array;
@@ -55,4 +56,5 @@ const base64 = (bytes: Uint8Array): string =>
   Buffer.from(bytes).toString('base64').replaceAll('=', '');
 
 const alphanumerics = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const [base64Digits, bcryptDigits] = [`${alphanumerics}+/`, `./${alphanumerics}`];
+const base64Digits = `${alphanumerics}+/`;
+const bcryptDigits = `./${alphanumerics}`;

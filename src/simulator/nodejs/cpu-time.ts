@@ -21,8 +21,10 @@ const busyMsMin = 0.0001;
 /** While the program is busy its clocks are ahead of the simulation, which then catches up. */
 export function withCpuTime(host: NodeJsHost): NodeJsHost {
   let busyUntilMs = 0;
-  let [readAtMs, reads] = [-1, 0];
-  let [turnAtMs, turns] = [-1, 0];
+  let readAtMs = -1;
+  let reads = 0;
+  let turnAtMs = -1;
+  let turns = 0;
   const occupy = (durationMs: number): void => {
     busyUntilMs = Math.max(host.monotonicNow(), busyUntilMs) + durationMs;
     host.occupy?.(durationMs);

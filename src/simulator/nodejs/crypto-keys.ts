@@ -81,7 +81,8 @@ function curveKey(source: KeySource, name = ''): webcrypto.JsonWebKey {
   const pair = crypto.createECDH(known);
   setPrivateKey(source, pair);
   const point = pair.getPublicKey().subarray(1);
-  const [x, y] = [point.subarray(0, point.length / 2), point.subarray(point.length / 2)];
+  const x = point.subarray(0, point.length / 2);
+  const y = point.subarray(point.length / 2);
   const d = Buffer.concat([Buffer.alloc(1), pair.getPrivateKey()]);
   const text = (bytes: Buffer): string => bytes.toString('base64url');
   return { kty: 'EC', crv, x: text(x), y: text(y), d: text(d) };
@@ -101,7 +102,8 @@ function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
     while (candidate % e === 1n || !crypto.checkPrimeSync(candidate)) candidate += 2n;
     return candidate;
   };
-  const [p, q] = [prime((modulusLength + 1) >> 1), prime(modulusLength >> 1)];
+  const p = prime((modulusLength + 1) >> 1);
+  const q = prime(modulusLength >> 1);
   const d = inverse(e, (p - 1n) * (q - 1n));
   const numbers = { n: p * q, e, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
   const texts = Object.entries(numbers).map(([name, number]) => {
@@ -113,7 +115,10 @@ function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
 
 /** By the extended Euclidean algorithm. */
 function inverse(number: bigint, modulus: bigint): bigint {
-  let [rest, nextRest, factor, nextFactor] = [modulus, number % modulus, 0n, 1n];
+  let rest = modulus;
+  let nextRest = number % modulus;
+  let factor = 0n;
+  let nextFactor = 1n;
   while (nextRest !== 0n) {
     const quotient = rest / nextRest;
     [rest, nextRest] = [nextRest, rest - quotient * nextRest];

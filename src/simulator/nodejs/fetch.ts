@@ -196,7 +196,8 @@ class SimulatedResponse extends Base {
   /** Built on first use, because most callers never read the headers. */
   get headers(): Headers {
     if (this.#headers !== undefined) return this.#headers;
-    const [raw, headers] = [this.#rawHeaders, new Headers()];
+    const raw = this.#rawHeaders;
+    const headers = new Headers();
     for (let i = 0; i < raw.length; i += 2) headers.append(raw[i]!, raw[i + 1]!);
     return (this.#headers = headers);
   }

@@ -99,7 +99,8 @@ type StoreHeader = (this: http.ServerResponse, firstLine: string, headers?: obje
 
 /** Node's private function that writes the head of a response, with the host's date. */
 function datedHeaders(host: NodeJsHost): StoreHeader {
-  let [second, line] = [Number.NaN, ''];
+  let second = Number.NaN;
+  let line = '';
   return function (firstLine, headers) {
     const { sendDate } = this;
     const now = Math.floor(host.wallNow() / 1000);

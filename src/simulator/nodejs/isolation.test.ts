@@ -59,11 +59,9 @@ test('keys, ids and dates depend on the seed alone', async () => {
       (await subtle.exportKey('jwk', hmac)).k, (await subtle.exportKey('jwk', ecdh.privateKey)).d,
       new Function('return Math.random()')(), Function('return this')().Math.random(),
     ]) console.log(value);`;
-  const [first, again, other] = [
-    await runSource(source),
-    await runSource(source),
-    await runSource(source, { seed: 2 }),
-  ];
+  const first = await runSource(source);
+  const again = await runSource(source);
+  const other = await runSource(source, { seed: 2 });
   expect(first.log).toHaveLength(10);
   expect(again).toEqual(first);
   expect(other.log.filter((line) => first.log.includes(line))).toEqual([]);

@@ -26,7 +26,8 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Most interrupts find the program's line. Others hit Node.js or dsp, at work for the program. */
 const interruptsMax = 100;
 
-const [beats, bytesMax] = [0, 1];
+const beats = 0;
+const bytesMax = 1;
 const state = new Float64Array(new SharedArrayBuffer(16));
 const hook = Symbol.for('dsp.limits');
 let watcher: Worker | undefined;
@@ -67,7 +68,8 @@ export function enforceLimits(limits: Limits): Disposable {
     listenAgain = undefined;
   };
   const interrupted = (busySeconds: number, bytes: number): void => {
-    const [node, place] = [currentProcess()?.host, userPlace()];
+    const node = currentProcess()?.host;
+    const place = userPlace();
     const isOver = busySeconds >= limits.busySeconds || bytes > limit * megabyte;
     if (node === undefined && place === '') return;
     if (busySeconds >= deafSecondsMax) listenAgain ??= stopListening();

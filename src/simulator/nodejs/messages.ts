@@ -145,7 +145,8 @@ export function messagesOf(
     readonly port2 = new MessagePort(host);
 
     constructor() {
-      [this.port1.peer, this.port2.peer] = [this.port2, this.port1];
+      this.port1.peer = this.port2;
+      this.port2.peer = this.port1;
     }
   }
   return { BroadcastChannel, MessageChannel, MessagePort };

@@ -63,8 +63,10 @@ export function nodeJsOn(host: NodeJsHost, own: Own, code: ProgramCode): Simulat
 
 function partsOf(host: NodeJsHost, { process, console }: Own, load: (name: string) => unknown) {
   const { timers, promises } = timersOf(host);
-  const [http, crypto] = [httpOf(host), cryptoOf(host)];
-  const [performance, messages] = [performanceOf(host), messagesOf(host)];
+  const http = httpOf(host);
+  const crypto = cryptoOf(host);
+  const performance = performanceOf(host);
+  const messages = messagesOf(host);
   const promisesOf = (name: string) => () => (load(name) as { promises: object }).promises;
   const makers: Readonly<Record<string, () => unknown>> = {
     console: () => console,

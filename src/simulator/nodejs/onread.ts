@@ -4,11 +4,9 @@ import type { Duplex } from 'node:stream';
 
 export function readInto(socket: Duplex, onread: OnReadOpts): void {
   const { buffer } = onread;
-  const [push, pause, resume] = [
-    socket.push.bind(socket),
-    socket.pause.bind(socket),
-    socket.resume.bind(socket),
-  ];
+  const push = socket.push.bind(socket);
+  const pause = socket.pause.bind(socket);
+  const resume = socket.resume.bind(socket);
   const unread: (Buffer | null)[] = [];
   let isPaused = false;
   const deliver = (): void => {

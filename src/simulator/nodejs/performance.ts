@@ -28,7 +28,8 @@ const listOf = (entries: () => readonly Entry[]) => ({
 });
 
 export function performanceOf(host: NodeJsHost) {
-  const [beganMs, timeOrigin] = [host.monotonicNow(), host.wallNow()];
+  const beganMs = host.monotonicNow();
+  const timeOrigin = host.wallNow();
   const now = (): number => host.monotonicNow() - beganMs;
   const observers = new Set<(entry: Entry) => void>();
   let entries: Entry[] = [];

@@ -36,7 +36,8 @@ const pid = 100;
 
 export function processOf(host: NodeJsHost, spec: ProcessSpec) {
   const { argv, execArgv = [], cwd, log, exit, raise, module } = spec;
-  const [stdout, stderr] = [lineWriter(spec.output ?? log, 1), lineWriter(log, 2)];
+  const stdout = lineWriter(spec.output ?? log, 1);
+  const stderr = lineWriter(log, 2);
   const env = environmentOf(spec.env);
   const refused = refusedNames.map((name) => [name, refusal(host, `process.${name}`)] as const);
   const own = Object.assign(

@@ -84,7 +84,8 @@ export class SimulatedSocket extends Duplex {
     const { options, callback } = connectArguments(given);
     const host: NodeJsHost = this.#host;
     if (typeof options.path === 'string') host.refuse(`a Unix socket, ${options.path}`);
-    const [name, port] = [options.host || 'localhost', validPort(options.port)];
+    const name = options.host || 'localhost';
+    const port = validPort(options.port);
     const to = host.network.resolve(name) ?? host.refuse(outside(name));
     if (callback !== undefined) this.once('connect', callback);
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();

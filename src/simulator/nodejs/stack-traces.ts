@@ -56,7 +56,8 @@ function headOf(error: Error): string {
 function textOf(frame: NodeJS.CallSite & { toString(): string }): string {
   const script = frame.getFileName() ?? '';
   if (!changes.has(script)) return frame.toString();
-  const [line, column] = [frame.getLineNumber()!, frame.getColumnNumber()!];
+  const line = frame.getLineNumber()!;
+  const column = frame.getColumnNumber()!;
   const origin = originOf(script, line, column).join(':');
   return frame.toString().replace(`${script}:${line}:${column}`, () => origin);
 }

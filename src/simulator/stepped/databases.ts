@@ -37,16 +37,15 @@ export async function openDatabases(
   const byNode = new Map<NodeId, Database>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
-  const [holdsBy, share] = [
-    rulesOf(spec).wireLayer ? holdsOf : legacyHolds,
-    holdShareOf(spec.options),
-  ];
+  const holdsBy = rulesOf(spec).wireLayer ? holdsOf : legacyHolds;
+  const share = holdShareOf(spec.options);
   const holds: Database['holds'] = (random) => holdsBy(random, share);
   for (const node of nodes) {
     const server = roleAt(spec, node).stepped!;
     const { version, template } = server.prepared(spec.options);
     const { path: folder } = opening.use(temporaryFolder());
-    const [launch, dataFolder] = [launchOf(spec, node), join(folder, 'data')];
+    const launch = launchOf(spec, node);
+    const dataFolder = join(folder, 'data');
     mkdirSync(join(folder, 'tmp'));
     const changesUser = server.refusesRoot === true && process.getuid?.() === 0;
     const fillDisk = (): void => {

@@ -43,7 +43,9 @@ export class LockWaits {
       else if (holder !== undefined && holder !== exchange.connection && !this.#begun.has(call))
         exchange.waitedFor = { connection: holder, until: nameOf(release) };
     }
-    [this.#begun, this.#ended, this.#closed] = [new Set(), [], undefined];
+    this.#begun = new Set();
+    this.#ended = [];
+    this.#closed = undefined;
   }
 }
 

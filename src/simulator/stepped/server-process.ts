@@ -69,7 +69,8 @@ export class ServerProcess {
 
   #accept(port: number, end: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
     const connection = ++this.#accepted;
-    const [address, clientPort] = [this.#network.addressOf(from), end.diallerPort];
+    const address = this.#network.addressOf(from);
+    const clientPort = end.diallerPort;
     const holdMsOf = this.#database.holds(this.#env.random);
     const inOrder = heldQueue(this.#env);
     this.#connections.set(connection, end);

@@ -78,7 +78,8 @@ export interface ConductorSpec {
 /** The path under which a server finds its `folder`. It is the same in every run. */
 export const ownFolder = '/proc/self/fd/3';
 
-const [requestBytes, eventBytes] = [48, 16];
+const requestBytes = 48;
+const eventBytes = 16;
 
 export class Conductor implements AsyncDisposable {
   readonly #child: ChildProcessWithoutNullStreams;

@@ -6,7 +6,8 @@ import { wayOut } from './build.ts';
 
 /** The ELF header and the program headers are at the start of the file. */
 const headBytes = 4096;
-const [headerBytes, interpreterType] = [56, 3];
+const headerBytes = 56;
+const interpreterType = 3;
 
 export function refuseUnsteppable(program: string): void {
   const why = whyUnsteppable(program);
@@ -22,7 +23,8 @@ export function whyUnsteppable(program: string): string | undefined {
   if (head.toString('latin1', 0, 2) === '#!') return 'it is a script';
   if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01')
     return 'it is not a 64-bit Linux program';
-  const [first, count] = [head.readUInt32LE(32), head.readUInt16LE(56)];
+  const first = head.readUInt32LE(32);
+  const count = head.readUInt16LE(56);
   const headers = bytesAt(program, first, Math.min(headerBytes * count, headBytes));
   for (let at = 0; at + headerBytes <= headers.length; at += headerBytes) {
     if (headers.readUInt32LE(at) !== interpreterType) continue;

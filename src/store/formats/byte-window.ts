@@ -26,7 +26,8 @@ export function byteWindow(pieces: Pieces): ByteWindow {
       window.bytes.set(rest);
       window.bytes.set(value, rest.length);
       window.bytes[length] = newline;
-      [window.from, window.to] = [0, length];
+      window.from = 0;
+      window.to = length;
       return true;
     },
   };
@@ -49,7 +50,8 @@ export function bytesOfStart(text: string, count: number, bytes: Buffer, from: n
   const start = text.slice(0, count);
   // This character also stands for malformed bytes, which may be fewer than its own.
   if (!start.includes('\uFFFD')) return Buffer.byteLength(start);
-  let [least, most] = [0, 3 * count];
+  let least = 0;
+  let most = 3 * count;
   while (least < most) {
     const middle = Math.ceil((least + most) / 2);
     if (bytes.toString('utf8', from, from + middle).length <= count) least = middle;

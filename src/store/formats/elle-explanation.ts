@@ -56,7 +56,8 @@ interface ProofEvent {
   readonly index: number;
 }
 
-const [beforeAll, afterAll] = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
+const beforeAll = Number.MIN_SAFE_INTEGER;
+const afterAll = Number.MAX_SAFE_INTEGER;
 
 /** A transaction without a known order gets a separate process, and overlaps all others. */
 function eventsOf(
@@ -74,7 +75,8 @@ function eventsOf(
   const lastEnds = new Map<number, number>();
   const events: ProofEvent[] = [];
   for (const transaction of transactions.toSorted((a, b) => endOf(a) - endOf(b))) {
-    const [process, end] = [processOf(transaction) ?? ++spare, endOf(transaction)];
+    const process = processOf(transaction) ?? ++spare;
+    const end = endOf(transaction);
     const begin = Math.max(
       transaction.invokeIndex ?? beforeAll,
       lastEnds.get(process) ?? beforeAll,

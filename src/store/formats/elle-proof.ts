@@ -51,7 +51,8 @@ export function parseProof(text: string, source: string): Proof {
     byName.set(parts[index]!, byContent.get(content)!);
     const [, ...steps] = part.replaceAll(/\s+/g, ' ').split(/\b(T\d+) < (T\d+), because /);
     for (let step = 0; step < steps.length; step += 3) {
-      const [from, to] = [byName.get(steps[step]!), byName.get(steps[step + 1]!)];
+      const from = byName.get(steps[step]!);
+      const to = byName.get(steps[step + 1]!);
       if (from === undefined || to === undefined || from === to) continue;
       const reason = steps[step + 2]!.slice(0, reasonLengthMax);
       const invoked = /before the invocation of T\d+, at index (\d+)/.exec(reason);
@@ -85,7 +86,8 @@ function versionStepsIn(
   return versionReasons.flatMap(([kind, pattern]) => {
     const groups = pattern.exec(reason)?.groups;
     if (groups === undefined) return [];
-    const [key, value] = [atomText(groups['key']), atomText(groups['value'])];
+    const key = atomText(groups['key']);
+    const value = atomText(groups['value']);
     const valuesIn = ({ mops, completion }: ProofTransaction, isRead: boolean): string[][] =>
       (completion.type === 'fail' ? [] : mops)
         .filter((mop) => (mop[0] === 'r') === isRead && atomText(mop[1]) === key)

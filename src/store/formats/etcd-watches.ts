@@ -23,7 +23,8 @@ export function etcdWatches(): EtcdWatches {
         return false;
       for (const response of list(record, 'Responses'))
         for (const event of list(response, 'Events')) {
-          const [type, revision] = [field(event, 'Type'), field(event, 'Revision')];
+          const type = field(event, 'Type');
+          const revision = field(event, 'Revision');
           if (typeof revision !== 'number' || (type !== put && type !== remove)) continue;
           const change = changeOf(type, event);
           revisionsByChange.set(change, (revisionsByChange.get(change) ?? new Set()).add(revision));
@@ -49,11 +50,13 @@ export function etcdWatches(): EtcdWatches {
   };
 }
 
-const [put, remove] = ['put-operation', 'delete-operation'];
+const put = 'put-operation';
+const remove = 'delete-operation';
 
 function changeOf(type: unknown, record: unknown): string {
   const value = type === put ? field(record, 'Value') : undefined;
-  const [text, hash] = [field(value, 'Value') ?? '', field(value, 'Hash') ?? 0];
+  const text = field(value, 'Value') ?? '';
+  const hash = field(value, 'Hash') ?? 0;
   return JSON.stringify([type, field(record, 'Key'), text, hash]);
 }
 

@@ -103,7 +103,8 @@ function registerAccess({ type, value }: Fields, f: string): Access {
 
 /** Values that are seen before the excerpt writes them; all that are seen, if values repeat. */
 function unexplained(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
-  const [seen, early] = [new Map<string, Write>(), new Map<string, Write>()];
+  const seen = new Map<string, Write>();
+  const early = new Map<string, Write>();
   const written = new Set<string>();
   let isRepeating = false;
   for (const fields of all) {

@@ -88,10 +88,8 @@ export function historyAmong(
   const hint = 'unpack it, and name the file or folder to check';
   if (tests.size > 1) throw dataError(`${source}: has the histories of ${tests.size} tests`, hint);
   if (ofClients.length > 0) return [...ofClients, ...paths.filter(isEtcdWatch)];
-  const [best, text] = [
-    named[0],
-    named.find((path) => posix.basename(path).startsWith('history.txt')),
-  ];
+  const best = named[0];
+  const text = named.find((path) => posix.basename(path).startsWith('history.txt'));
   if (best?.endsWith('history.edn') === true && text !== undefined)
     return [isOfKafkaWorkload(headOf(best).toString('utf8', 0, 2 ** 16)) ? text : best];
   if (best !== undefined) return [best];

@@ -75,7 +75,8 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   const entries = inProgress(source, log, independent, options);
   const { columns, admission, lines, place } = entries;
   let header: HistoryHeader = foreignHeader;
-  let [isOwn, torn] = [false, false];
+  let isOwn = false;
+  let torn = false;
   const flaggedFinal = new Set<number>();
   const uninvoked = uninvokedOf(entries);
   const timeOf = timeReader();
@@ -112,7 +113,8 @@ export function historyBuilder(source: string, options: BuilderOptions): History
     },
     skipEntry: () => void entries.lastIndex++,
     setHeader(own) {
-      [header, isOwn] = [own, true];
+      header = own;
+      isOwn = true;
       entries.lastIndex = -1;
     },
     setOrder: (order) => void (header = { ...header, ...order }),

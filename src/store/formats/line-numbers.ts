@@ -24,7 +24,8 @@ export function lineNumbers(): LineNumbers {
     },
     lineOf(place) {
       if (!(place >= 0 && place < count)) return 0;
-      let [from, to] = [0, places.length];
+      let from = 0;
+      let to = places.length;
       while (to - from > 1) {
         const middle = (from + to) >> 1;
         if (places[middle]! <= place) from = middle;

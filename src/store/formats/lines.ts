@@ -45,11 +45,13 @@ export function eachLine(
     }
   };
   for (let { value } = pieces.next(); value !== undefined; { value } = pieces.next()) {
-    const [first, last] = [value.indexOf(newline) + 1, value.lastIndexOf(newline) + 1];
+    const first = value.indexOf(newline) + 1;
+    const last = value.lastIndexOf(newline) + 1;
     if (first > 0) {
       readLines(Buffer.concat([...rest, value.subarray(0, first)]), 0, restBytes + first);
       readLines(value, first, last);
-      [rest, restBytes] = [[], 0];
+      rest = [];
+      restBytes = 0;
     }
     keep(value.subarray(last));
   }

@@ -42,10 +42,8 @@ const edn = '{:type :invoke, :f :broadcast, :value 1}\n{:type :ok, :f :broadcast
 const ok = (mops: string) => `{:process 0, :type :ok, :f :any, :value [${mops}]}\n`;
 const record = (Call: number, Return: number, Input: object, Output: object = {}) =>
   `${JSON.stringify({ ClientId: 0, Input, Call, Output, Return }, null, 1)}\n`;
-const [put, get] = [
-  { Op: 'Put', Key: 'x', Value: '1' },
-  { Op: 'Get', Key: 'x' },
-];
+const put = { Op: 'Put', Key: 'x', Value: '1' };
+const get = { Op: 'Get', Key: 'x' };
 
 describe('folders and archives', () => {
   test.each<[string, Files, string]>([
@@ -148,7 +146,8 @@ describe('call and return in one record', () => {
     [8, 3, 1, 'invalid'],
     [8, 2, 0, 'invalid'],
   ])('etcd at time %i, revision %i, with %i keys is %s', async (time, Revision, Count, due) => {
-    const [row, lease] = [{ Key: 'k', Value: { Value: '1', Hash: 0 } }, { LeaseID: 2 ** 60 }];
+    const row = { Key: 'k', Value: { Value: '1', Hash: 0 } };
+    const lease = { LeaseID: 2 ** 60 };
     const Txn = {
       Conditions: [{ Key: 'k', ExpectedRevision: 0 }],
       OperationsOnSuccess: [{ Type: 'put-operation', Put: { ...row, ...lease } }],

@@ -58,13 +58,19 @@ const isPlainEtcd = (json: string): boolean =>
 
 /** The outermost objects, in an array or one after the other. */
 function* recordsIn(text: string, source: string): Generator<{ json: string; line: number }> {
-  let [depth, arrays, from, line, firstLine] = [0, 0, 0, 1, 1];
+  let depth = 0;
+  let arrays = 0;
+  let from = 0;
+  let line = 1;
+  let firstLine = 1;
   for (const { 0: token, index } of text.matchAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|[[\]{}\n]/g)) {
     if (token === '\n') line++;
     else if (token === '[') arrays++;
     else if (token === ']') arrays--;
-    else if (token === '{' && depth++ === 0) [from, firstLine] = [index, line];
-    else if (token === '}' && --depth <= 0)
+    else if (token === '{' && depth++ === 0) {
+      from = index;
+      firstLine = line;
+    } else if (token === '}' && --depth <= 0)
       yield { json: text.slice(from, index + 1), line: firstLine };
   }
   if (depth !== 0 || arrays !== 0) throw at(source, firstLine, 'the operations are cut off');
@@ -97,7 +103,8 @@ function addInOrder(intervals: readonly Interval[], builder: HistoryBuilder): vo
     ...intervals.map((interval) => ({ interval, time: interval.returned })),
   ].toSorted((a, b) => Number(a.time - b.time));
   let highest = intervals.reduce((most, { client }) => Math.max(most, client), 0);
-  const [processOf, busy] = [new Map<Interval, number>(), new Set<number>()];
+  const processOf = new Map<Interval, number>();
+  const busy = new Set<number>();
   const spare: number[] = [];
   for (const { interval, time: exact } of events) {
     const time = Number(exact);

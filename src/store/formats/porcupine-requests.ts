@@ -33,7 +33,8 @@ export function requestOf(
   isPending: boolean,
   renames: Renames,
 ): Request {
-  const [asked, answer] = [fieldsOf(input), fieldsOf(output)];
+  const asked = fieldsOf(input);
+  const answer = fieldsOf(output);
   const error = errorNames
     .map((name) => answer.get(name))
     .find((each) => Boolean(each) && each !== 'OK');

@@ -118,8 +118,11 @@ function readPieces(
 const roomFor = (bytes: number, bytesEach: number, roomMax: number): number =>
   Math.min(Math.max(Math.ceil(bytes / bytesEach), roomMin), roomMax);
 
-const [bytesPerEntry, bytesPerItem] = [48, 6];
-const [roomMin, roomMax, listRoomMax] = [2 ** 10, 2 ** 23, 2 ** 26];
+const bytesPerEntry = 48;
+const bytesPerItem = 6;
+const roomMin = 2 ** 10;
+const roomMax = 2 ** 23;
+const listRoomMax = 2 ** 26;
 
 function filesOf(path: string): readonly string[] {
   if (statSync(path).isDirectory()) {

@@ -128,7 +128,8 @@ describe("Maelstrom's stores", () => {
   });
 
   test('a read of nil is the empty set', async () => {
-    const [empty, add] = [call(0, 'read', 'nil'), call(0, 'add', '1')];
+    const empty = call(0, 'read', 'nil');
+    const add = call(0, 'add', '1');
     const full = call(0, 'read', 'nil', '[1]');
     expect((await judge(edn([...empty, ...add, ...full]), 'set-full')).verdict).toBe('valid');
     expect((await judge(edn([...add, ...empty]), 'set')).verdict).toBe('invalid');
@@ -190,7 +191,8 @@ describe('a read of nil', () => {
   ])(
     'of a %s matches any value only with the option, which a hint names',
     async (model, write, readOf) => {
-      const [nil, other] = [edn([...write, ...readOf('nil')]), edn([...write, ...readOf('4')])];
+      const nil = edn([...write, ...readOf('nil')]);
+      const other = edn([...write, ...readOf('4')]);
       const lastOf = async (source: string) =>
         (await judge(source, 'linearizable', { model })).findings.at(-1)!.summary;
       expect(await lastOf(nil)).toContain('nilMatchesAny=true');

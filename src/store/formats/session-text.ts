@@ -24,7 +24,8 @@ export const readSessionText = (pieces: Pieces, builder: HistoryBuilder): void =
 
 function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): SessionTransaction[] {
   const transactions = new Map<string, SessionTransaction>();
-  let [sessionCount, transactionCount] = [0, 0];
+  let sessionCount = 0;
+  let transactionCount = 0;
   let isPlume = false;
   const read = (text: string, line: number): void => {
     const match = plumeLine.exec(text) ?? awditLine.exec(text);

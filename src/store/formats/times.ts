@@ -48,7 +48,8 @@ export function settleTimes(columns: GrowingColumns): void {
   if (timeNs === undefined) return;
   columns.timeNs = undefined;
   const isOfClient = clientsIn(columns);
-  let [first, latest] = [noTime, Number.NEGATIVE_INFINITY];
+  let first = noTime;
+  let latest = Number.NEGATIVE_INFINITY;
   for (let place = 0; place < length; place++) {
     const time = timeNs[place]!;
     if (Number.isNaN(time) && isOfClient[process[place]!] === 0) continue;

@@ -18,7 +18,8 @@ export interface Uninvoked {
 /** Once an invocation comes, those held back have lost theirs, and are noted as problems. */
 export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
   const held: Held[] = [];
-  let [scanned, isInvoked] = [0, false];
+  let scanned = 0;
+  let isInvoked = false;
   // The quick reader adds invocations without the builder, so only the columns show them all.
   const hasInvocations = (): boolean => {
     while (!isInvoked && scanned < columns.length)

@@ -49,6 +49,8 @@ function isNestedTooDeeply(packed: Buffer): boolean {
 }
 
 const entrySignature = Buffer.from('PK\x01\x02', 'latin1');
-const [nameLengthOffset, nameOffset, slash] = [28, 46, 47];
+const nameLengthOffset = 28;
+const nameOffset = 46;
+const slash = 47;
 /** One name 3,000 folders deep, or 100,000 that are ten deep. */
 const stepsMax = 10_000_000;

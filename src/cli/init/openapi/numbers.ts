@@ -16,7 +16,8 @@ export function allowsNumber(schema: Schema, value: number): boolean {
 /** Near 1, and positive if possible: servers refuse an amount of 0 without saying so. */
 export function plainNumber(schema: Schema): number {
   const { minimum, maximum, above, below, step = 1 } = limitsOf(schema);
-  const [low, high] = [Math.max(minimum, above), Math.min(maximum, below)];
+  const low = Math.max(minimum, above);
+  const high = Math.min(maximum, below);
   const nearest = Math.ceil(rounded(Math.min(Math.max(1, low), high) / step));
   const multiples = [0, 1, -1, 2, -2, 3, 4].map((offset) => (nearest + offset) * step);
   const allowed = [...multiples, (Math.max(low, 0) + high) / 2, (low + high) / 2]

@@ -167,10 +167,8 @@ describe('without its calls', () => {
     });
 
     test('a fault that all met, or too few failures, allow no such claim', () => {
-      const [always, twice] = [
-        lostReplies(...lost('COMMIT', 8)),
-        lostReplies(...lost('COMMIT', 2)),
-      ];
+      const always = lostReplies(...lost('COMMIT', 8));
+      const twice = lostReplies(...lost('COMMIT', 2));
       expect(story('took-effect-twice', [...ids, 17, 18, 19], always)).toMatch(/^On its path/);
       expect(story('took-effect-twice', [...ids, 17, 18], twice)).toMatch(/^On its path/);
     });

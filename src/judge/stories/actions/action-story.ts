@@ -47,7 +47,8 @@ interface Run {
 }
 
 /** For the first finding of each kind, and for the others. */
-const [firstRowsMax, otherRowsMax] = [120, 24];
+const firstRowsMax = 120;
+const otherRowsMax = 24;
 
 /** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
@@ -144,7 +145,8 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
           input.history,
         );
   const steps = actions.flatMap((action) => {
-    const [requests, inner] = [traffic.requestsOf(action.id), traffic.statementsOf(action.id)];
+    const requests = traffic.requestsOf(action.id);
+    const inner = traffic.statementsOf(action.id);
     const logged = stepsOfStatements(action, [...requests, ...inner], central, scene.strikes);
     return requests.length > 0 ? logged : stepsOfHistory(action).concat(logged);
   });

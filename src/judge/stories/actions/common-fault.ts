@@ -71,7 +71,8 @@ export function commonFault(
   const others = alike.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
   if (failed.length < failuresMin || others.length < failuresMin) return undefined;
   const metBy = (each: Timed) => faultsMet(each, strikes, input);
-  const [ofFailed, ofOthers] = [sample(failed).map(metBy), sample(others).map(metBy)];
+  const ofFailed = sample(failed).map(metBy);
+  const ofOthers = sample(others).map(metBy);
   const own = metBy({ ...action, callNs: action.fromNs, returnNs: action.toNs });
   const isLost = finding.type === 'acknowledged-but-lost';
   const ranked = [...own]
@@ -80,7 +81,8 @@ export function commonFault(
         const share = (all: readonly Map<string, Met>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
         const { strike, lagNs } = met;
-        const [some, rest] = [share(ofFailed), share(ofOthers)];
+        const some = share(ofFailed);
+        const rest = share(ofOthers);
         const bonus =
           (strike.connection?.from === action.node ? ownLinkBonus : 0) +
           (isLost && endsProcess(strike) ? processEndBonus : 0);

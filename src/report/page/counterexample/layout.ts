@@ -175,7 +175,8 @@ function spread(gaps: readonly number[], edges: readonly number[]): number[] {
   return gaps.map((gap, step) => {
     const together = gaps.filter((each) => each === gap).length;
     const before = gaps.slice(0, step).filter((each) => each === gap).length;
-    const [left, right] = [edges[gap]!, edges[gap + 1]!];
+    const left = edges[gap]!;
+    const right = edges[gap + 1]!;
     return left + ((right - left) * (before + 1)) / (together + 1);
   });
 }

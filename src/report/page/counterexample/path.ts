@@ -89,7 +89,8 @@ interface StateCell {
 }
 
 function stateCell({ state, x, until, top, changed }: StateCell): SVGElement {
-  const [width, height] = [Math.max(0, until - x), stateHeight - 12];
+  const width = Math.max(0, until - x);
+  const height = stateHeight - 12;
   const middle = top + height / 2;
   return svg(
     'g',

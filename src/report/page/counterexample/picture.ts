@@ -148,7 +148,9 @@ function barOf(
 
 /** A bar without a known end has a torn edge. */
 function outline(x: number, y: number, width: number, open: boolean): string {
-  const [right, bottom, tooth] = [x + width, y + barHeight, barHeight / 4];
+  const right = x + width;
+  const bottom = y + barHeight;
+  const tooth = barHeight / 4;
   if (!open) return `M${x} ${y}H${right}V${bottom}H${x}Z`;
   const teeth = [1, 2, 3, 4]
     .map((i) => `L${right - (i % 2 === 1 ? 6 : 0)} ${y + i * tooth}`)

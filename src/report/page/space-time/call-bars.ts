@@ -50,7 +50,8 @@ export const callLinks = ({ bars, xs }: Layout): SVGElement[] =>
 
 /** An edge beyond which it continues is jagged. */
 function outline({ x, y, width, height, openAbove, openBelow }: CallBar): string {
-  const [right, bottom] = [x + width, y + height];
+  const right = x + width;
+  const bottom = y + height;
   const teeth = (from: number, step: number, level: number) =>
     [1, 2, 3, 4].map((i) => `L${from + i * step} ${level - (i % 2 === 1 ? 5 : 0)}`).join('');
   const above = openAbove ? teeth(x, width / 4, y) : `H${right}`;

@@ -70,8 +70,10 @@ export function faultStrips(
   const { startUs, endUs } = diagram.range;
   return diagram.faults.map((place, i) => {
     const fault = report.faults[place]!;
-    const [top, bottom] = [y(Math.max(fault.startUs, startUs)), y(Math.min(fault.endUs, endUs))];
-    const [x, height] = [stripsLeft + i * stripWidth, Math.max(3, bottom - top)];
+    const top = y(Math.max(fault.startUs, startUs));
+    const bottom = y(Math.min(fault.endUs, endUs));
+    const x = stripsLeft + i * stripWidth;
+    const height = Math.max(3, bottom - top);
     const edges = [
       ...(fault.startUs >= startUs ? [top] : []),
       ...(fault.endUs <= endUs ? [bottom] : []),

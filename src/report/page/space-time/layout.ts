@@ -124,7 +124,8 @@ function arrowOf(
   { sentUs, arrivedUs, from, to }: SpaceTime['messages'][number],
   { y, xs, range }: Ground,
 ): Arrow {
-  const [fromX, toX] = [xs[from]!, xs[to]!];
+  const fromX = xs[from]!;
+  const toX = xs[to]!;
   const part = (share: number) => fromX + share * (toX - fromX);
   // Sent before the range: it enters at the upper edge.
   const x1 = sentUs < range.startUs ? part(1 - partOfTheWay) : fromX;

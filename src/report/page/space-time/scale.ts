@@ -74,9 +74,11 @@ const placeOf = (knots: readonly number[], us: number): number =>
 /** Linear between knots, and constant before the first and after the last. */
 function interpolated(from: readonly number[], to: readonly number[], at: number): number {
   const place = Math.min(placeOf(from, at), from.length - 2);
-  const [before, after] = [from[place]!, from[place + 1] ?? from[place]!];
+  const before = from[place]!;
+  const after = from[place + 1] ?? from[place]!;
   const share = after > before ? (at - before) / (after - before) : 0;
-  const [low, high] = [to[place]!, to[place + 1] ?? to[place]!];
+  const low = to[place]!;
+  const high = to[place + 1] ?? to[place]!;
   return low + Math.min(1, Math.max(0, share)) * (high - low);
 }
 

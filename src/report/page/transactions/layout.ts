@@ -158,13 +158,16 @@ function straight(
   all: readonly DrawnDependency[],
   dependency: DrawnDependency,
 ): Arrow {
-  const [from, to] = [boxes[dependency.from]!, boxes[dependency.to]!];
+  const from = boxes[dependency.from]!;
+  const to = boxes[dependency.to]!;
   const toAndFro = all.some(
     (other) => other.from === dependency.to && other.to === dependency.from,
   );
-  const [a, b] = [middleOf(from), middleOf(to)];
+  const a = middleOf(from);
+  const b = middleOf(to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  const ux = (b.x - a.x) / length;
+  const uy = (b.y - a.y) / length;
   const side = toAndFro ? apart / 2 : 0;
   const aside = ({ x, y }: Point): Point => ({ x: x + uy * side, y: y - ux * side });
   const begin = aside(border(from, a, ux, uy));
@@ -197,12 +200,14 @@ function border({ width, height }: Box, { x, y }: Point, ux: number, uy: number)
 function stackArrows(boxes: readonly Box[], all: readonly DrawnDependency[]): Arrow[] {
   let outX = 0;
   return all.map((dependency) => {
-    const [from, to] = [boxes[dependency.from]!, boxes[dependency.to]!];
+    const from = boxes[dependency.from]!;
+    const to = boxes[dependency.to]!;
     if (dependency.to === dependency.from + 1) return straight(boxes, [], dependency);
     const labelWidth = labelWidthOf(dependency);
     const right = from.x + from.width;
     outX = Math.max(outX, right) + labelWidth / 2 + shaft / 2;
-    const [y1, y2] = [from.y + from.height / 2, to.y + to.height / 2];
+    const y1 = from.y + from.height / 2;
+    const y2 = to.y + to.height / 2;
     const around = outX;
     outX += labelWidth / 2;
     return {

@@ -10,7 +10,9 @@ import { type LinkView, quoted, sumBy, viewLinks, type WatchContext, watchUntil 
 /** `key` is the same at all instances of a role, and `id` is not. */
 type Seen = Consumer & { readonly link: LinkView; readonly key: string; readonly id: string };
 
-const [calmMs, calmMsMax, intervalMsMax] = [1200, 8000, 3000];
+const calmMs = 1200;
+const calmMsMax = 8000;
+const intervalMsMax = 3000;
 /** The last requests of a worker that has just run out of work lie closer than this. */
 const spanMsMin = 500;
 
@@ -45,7 +47,8 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
     if (await watchUntil(context, thirdMs, isComplete)) return [];
     const after = await viewLinks(context);
     return missing().map((all) => {
-      const [{ key, link, kind, text }, count] = [all[0]!, countOf(all[0]!)];
+      const { key, link, kind, text } = all[0]!;
+      const count = countOf(all[0]!);
       expected.delete(key);
       if (count > 0) expected.set(key, all.slice(0, count));
       const { from, to } = link.roles;
@@ -71,9 +74,11 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
 }
 
 async function calmConsumers(context: WatchContext): Promise<Seen[]> {
-  const [firstMs, found] = [new Map<string, number>(), new Map<string, Seen>()];
+  const firstMs = new Map<string, number>();
+  const found = new Map<string, Seen>();
   const activeIn = activeSinceLastCall('emptyReplies');
-  const [lastMs, askingIn] = [new Map<string, number>(), activeSinceLastCall('replies')];
+  const lastMs = new Map<string, number>();
+  const askingIn = activeSinceLastCall('replies');
   let current: Seen[] = [];
   await watchUntil(context, calmMsMax, (links, elapsedMs) => {
     for (const each of activeIn(links))
@@ -94,7 +99,8 @@ async function calmConsumers(context: WatchContext): Promise<Seen[]> {
 function activeSinceLastCall(counter: 'replies' | 'emptyReplies') {
   let counts: Map<string, number> | undefined;
   return (links: readonly LinkView[]): Seen[] => {
-    const [all, last] = [consumersOf(links), counts];
+    const all = consumersOf(links);
+    const last = counts;
     counts = new Map(all.map((each) => [each.id, each[counter]]));
     return all.filter(
       (each) => each.isListening || (last && each[counter] !== (last.get(each.id) ?? 0)),

@@ -5,14 +5,13 @@ import { type Client, Scene } from './leaks.fixture.ts';
 let scene: Scene;
 beforeEach(() => (scene = new Scene())[Symbol.dispose]);
 
-const [write, read] = ["UPDATE users SET password = 'hunter2'", 'SELECT * FROM users'];
+const write = "UPDATE users SET password = 'hunter2'";
+const read = 'SELECT * FROM users';
 
 /** Gives each instance a pool that opens up to 5 connections when it needs them. */
 function usePools() {
-  const [one, two] = [
-    { free: 5, idle: [] as Client[] },
-    { free: 5, idle: [] as Client[] },
-  ];
+  const one = { free: 5, idle: [] as Client[] };
+  const two = { free: 5, idle: [] as Client[] };
   scene.handle = async (node) => {
     const pool = node === 'api-1' ? one : two;
     while (pool.free === 0) await scene.wait(10);
@@ -117,7 +116,8 @@ describe('a pool', () => {
     const { one, two } = usePools();
     one.free = 4;
     const watcher = await scene.calm();
-    [one.free, two.free] = [5, 4];
+    one.free = 5;
+    two.free = 4;
     expect(await watcher.check()).toEqual([]);
   });
 

@@ -24,7 +24,9 @@ interface Pool {
 /** No longer than a held statement, so that it trips no timeout that the calm step would not. */
 const delay = { kind: 'delay', latencyMs: 200, jitterMs: 0 } as const;
 /** How long the count must not grow, at first and when a loss is to be confirmed. */
-const [steadyMs, confirmingMs, burstMsMax] = [150, 500, 2000];
+const steadyMs = 150;
+const confirmingMs = 500;
+const burstMsMax = 2000;
 /** The pauses before each measurement, as shares of the bound. */
 const pauses = [0, 0, 0.1, 0.3, 0.6];
 
@@ -70,7 +72,8 @@ async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]>
     rounds.slice(1).every((uses) => isShort(uses[i]!, i) && uses[i]!.slots === slots),
   );
   if (index === -1) return [];
-  const [{ node, slots, demand }, { roles, protocol }] = [last[index]!, links[0]!];
+  const { node, slots, demand } = last[index]!;
+  const { roles, protocol } = links[0]!;
   const summary = `${node} uses only ${slots} of its ${usual[index]!.slots} connections to ${roles.to} while ${demand} requests wait`;
   return [{ type: 'pool-shrunk', ...roles, summary, isCertain: protocol !== undefined }];
 }
@@ -92,13 +95,17 @@ async function measure(
   const replies = links.map(({ from, to }) => ({ from: to, to: from }));
   const before = await viewLinks(context);
   await Promise.all(replies.map((pair) => context.cluster.links.install(pair, delay)));
-  let [grewMs, isOver] = [Infinity, false];
+  let grewMs = Infinity;
+  let isOver = false;
   const counting = watchUntil(context, burstMsMax, (all, elapsedMs) => {
     for (const use of uses) {
       const slots = outgoing(all, use.node, 'waiting');
       const demand = sumBy(all, ({ to, waiting }) => (to === use.node ? waiting : 0));
-      if (slots > use.slots) [use.slots, use.demand, grewMs] = [slots, 0, elapsedMs];
-      else if (slots === use.slots) use.demand = Math.max(use.demand, demand);
+      if (slots > use.slots) {
+        use.slots = slots;
+        use.demand = 0;
+        grewMs = elapsedMs;
+      } else if (slots === use.slots) use.demand = Math.max(use.demand, demand);
     }
     return isOver || total(uses) >= enough || elapsedMs - grewMs >= patienceMs;
   });

@@ -74,13 +74,18 @@ export function datedCallOf(registers: Registers): DatedCall | undefined {
 type Instruction = readonly [code: number, operand: number, ifEqual?: Jump, otherwise?: Jump];
 type Jump = number | 'next';
 
-const [load, and, compare, finish] = [0x20, 0x54, 0x15, 0x06];
-const [allow, trace] = [0x7fff_0000, 0x7ff0_0000];
+const load = 0x20;
+const and = 0x54;
+const compare = 0x15;
+const finish = 0x06;
+const allow = 0x7fff_0000;
+const trace = 0x7ff0_0000;
 const x64 = 0xc000_003e;
 /** The upper half of the first argument, where `vdso-clock.c` calls clock_gettime. */
 const ownCall = 0x647370;
 /** Offsets in `struct seccomp_data`. */
-const [numberAt, architectureAt] = [0, 4];
+const numberAt = 0;
+const architectureAt = 4;
 const argumentAt = (n: number, isUpperHalf = false): number => 16 + 8 * n + (isUpperHalf ? 4 : 0);
 
 function testFor({ number, when, date }: DatedCall): readonly Instruction[] {

@@ -142,7 +142,8 @@ export class Patch {
   }
 }
 
-const [readAndWrite, readAndExecute] = [0x3, 0x5];
+const readAndWrite = 0x3;
+const readAndExecute = 0x5;
 /** MAP_PRIVATE, MAP_ANONYMOUS, MAP_NORESERVE and MAP_FIXED_NOREPLACE. */
 const mapFlags = 0x2 | 0x20 | 0x4000 | 0x10_0000;
 const setModeFilter = 1;

@@ -33,7 +33,8 @@ test('a wait ends when a clock with an offset or a strobe first shows its date',
 test('a wait ends when a drifting clock shows its date, to 2 ns and never sooner', () => {
   fc.assert(
     fc.property(between(-(2 ** 30), 2 ** 30), between(-300, 300), (rate, distance) => {
-      const [skew, date] = [{ since: 0n, rate, offset: 0n, period: 0n }, now.date + distance];
+      const skew = { since: 0n, rate, offset: 0n, period: 0n };
+      const date = now.date + distance;
       expect([0n, 1n, 2n]).toContain(hostDateOf(date, skew, now) - watched(date, skew));
     }),
   );

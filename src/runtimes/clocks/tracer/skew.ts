@@ -31,6 +31,7 @@ export function hostDateOf(date: bigint, skew: Skew, now: Moment): bigint {
     return hasOffset(skew, then) === isOffset ? wait : wait + period - (then % period);
   };
   if (period === 0n) return now.date + waitWith(true);
-  const [one, other] = [waitWith(true), waitWith(false)];
+  const one = waitWith(true);
+  const other = waitWith(false);
   return now.date + (one < other ? one : other);
 }

@@ -56,7 +56,8 @@ const timer: Translation = (thread, registers, call, { patch, timers, skew, onSt
   const clock = clockOfTimer(thread.id, call.number, id!);
   if (clock === undefined || !wallClocks.includes(clock)) return;
   const setting = patch.memory.read(Number(argumentOf(registers, call.date)), 2 * timespecBytes);
-  const [interval, date] = [setting.subarray(0, timespecBytes), dateIn(setting, timespecBytes)];
+  const interval = setting.subarray(0, timespecBytes);
+  const date = dateIn(setting, timespecBytes);
   // A date of zero disarms it.
   if (date === undefined || date === 0n) return;
   const skewThen = skew();
@@ -83,7 +84,8 @@ const reading: Translation = (thread, registers, call, { patch, skew }) => {
   thread.atExit = (after) => {
     if (after[register.result]! < 0n) return;
     const date = nodeDate(skew(), momentOf(call.clock ?? realtime));
-    const [seconds, ns] = [date / second, date % second];
+    const seconds = date / second;
+    const ns = date % second;
     if (call.number === calls.time) after[register.result] = seconds;
     const fraction = call.number === calls.gettimeofday ? ns / 1000n : ns;
     const bytes = call.number === calls.time ? words(seconds) : words(seconds, fraction);
@@ -99,7 +101,8 @@ const secondsMax = 2n ** 33n;
 /** Undefined if the kernel will refuse the date, or never reach it. */
 function dateIn(bytes: Buffer, at = 0): bigint | undefined {
   if (bytes.length < at + timespecBytes) return undefined;
-  const [seconds, ns] = [bytes.readBigUInt64LE(at), bytes.readBigUInt64LE(at + 8)];
+  const seconds = bytes.readBigUInt64LE(at);
+  const ns = bytes.readBigUInt64LE(at + 8);
   return seconds < secondsMax && ns < second ? nsOf(bytes, at) : undefined;
 }
 
@@ -113,7 +116,8 @@ function substitute(
   atExit: (registers: Registers) => void,
 ): void {
   const index = argumentRegisters[call.date]!;
-  const [original, slot] = [registers[index]!, patch.takeSlot()];
+  const original = registers[index]!;
+  const slot = patch.takeSlot();
   patch.memory.write(slot, bytes);
   registers[index] = BigInt(slot);
   thread.registers = registers;
@@ -125,7 +129,8 @@ function substitute(
 }
 
 /** ERESTART_RESTARTBLOCK and ERESTARTNOHAND. Both become EINTR if a signal handler runs. */
-const [continueWait, repeatCall] = [-516n, -514n];
+const continueWait = -516n;
+const repeatCall = -514n;
 
 /** An interrupted futex would go on with its old date, and would not pass the filter again. */
 export function restartFromTheBeginning(registers: Registers): void {

@@ -57,7 +57,8 @@ function functionsOf(image: Buffer, address: number): Vdso['functions'] {
     while (image.readBigUInt64LE(at) !== wanted) at += 16;
     return numberAt(at + 8);
   };
-  const [symbols, strings] = [entry(symbolTable), entry(stringTable)];
+  const symbols = entry(symbolTable);
+  const strings = entry(stringTable);
   const found = new Map<string, number>();
   for (let at = symbols; at + symbolBytes <= strings; at += symbolBytes) {
     const name = strings + image.readUInt32LE(at);

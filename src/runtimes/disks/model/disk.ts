@@ -180,7 +180,8 @@ export class SimulatedDisk {
     ]);
     const after = new Map(this.#allFiles());
     const left = new Set(after.values());
-    let [bytesLost, zerosLeft] = [0, 0];
+    let bytesLost = 0;
+    let zerosLeft = 0;
     for (const file of before.values())
       bytesLost += left.has(file) ? (losses.get(file)?.bytesLost ?? 0) : file.size;
     for (const loss of losses.values()) zerosLeft += loss.zerosLeft;

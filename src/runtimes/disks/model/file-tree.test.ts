@@ -107,7 +107,8 @@ describe('a power failure', () => {
       disk.write('f', 500, 'b'.repeat(24));
     };
     const look = (disk: ReturnType<typeof diskWithFolder>) => disk.text('f')!.slice(500, 524);
-    const [a, b] = ['a'.repeat(12), 'b'.repeat(12)];
+    const a = 'a'.repeat(12);
+    const b = 'b'.repeat(12);
     expect(remainders(overwrite, look)).toEqual([a + a, a + b, b + a, b + b]);
     const overwriteAndSync: Prepared = (disk) => {
       overwrite(disk);

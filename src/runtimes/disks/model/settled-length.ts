@@ -20,19 +20,21 @@ export class SettledLength {
 
   sync(length: number): void {
     if (length <= this.#last) return;
-    [this.#length, this.#before, this.#last] = [
-      Math.max(this.#length, this.#before),
-      this.#last,
-      length,
-    ];
+    this.#length = Math.max(this.#length, this.#before);
+    this.#before = this.#last;
+    this.#last = length;
   }
 
   /** Resets the settled length: the later writes that proved earlier bytes complete may be gone. */
   truncate(length: number): void {
-    [this.#length, this.#before, this.#last] = [0, 0, Math.min(this.#last, length)];
+    this.#length = 0;
+    this.#before = 0;
+    this.#last = Math.min(this.#last, length);
   }
 
   complete(length: number): void {
-    [this.#length, this.#before, this.#last] = [length, length, length];
+    this.#length = length;
+    this.#before = length;
+    this.#last = length;
   }
 }

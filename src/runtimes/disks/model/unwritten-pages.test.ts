@@ -10,7 +10,8 @@ const isWhole = (file: SimulatedFile): boolean => written.equals(file.slice(0, w
 /** One file for each seed, whose first sync has failed and whose second has succeeded. */
 const failedFiles = (): SimulatedFile[] =>
   Array.from({ length: 20 }, (_, seed) => {
-    const [disk, file] = [new SimulatedDisk(0), new SimulatedFile()];
+    const disk = new SimulatedDisk(0);
+    const file = new SimulatedFile();
     disk.write(file, 0, written);
     disk.fail({ of: 'sync', lasting: false }, seededRandom(seed));
     expect(() => disk.sync(file)).toThrow('EIO');

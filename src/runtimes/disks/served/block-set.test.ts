@@ -4,9 +4,11 @@ import { BlockSet, type Range } from './block-set.ts';
 
 test('a set of blocks covers what a plain set has, after any additions and deletions', () => {
   const random = seededRandom('blocks');
-  const [blocks, plain] = [new BlockSet(), new Set<number>()];
+  const blocks = new BlockSet();
+  const plain = new Set<number>();
   const draw = (): [Range, number[]] => {
-    const [start, length] = [random.integer(0, 40), random.integer(0, 8)];
+    const start = random.integer(0, 40);
+    const length = random.integer(0, 8);
     return [[start, start + length], Array.from({ length }, (_, i) => start + i)];
   };
   for (let step = 0; step < 2000; step++) {

@@ -41,7 +41,8 @@ export class BlockSet {
   }
 
   #firstEndingFrom(block: number): number {
-    let [low, high] = [0, this.#ranges.length];
+    let low = 0;
+    let high = this.#ranges.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#ranges[middle]![1] < block) low = middle + 1;

@@ -11,7 +11,8 @@ export function writeFile(
   inode: FileInode,
   { start, bytes, isMapped }: { start: number; bytes: Uint8Array; isMapped: boolean },
 ): void {
-  const [space, end] = [volume.spaceOf(inode), start + bytes.length];
+  const space = volume.spaceOf(inode);
+  const end = start + bytes.length;
   const isInPlace = end <= inode.size && space.isWritten(start, end);
   const needsSpace = !isMapped && !space.fits(start, end, inode.size);
   const isRefused = needsSpace && volume.disk.isFull;
@@ -28,7 +29,8 @@ export function writeFile(
 
 /** A longer file ends in a hole, which needs no space. */
 export function resizeFile(volume: Volume, inode: FileInode, size: number): void {
-  const [space, before] = [volume.spaceOf(inode), inode.size];
+  const space = volume.spaceOf(inode);
+  const before = inode.size;
   volume.disk.resize(inode.content(), size);
   if (size <= before) space.truncate(size);
   volume.transaction.change(inode, 'layout');
@@ -48,7 +50,8 @@ export function allocateFile(
   { start, end, kind, keepsSize }: Allocation,
 ): void {
   const { disk } = volume;
-  const [space, content] = [volume.spaceOf(inode), inode.content()];
+  const space = volume.spaceOf(inode);
+  const content = inode.content();
   if (kind !== 'punch-hole' && !space.isAllocated(start, end)) disk.allocate();
   if (kind !== 'reserve' && start < content.size)
     disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));

@@ -16,16 +16,20 @@ type Operation = (folder: string) => unknown;
 
 const draws: Readonly<Record<string, (random: Random) => Operation>> = {
   write(random) {
-    const [name, text] = [random.pick(names), randomText(random)];
+    const name = random.pick(names);
+    const text = randomText(random);
     const flag = random.pick(['w', 'wx', 'a', 'ax', 'r+']);
     return (folder) => fs.writeFileSync(join(folder, name), text, { flag });
   },
   writeAt(random) {
-    const [name, text, at] = [random.pick(names), randomText(random), random.integer(0, 20_000)];
+    const name = random.pick(names);
+    const text = randomText(random);
+    const at = random.integer(0, 20_000);
     return (folder) => withFile(join(folder, name), 'r+', (fd) => fs.writeSync(fd, text, at));
   },
   truncate(random) {
-    const [name, length] = [random.pick(names), random.integer(0, 20_000)];
+    const name = random.pick(names);
+    const length = random.integer(0, 20_000);
     return (folder) => fs.truncateSync(join(folder, name), length);
   },
   read(random) {
@@ -40,7 +44,8 @@ const draws: Readonly<Record<string, (random: Random) => Operation>> = {
   link: twoNames((from, to) => fs.linkSync(from, to)),
   copy: twoNames((from, to) => fs.copyFileSync(from, to)),
   symlink(random) {
-    const [target, name] = [random.pick(names), random.pick(names)];
+    const target = random.pick(names);
+    const name = random.pick(names);
     return (folder) => fs.symlinkSync(target, join(folder, name));
   },
   remove: oneName((path) => fs.unlinkSync(path)),
@@ -48,15 +53,19 @@ const draws: Readonly<Record<string, (random: Random) => Operation>> = {
   makeFolder: oneName((path) => fs.mkdirSync(path)),
   list: oneName((path) => fs.readdirSync(path).toSorted()),
   chmod(random) {
-    const [name, mode] = [random.pick(names), random.integer(0, 0o7777)];
+    const name = random.pick(names);
+    const mode = random.integer(0, 0o7777);
     return (folder) => fs.chmodSync(join(folder, name), mode);
   },
   chown(random) {
-    const [name, uid, gid] = [random.pick(names), random.integer(0, 9), random.integer(0, 9)];
+    const name = random.pick(names);
+    const uid = random.integer(0, 9);
+    const gid = random.integer(0, 9);
     return (folder) => fs.chownSync(join(folder, name), uid, gid);
   },
   setTimes(random) {
-    const [name, seconds] = [random.pick(names), random.integer(0, 2_000_000_000) / 8];
+    const name = random.pick(names);
+    const seconds = random.integer(0, 2_000_000_000) / 8;
     return (folder) => {
       fs.utimesSync(join(folder, name), seconds, seconds);
       return fs.statSync(join(folder, name)).mtimeMs;
@@ -73,7 +82,8 @@ function oneName(act: (path: string) => unknown): (random: Random) => Operation 
 
 function twoNames(act: (from: string, to: string) => unknown): (random: Random) => Operation {
   return (random) => {
-    const [from, to] = [random.pick(names), random.pick(names)];
+    const from = random.pick(names);
+    const to = random.pick(names);
     return (folder) => act(join(folder, from), join(folder, to));
   };
 }

@@ -3,7 +3,8 @@ import { clientsHost, type Link, nodeId } from '../../../core/model/ids.ts';
 import { addressesOf, probeSource } from './addresses.ts';
 import { addPair, hubRules, nodeRules, removeAll, removePair } from './rules.ts';
 
-const [n1, n2] = [nodeId(1), nodeId(2)];
+const n1 = nodeId(1);
+const n2 = nodeId(2);
 const addresses = addressesOf('198.18.7', [n1, n2]);
 
 const proxied = (link: Link, ...ports: readonly (readonly [node: number, proxy: number])[]) => ({

@@ -13,7 +13,8 @@ import { mapOf } from '../../../runtimes/coverage/source-map.ts';
 import { textOf } from '../../../runtimes/coverage/text-of.ts';
 import { originOf } from '../stack-traces.ts';
 
-const [framesMax, depthMax] = [3, 40];
+const framesMax = 3;
+const depthMax = 40;
 
 const orm =
   /^(?:knex|kysely|typeorm|sequelize|objection|drizzle-orm|prisma|@(?:mikro-orm|prisma|sequelize)\/.*)$/;
@@ -52,7 +53,8 @@ export class ApplicationFrames {
   #cachedLineOf(site: NodeJS.CallSite): string | undefined {
     const script = site.getFileName();
     if (!script?.startsWith('/')) return undefined;
-    const [lines, offset] = [this.#lines(script), site.getPosition()];
+    const lines = this.#lines(script);
+    const offset = site.getPosition();
     if (!lines.has(offset)) lines.set(offset, this.#lineOf(site));
     return lines.get(offset);
   }

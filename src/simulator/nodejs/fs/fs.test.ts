@@ -237,7 +237,8 @@ test('folders are read entry by entry', async () => {
 });
 
 test('programs see real files, but change only their own disk', () => {
-  const [fs, other] = [newNode().fs(), newNode().fs()];
+  const fs = newNode().fs();
+  const other = newNode().fs();
   const path = fileURLToPath(import.meta.url);
   const source = realFs.readFileSync(path, 'utf8');
   expect(fs.readFileSync(path, 'utf8')).toBe(source);

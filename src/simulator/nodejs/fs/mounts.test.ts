@@ -30,8 +30,10 @@ function cluster() {
 
 test('nodes see the files of a shared volume, but not the disks that are mounted in it', () => {
   const node = cluster();
-  const [a, b] = [node(), node()];
-  const [common, own] = [a.write('/shared/f'), a.write('/shared/own/f')];
+  const a = node();
+  const b = node();
+  const common = a.write('/shared/f');
+  const own = a.write('/shared/own/f');
   expect(b.find('/shared/f').inode).toBe(common);
   expect(b.write('/shared/g').number).not.toBe(common.number);
   expect(b.find('/shared/own/f').inode).toBeUndefined();

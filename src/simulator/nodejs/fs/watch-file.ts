@@ -44,7 +44,9 @@ class StatWatcher extends Watcher {
     let version: string | undefined;
     const poll = (): void => {
       this.schedule(Math.max(1, options.interval ?? defaultIntervalMs), poll);
-      const [inode, previous, previousVersion] = [find(), lastFound, version];
+      const inode = find();
+      const previous = lastFound;
+      const previousVersion = version;
       version = versionOf(inode);
       if (version === previousVersion) return;
       if (inode === undefined) return void this.emit('change', missing, previous);

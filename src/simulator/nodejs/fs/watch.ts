@@ -34,7 +34,8 @@ export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchC
     }
   };
   const watch = (file: unknown, ...given: readonly unknown[]): FSWatcher => {
-    const [path, options] = [pathOf(file), optionsOf(given[0])];
+    const path = pathOf(file);
+    const options = optionsOf(given[0]);
     const inode = find(path, options);
     const watcher = new FSWatcher(host, basename(path), options, (report) => {
       if (inode === undefined) return () => {};

@@ -28,7 +28,8 @@ export class Edits {
   apply(): Edited {
     const insertions: Insertion[] = [];
     let lineStarts: number[] | undefined;
-    let [code, copied] = ['', 0];
+    let code = '';
+    let copied = 0;
     const ordered = this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end);
     for (const { start, end, text } of ordered) {
       code += this.source.slice(copied, start) + text;

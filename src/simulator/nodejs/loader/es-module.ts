@@ -99,7 +99,8 @@ export class EsModule implements Importable {
   }
 
   #graph(enter: (module: EsModule) => boolean): EsModule[] {
-    const [seen, entered] = [new Set<Importable>([this]), [] as EsModule[]];
+    const seen = new Set<Importable>([this]);
+    const entered = [] as EsModule[];
     for (const each of seen) {
       if (!(each instanceof EsModule) || !enter(each)) continue;
       entered.push(each);
@@ -182,7 +183,8 @@ export class EsModule implements Importable {
     const longer = [...path, [this, name] as const];
     let found: Binding | undefined;
     if (own !== undefined) {
-      const [from, original] = [this.#dependencies[own[0]]!, own[1]];
+      const from = this.#dependencies[own[0]]!;
+      const original = own[1];
       found =
         from instanceof EsModule && original !== undefined
           ? from.#export(original, longer)

@@ -16,7 +16,11 @@ export interface TextNumbers {
   bytesUsed: number;
 }
 
-const [atHash, atNumber, atBegin, atLength, slotLength] = [0, 1, 2, 3, 4];
+const atHash = 0;
+const atNumber = 1;
+const atBegin = 2;
+const atLength = 3;
+const slotLength = 4;
 
 export const textNumbers = <T>(numbering: Numbering<T>, addsNew: boolean): TextNumbers => ({
   numbering,

@@ -45,7 +45,8 @@ export const codes = {
 };
 
 /** Bytes that texts and keywords may have here. */
-const [inText, inKeyword] = [new Uint8Array(256), new Uint8Array(256)];
+const inText = new Uint8Array(256);
+const inKeyword = new Uint8Array(256);
 for (let code = codes.space; code < 127; code++) {
   inText[code] = code === codes.quote || code === codes.backslash ? 0 : 1;
   inKeyword[code] = isDelimiter(code) ? 0 : 1;

@@ -100,7 +100,8 @@ function* withSpans(
   let open: Span[] = [];
   let next = 0;
   for (const transaction of transactions.toSorted((a, b) => sentNs(a[0]!) - sentNs(b[0]!))) {
-    const [atNs, { from }] = [sentNs(transaction[0]!), transaction[0]!];
+    const atNs = sentNs(transaction[0]!);
+    const { from } = transaction[0]!;
     while (next < spans.length && spans[next]!.fromNs <= atNs) open.push(spans[next++]!);
     open = open.filter(({ toNs }) => toNs >= atNs);
     const isSender = ({ node, request }: Span): boolean =>

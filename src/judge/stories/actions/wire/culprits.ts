@@ -30,7 +30,8 @@ interface Writer {
 }
 
 /** Comparing all pairs on a hot row would take quadratic time. */
-const [writersMax, partnersMax] = [300, 8];
+const writersMax = 300;
+const partnersMax = 8;
 
 type IndexRange = Readonly<Record<'from' | 'to', number>>;
 

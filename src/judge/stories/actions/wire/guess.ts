@@ -93,7 +93,8 @@ function likeliest(
   seenBy: ReadonlyMap<string, ReadonlySet<unknown>>,
   copies: ReadonlySet<string>,
 ): Span {
-  const [first, last] = [transaction[0]!, transaction.at(-1)!];
+  const first = transaction[0]!;
+  const last = transaction.at(-1)!;
   const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
   const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
   const hasWritten = transaction.some(tookEffect);

@@ -44,7 +44,8 @@ function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): F
   const writers = performed.filter(
     (each) => each.outcome === 'ok' && each.requests.length > 0 && mayHaveWritten(each),
   );
-  const [first, last] = [writers[0], writers.at(-1)];
+  const first = writers[0];
+  const last = writers.at(-1);
   if (first === undefined || last === undefined) return [];
   const unseen = new Set(writers.map(({ id }) => id));
   let hasDatabase = false;

@@ -12,7 +12,9 @@ import { framesOf } from './wire-story.ts';
 
 type Position = Required<Pick<InterleavingRow, 'column' | 'relevance'>>;
 
-const [textLengthMax, foldedLengthMax, resultLengthMax] = [4000, 600, 80];
+const textLengthMax = 4000;
+const foldedLengthMax = 600;
+const resultLengthMax = 80;
 
 export function requestRows(request: Statement, position: Position): InterleavingRow[] {
   const { from, to, arrivedNs, endedNs, result, isReplyLost } = request;

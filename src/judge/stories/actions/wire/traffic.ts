@@ -23,7 +23,8 @@ export interface Traffic {
 
 export const periodNs = 60 * nsPerSecond;
 /** A queue may hand a stalled job to another worker after half a minute. */
-const [beforeNs, afterNs] = [10 * nsPerSecond, 45 * nsPerSecond];
+const beforeNs = 10 * nsPerSecond;
+const afterNs = 45 * nsPerSecond;
 const mentionsMax = 4;
 
 /** Returns a function that gives the traffic around a time. Without a log that is empty. */

@@ -72,8 +72,12 @@ const slotsOf = {
 function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } {
   const [sent, rows]: [Slot[], Slot[]] = [[], []];
   const inserted: string[] = [];
-  let [clause, name, column] = ['', '', ''];
-  let [depth, position, marks] = [0, 0, 0];
+  let clause = '';
+  let name = '';
+  let column = '';
+  let depth = 0;
+  let position = 0;
+  let marks = 0;
   const tokens = sqlTokens(sql, dialect);
   const columnAt = columnNames(tokens);
   for (const [at, { kind, text, key }] of tokens.entries()) {
@@ -89,7 +93,10 @@ function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } 
     else if (key === '=' || key === 'IN') column = name;
     else if (/^(INSERT|VALUES|SET|WHERE|LIMIT|RETURNING)$/.test(key)) clause = key;
     else if (clause === 'INSERT' && depth === 1) inserted.push(unquoted(text));
-    else if (key !== 'ANY') [name, column] = [kind === 'sign' ? '' : columnAt(at), ''];
+    else if (key !== 'ANY') {
+      name = kind === 'sign' ? '' : columnAt(at);
+      column = '';
+    }
   }
   return { sent, rows };
 }

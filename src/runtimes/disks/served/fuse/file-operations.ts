@@ -59,7 +59,8 @@ export const fileOperations = {
   fallocate(served, { inode: number, body }) {
     const { volume } = served;
     const inode = volume.file(number);
-    const [start, end] = [uint64(body, 8), uint64(body, 8) + uint64(body, 16)];
+    const start = uint64(body, 8);
+    const end = uint64(body, 8) + uint64(body, 16);
     const mode = body.readUInt32LE(24);
     if ((mode & ~(keepSize | punchHole | zeroRange)) !== 0) throw new OperationError('EOPNOTSUPP');
     const kind =

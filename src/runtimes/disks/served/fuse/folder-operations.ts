@@ -16,7 +16,8 @@ export const folderOperations = {
 
   readdir({ volume, openFolders }, { inode, body }) {
     const folder = volume.folder(inode);
-    const [handle, start] = [uint64(body, 0), uint64(body, 8)];
+    const handle = uint64(body, 0);
+    const start = uint64(body, 8);
     if (start === 0) openFolders.set(handle, ['.', '..', ...volume.disk.tree.names(folder)]);
     const names = openFolders.get(handle) ?? [];
     const entries: Buffer[] = [];

@@ -15,7 +15,8 @@ const inlineBytesMax = 59;
 export const nameOperations = {
   lookup({ volume, syncWatch }, { inode, body }) {
     const { tree } = volume.disk;
-    const [folder, name] = [volume.folder(inode), stringsAt(body, 0)[0]!];
+    const folder = volume.folder(inode);
+    const name = stringsAt(body, 0)[0]!;
     const marker = folder === tree.root ? syncWatch.named(name) : undefined;
     const child = marker ?? tree.child(folder, name);
     if (child !== undefined) volume.lookedUp(child);

@@ -30,7 +30,8 @@ export const withoutReply: ReadonlySet<OperationName> = new Set([
 ]);
 
 /** The version of the protocol that is spoken here, and that a kernel of 2019 or later knows. */
-const [major, minor] = [7, 31];
+const major = 7;
+const minor = 31;
 export const writeBytesMax = 1 << 20;
 const pageBytes = 4096;
 
