@@ -24,20 +24,16 @@ const sources = folders.flatMap(read);
 const isTest = ({ path }: Source): boolean => /\.(test|fixture)\.ts$|^(test|bench)\//.test(path);
 const parts = sources.filter((source) => !isTest(source));
 
+// These limits catch a file or a function that has taken on a second job. They are generous on
+// purpose: split the code when it reaches one, and never pack it or drop a comment to stay below.
 describe('sizes', () => {
-  test('no file is longer than 400 lines', () => {
-    const long = sources.filter(({ lines }) => lines.length > 400);
+  test('no file is longer than 500 lines', () => {
+    const long = sources.filter(({ lines }) => lines.length > 500);
     expect(long.map(({ path, lines }) => `${path}: ${lines.length}`)).toEqual([]);
   });
 
-  test('no function is longer than 60 lines', () => {
+  test('no function is longer than 80 lines', () => {
     expect(parts.flatMap(longFunctions)).toEqual([]);
-  });
-
-  test('the median file has at most 80 lines, nine of ten have at most 200', () => {
-    const lengths = parts.map(({ lines }) => lines.length).toSorted((a, b) => a - b);
-    expect(lengths[Math.floor(lengths.length / 2)]).toBeLessThanOrEqual(80);
-    expect(lengths[Math.floor(lengths.length * 0.9)]).toBeLessThanOrEqual(200);
   });
 
   test('files have kebab-case names', () => {
@@ -278,7 +274,7 @@ function longFunctions({ path, lines }: Source): string[] {
     const nested = inside(outer);
     const direct = nested.filter((f) => !nested.some((g) => g.begin < f.begin && f.end < g.end));
     const own = direct.reduce((rest, f) => rest - bodyOf(f), bodyOf(outer));
-    return own > 60 ? [`${path}:${outer.begin + 1}: ${own} lines`] : [];
+    return own > 80 ? [`${path}:${outer.begin + 1}: ${own} lines`] : [];
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Turns the services of a Compose project into roles. Only the keys that `src/compose/project` reads
- * can have an effect, so `privileged`, `network_mode` and the like never reach a container.
+ * Turns the services of a Compose project into roles. Only the keys that `src/compose/project`
+ * reads can have an effect, so `privileged`, `network_mode` and the like never reach a container.
  */
 import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../project/build.ts';
