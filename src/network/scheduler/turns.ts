@@ -143,8 +143,9 @@ export class Turns {
   }
 
   #pass(): void {
+    const previous = this.#turn;
     this.#recording.turn = this.#other;
-    this.#other = this.#turn;
+    this.#other = previous;
     this.#turn.isSent = true;
     this.#stop = undefined;
     this.#sinceMs = this.#turn.activeMs = performance.now();
