@@ -160,6 +160,13 @@ const banned: readonly {
     in: /^src\/(?!runtimes\/|core\/model\/runtime-traits)/,
   },
   {
+    what: "a test of a run's mode: use `modeOf` or `modeTraitsOf`",
+    pattern: /\bplan\.(explore|sweep)\b/,
+    in: /^src\//,
+    except:
+      /\.test\.ts$|^src\/(core\/model\/mode-traits|run\/(modes|exploration|plan\/sweep-settings))/,
+  },
+  {
     what: 'a default export',
     pattern: /^export default /,
     in: /^(src|nodes|workloads|checkers|nemeses)\//,

@@ -4,6 +4,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { WorkloadRunContext } from '../core/seams/workload.ts';
 import { nsPerMs, sleep } from '../core/time.ts';
+import { derivesSetting } from '../core/model/mode-traits.ts';
 import { WebSession } from './cookies.ts';
 import type { ActionsDefinition, ServiceContext } from './define-actions.ts';
 import { type Hook, type HookError, Hooks } from './hooks.ts';
@@ -137,7 +138,7 @@ export class RunState {
   /** A sweep chooses its number of clients, so a limit on logins is not the user's mistake. */
   #limitClients(loggedIn: number, error: HookError): void {
     const { plan, clientNodes } = this.#run;
-    const isDerived = plan.sweep?.fixed.includes('concurrency') === false;
+    const isDerived = derivesSetting(plan, 'concurrency');
     if (!isDerived || error.code !== 'refused' || loggedIn < Math.max(2, clientNodes.length))
       throw error;
     this.clientLimit = loggedIn;

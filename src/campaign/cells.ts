@@ -12,6 +12,7 @@ import { familiesOf } from '../run/plan/families.ts';
 import { sweepName } from '../core/model/sweep.ts';
 import { makePlan, nemesisOf, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { runName } from '../report/text/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
 import type { Cell } from './campaign.ts';
@@ -83,8 +84,7 @@ export function cellsOf(
   const given = new Set(entries.nemeses.map((mix) => mix.join()));
   const cells = made.map(({ plan, families }, place): Cell => {
     const name = runName(plan);
-    // A sweep chooses its own load and faults.
-    if (isFree === undefined || plan.sweep) return { name, plan };
+    if (isFree === undefined || !modeTraitsOf(plan).hasPlannedLoad) return { name, plan };
     const base = variationOf(plan, isFree, definitions);
     const pairs = given.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
     const mayBeBrief = isFree('timeLimit') && base.stability !== undefined;

@@ -1,12 +1,8 @@
 /** Limits of a campaign that depend on its runtime. */
 import { availableParallelism } from 'node:os';
-import {
-  drainSecondsMax,
-  loadSecondsMaxOf,
-  type Plan,
-  slowStartSecondsOf,
-} from '../core/model/plan.ts';
+import { drainSecondsMax, type Plan, slowStartSecondsOf } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
+import { loadSecondsMaxOf } from '../core/model/mode-traits.ts';
 
 /**
  * The default number of workers: one for each core under the simulator. Otherwise only one, because

@@ -3,6 +3,7 @@ import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
 import { fails, type Policy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { redactor } from '../core/redaction/current.ts';
+import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { ExploreProgress } from '../explore/context.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
@@ -40,9 +41,9 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   // Printed after the progress view closes, because closing erases its output.
   using _ = { [Symbol.dispose]: () => say(warnings) };
   let explored: ExploreProgress | undefined;
-  const lineOf: typeof statusLine = plan.explore
-    ? (_earlier, now) => explorationLine(now, explored)
-    : statusLine;
+  const lineOf: typeof statusLine = modeTraitsOf(plan).hasClientLoad
+    ? statusLine
+    : (_earlier, now) => explorationLine(now, explored);
   await using view = progressView(options.title, options.quiet, lineOf);
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),

@@ -4,6 +4,7 @@ import type { Retested } from '../campaign/regression/search.ts';
 import { failedRun } from '../campaign/shrink/shrink-run.ts';
 import { budgetSeconds } from '../campaign/shrink/test-file.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
+import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import { listenForInterruption } from './interruption.ts';
@@ -19,7 +20,7 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
   if (plan.roles?.some(({ external }) => external) === true)
     throw usageError('--search adds faults, so it needs a cluster that dsp starts', 'use --times');
   // An exploration is a search already.
-  if (plan.explore) return runAll([plan], options);
+  if (modeTraitsOf(plan).isExhaustive) return runAll([plan], options);
   const result = await interruptibleSearch(run, options.quiet);
   if (typeof result === 'number') return result;
   if (result.message !== undefined) say(result.message);
@@ -43,7 +44,8 @@ async function interruptibleSearch(
   if (!quiet) say(`searching for ${finding} · at most ${budgetSeconds} s`);
   try {
     const stops = { signal: interruption.graceful, stopNow: interruption.now };
-    return await retest(plan.sweep ? plan : start, { finding, budgetSeconds }, stops);
+    const searched = modeTraitsOf(plan).hasPlannedLoad ? start : plan;
+    return await retest(searched, { finding, budgetSeconds }, stops);
   } catch (thrown) {
     if (interruption.status === undefined) throw thrown;
     return interruption.status;

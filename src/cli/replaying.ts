@@ -9,6 +9,7 @@ import type { Plan } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { scheduleOf } from '../core/model/schedule.ts';
 import { shortened } from '../core/text/visible-text.ts';
+import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
@@ -31,8 +32,9 @@ export async function replay(
   const { folder, plan, definitions } = run;
   const history = readHistory(folder);
   const exact = traitsOf(plan.runtime).isVirtual;
+  const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);
   const again: Plan =
-    exact || plan.sweep || plan.explore || plan.schedule !== undefined
+    exact || !hasPlannedLoad || plan.schedule !== undefined
       ? plan
       : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
   const tell = options.json ? say : print;
@@ -60,7 +62,7 @@ export async function replay(
     },
   });
   const isGone = status === exitStatus.valid || status === exitStatus.unknown;
-  if (isGone && !plan.explore && hasVerdict(folder) && readVerdict(folder).verdict === 'invalid')
+  if (isGone && !isExhaustive && hasVerdict(folder) && readVerdict(folder).verdict === 'invalid')
     say('the recorded failure did not recur, which does not prove a fix: add --search to check');
   return status;
 }

@@ -11,8 +11,9 @@ import { binFlagOf } from '../core/text/bin-flag.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
-import { faultNamesOf, hasTimeLimit, type Plan } from '../core/model/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import type { Finding } from '../core/findings/verdict.ts';
+import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../report/text/terminal.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
@@ -127,7 +128,7 @@ function printResult(
       : {}),
     ...(verdict === 'invalid'
       ? {
-          [plan.explore ? 'make test' : 'shrink']:
+          [modeTraitsOf(plan).isExhaustive ? 'make test' : 'shrink']:
             `${shrinkCommand(result.folder)}${binFlagOf(plan)}`,
         }
       : {}),
@@ -154,7 +155,7 @@ function isConfigLikelyMissing({ system, given }: Plan): boolean {
 /** Begins with the seed, so that it is visible even if the run is interrupted. */
 function titleOf(plan: Plan, ordinal: number, runs: number): string {
   const nemesis = faultNamesOf(plan).join(', ') || 'no faults';
-  const limit = hasTimeLimit(plan) ? `, ${plan.timeLimitSeconds} s` : '';
+  const limit = modeTraitsOf(plan).hasTimeLimit ? `, ${plan.timeLimitSeconds} s` : '';
   const count = runs === 1 ? '' : `run ${ordinal}${Number.isFinite(runs) ? ` of ${runs}` : ''} · `;
   return `${count}seed ${plan.seed} · ${plan.system}, ${plan.workload}, ${nemesis} · ${describeCluster(plan)}${limit}`;
 }

@@ -10,6 +10,7 @@ import { exitStatus, usageError } from '../core/errors.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { closingText } from '../report/text/terminal.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
+import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { storyOf } from '../report/text/story.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
@@ -52,9 +53,9 @@ export async function shrinkRecorded(
   const failed = await failedRun(recorded.folder, recorded.plan);
   announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) => say(first ? onFirst : onSecond));
-  const { explore } = failed.narrowed ?? {};
-  if (explore && !options.quiet) say(`exploring ${explore.only?.join() ?? 'everything'} again`);
-  const found = explore ? undefined : await search(recorded, failed, options, interruption);
+  const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
+  if (isExhaustive && !options.quiet) say(`exploring ${selection ?? 'everything'} again`);
+  const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
   // The failed step of a sweep is a result even if no candidate has failed in time.
   const shrunk = failed.narrowed && !found?.isSmaller ? undefined : found;
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))
@@ -146,7 +147,8 @@ async function write(
         : 'the failed step of the sweep, since its operations alone did not show the failure',
       test,
     };
-    print(closingText(run, paint, smallest.explore ? { test } : more, terminalColumns()));
+    const rows = modeTraitsOf(smallest).isExhaustive ? { test } : more;
+    print(closingText(run, paint, rows, terminalColumns()));
     const { header, entries } = readHistory(folder);
     const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);
     if (shrunk) print(['', ...storyOf([...entries], originUs)]);

@@ -4,7 +4,7 @@
 import { binFlagOf } from '../core/text/bin-flag.ts';
 import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { faultNamesOf, type Plan } from '../core/model/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
 import { isFault, type Schedule } from '../core/model/schedule.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -24,6 +24,7 @@ import { surveyOf } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
+import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import { shownExploration } from './text/exploration.ts';
 
 export function makeReport(run: RunOnDisk): Report {
@@ -90,7 +91,7 @@ export function makeReport(run: RunOnDisk): Report {
 
 /** All that the page shows of an exploration is in its verdict. */
 const shownEntries = ({ plan, history }: RunOnDisk): Iterable<Entry> =>
-  plan.explore ? [] : (history?.entries ?? []);
+  modeTraitsOf(plan).hasClientLoad ? (history?.entries ?? []) : [];
 
 function reportStep(step: StepResult): StepResult {
   const strings = Object.entries(step).flatMap(([name, value]) =>
@@ -137,6 +138,7 @@ const spaceTimeSources = (
 function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
   const seconds = verdict.durationSeconds.run;
   const startedAt = history?.header.startedAt;
+  const { hasClientLoad } = modeTraitsOf(plan);
   return {
     names: [
       textOfLine(plan.system, 80),
@@ -144,9 +146,9 @@ function titleOf({ plan, verdict, history }: RunOnDisk): ReportTitle {
       textOfLine(faultNamesOf(plan).join(' + ') || 'no nemesis', 120),
     ],
     particulars: [
-      ...(plan.explore ? [] : [`seed ${textOfLine(verdict.seed, 120)}`]),
+      ...(hasClientLoad ? [`seed ${textOfLine(verdict.seed, 120)}`] : []),
       textOfLine(describeCluster(plan), 200),
-      ...(plan.explore ? [] : [describeClients(plan)]),
+      ...(hasClientLoad ? [describeClients(plan)] : []),
       `${Math.round(seconds)} s`,
       ...(startedAt === undefined ? [] : [`started ${stamp(startedAt)}`]),
     ],
@@ -181,14 +183,10 @@ function phasesOf({ verdict }: RunOnDisk, range: TimeRange): ReportPhase[] {
  * shows it.
  */
 const planFacts = ({ schedule, roles, ...plan }: Plan): Fact[] => [
-  ...settingFacts(plan).filter(({ name }) => !plan.explore || exploreSettings.test(name)),
+  ...settingFacts(plan).filter(({ name }) => modeTraitsOf(plan).usesSetting(name)),
   ...(roles === undefined ? [] : [fact('roles', describeCluster({ ...plan, roles }))]),
   ...(schedule === undefined ? [] : [fact('schedule', scheduleText(schedule))]),
 ];
-
-/** The settings of load and faults do not apply to an exploration. */
-const exploreSettings =
-  /^(system|workload|runtime|seed|recoveryBound|options\.|explore\.(?!overrides))/;
 
 const settingFacts = (settings: object): Fact[] =>
   Object.entries(settings)

@@ -72,11 +72,9 @@ export async function simulate(
   const live = () =>
     liveRun(plan, resolved, runtime, {
       originNs: header.originNs,
-      runFolder: '',
-      keepDisks: false,
+      clusterOptions: { runFolder: '', keepDisks: false, warn },
       record: (entry) => void entries.push(asStored(redacted(entry))),
       log: () => {},
-      warn,
       onStart: () => {},
       signal,
       stopNow: signal,

@@ -14,7 +14,8 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
-import { faultNamesOf, type Plan } from '../core/model/plan.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { faultNamesOf } from '../core/model/mode-traits.ts';
 import { planText } from './plan-text.ts';
 import type { VerdictFile } from './verdict-file.ts';
 

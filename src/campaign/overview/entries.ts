@@ -8,8 +8,9 @@ import { readRows } from '../row-file.ts';
 import { openTally } from '../summary.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
 import { messageOf } from '../../core/errors.ts';
-import { faultNamesOf, type Plan } from '../../core/model/plan.ts';
+import type { Plan } from '../../core/model/plan.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import { faultNamesOf, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
 import { hasVerdict, runFiles } from '../../store/run-folder.ts';
 import type { ListedCampaign, ListedRun } from './model.ts';
@@ -45,15 +46,7 @@ export function runEntry(path: string): Content<ListedRun> {
 const factsOf = (plan: Plan): ListedRun['facts'] => ({
   runtime: plan.runtime,
   nodes: plan.roles === undefined ? plan.nodes : describeCluster(plan),
-  ...(plan.explore
-    ? { preemptions: plan.explore.preemptions }
-    : {
-        concurrency: plan.concurrency,
-        rate: plan.rateOpsPerSec,
-        timeLimit: plan.timeLimitSeconds,
-        faultSeconds: plan.stability.faultSeconds.join('-'),
-        calmSeconds: plan.stability.calmSeconds.join('-'),
-      }),
+  ...modeTraitsOf(plan).loadFacts(),
   bugs: plan.bugs.join(', '),
   options: Object.entries(plan.options)
     .map((pair) => pair.join('='))

@@ -2,6 +2,7 @@
 import { harnessError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { modeNameOf } from '../../core/model/mode-traits.ts';
 import { type Definitions, definitionsFor } from '../../run/plan/definitions.ts';
 import { resolvePlan } from '../../run/plan/plan.ts';
 import { runPlan } from '../../run/run.ts';
@@ -48,7 +49,7 @@ export async function retest(
     const message = `the plan's run could not be judged: ${verdict.summary}`;
     return { outcome: 'inconclusive', message };
   }
-  if (plan.sweep && mayVary) {
+  if (modeNameOf(plan) === 'sweep' && mayVary) {
     const hasTime = () => performance.now() - startMs < budgetSeconds * 1000;
     for (let round = 1; round <= rounds && hasTime(); round++) {
       const other = { ...plan, seed: `${plan.seed}~${round}` };

@@ -7,11 +7,11 @@ import { isFault, scheduleOf } from '../../core/model/schedule.ts';
 import { leftoverTypes } from '../../core/model/sweep.ts';
 import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
+import { type ModeName, modeNameOf } from '../../core/model/mode-traits.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
-import { withOnlySubject } from '../../run/plan/replay.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
 import { openWorker } from '../workers/worker.ts';
@@ -24,6 +24,7 @@ import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
 import { timeLimited } from './time-limit.ts';
 import { howOften, tryCandidate, type Trials } from './trials.ts';
+import { withOnlySubject } from '../../run/exploration/command.ts';
 
 export interface FailedRun {
   readonly failure: Failure;
@@ -60,26 +61,45 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       'dsp test --until-fail repeats the test until a run fails',
     );
   const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
-  if (plan.sweep) {
-    const step = (chosen ?? findings[0])?.step;
-    const { plan: ordinary, entries } = asOrdinaryRun(plan, history.entries, step);
-    const own = findings.filter((finding) => finding.step === step);
-    return {
-      failure,
-      start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
-      evidence: evidenceOf(own, { ...history, entries }),
-      narrowed: withOnlyStep(plan, step),
-    };
-  }
+  return { failure, ...startingPoints[modeNameOf(plan)]({ plan, history, findings, chosen }) };
+}
+
+interface RecordedFailure {
+  readonly plan: Plan;
+  readonly history: ReturnType<typeof readHistory>;
+  /** The findings that show the failure. */
+  readonly findings: readonly Finding[];
+  readonly chosen: Finding | undefined;
+}
+
+type StartingPoint = Omit<FailedRun, 'failure'>;
+
+/** Where shrinking starts, for a run of each mode. */
+const startingPoints: Record<ModeName, (failed: RecordedFailure) => StartingPoint> = {
+  random: wholeLoad,
+  sweep: failedStep,
+  exploration: failedSubject,
+};
+
+function wholeLoad({ plan, history, findings }: RecordedFailure): StartingPoint {
   const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
-  const subject = exploreDetailsOf(findings[0] ?? {})?.subject.id;
-  const narrowed = plan.explore && { narrowed: withOnlySubject(plan, subject) };
+  return { start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
+}
+
+function failedStep({ plan, history, findings, chosen }: RecordedFailure): StartingPoint {
+  const step = (chosen ?? findings[0])?.step;
+  const { plan: ordinary, entries } = asOrdinaryRun(plan, history.entries, step);
+  const findingsOfStep = findings.filter((finding) => finding.step === step);
   return {
-    failure,
-    start: { ...plan, schedule },
-    evidence: evidenceOf(findings, history),
-    ...narrowed,
+    start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
+    evidence: evidenceOf(findingsOfStep, { ...history, entries }),
+    narrowed: withOnlyStep(plan, step),
   };
+}
+
+function failedSubject(failed: RecordedFailure): StartingPoint {
+  const subject = exploreDetailsOf(failed.findings[0] ?? {})?.subject.id;
+  return { ...wholeLoad(failed), narrowed: withOnlySubject(failed.plan, subject) };
 }
 
 /**

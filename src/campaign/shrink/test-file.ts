@@ -6,9 +6,10 @@
  */
 import type { Entry } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { loadSecondsMaxOf, type Plan } from '../../core/model/plan.ts';
+import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
+import { loadSecondsMaxOf, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { storyOf } from '../../report/text/story.ts';
 import { planText } from '../../store/plan-text.ts';
 
@@ -25,7 +26,8 @@ export interface ShrunkFailure {
 
 export function testFile(found: ShrunkFailure): string {
   const { plan, finding, summary, replay, trials } = found;
-  if (plan.explore) return explorationTest(found);
+  const { isExhaustive, hasPlannedLoad } = modeTraitsOf(plan);
+  if (isExhaustive) return explorationTest(found);
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
   const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime);
   const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${trials - 1}`;
@@ -36,7 +38,7 @@ export function testFile(found: ShrunkFailure): string {
  *
  *     ${comment(summary)}
  *
-${plan.sweep ? ' * It repeats the step of the sweep that failed.' : storyLines(found.entries)}
+${hasPlannedLoad ? storyLines(found.entries) : ' * It repeats the step of the sweep that failed.'}
  *
 ${chance} * The same with a report: ${comment(replay)} --search
  */
@@ -53,7 +55,7 @@ test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)}${repea
 }
 
 function explorationTest({ plan, finding, summary, replay }: ShrunkFailure): string {
-  const title = `${plan.system}, ${plan.explore?.only?.join() ?? plan.workload}: ${finding}`;
+  const title = `${plan.system}, ${modeTraitsOf(plan).selection ?? plan.workload}: ${finding}`;
   return `/**
  * Found by dsp explore. It fails while the bug is there:
  *

@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
@@ -37,7 +38,8 @@ export async function writeShrunk(
   options: WriteOptions,
 ): Promise<WrittenRun> {
   const { trials, deadlineMs = Infinity } = options;
-  let runsLeft = traitsOf(plan.runtime).isVirtual || plan.explore ? 1 : trials * attemptsPerTrial;
+  const isRepeatable = traitsOf(plan.runtime).isVirtual || modeTraitsOf(plan).isExhaustive;
+  let runsLeft = isRepeatable ? 1 : trials * attemptsPerTrial;
   let startedMs = performance.now();
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {

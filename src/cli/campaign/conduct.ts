@@ -2,7 +2,6 @@
  * Runs a campaign for the command line: shows its progress, handles signals, and prints the
  * summary.
  */
-import { hasTimeLimit } from '../../core/model/plan.ts';
 import { basename, dirname, resolve } from 'node:path';
 import type { Campaign } from '../../campaign/campaign.ts';
 import { campaignAnnotations } from '../../campaign/annotations.ts';
@@ -12,6 +11,7 @@ import { runCampaign } from '../../campaign/run-campaign.ts';
 import type { CampaignSummary, Counts } from '../../campaign/summary.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
 import { DspError, exitStatus } from '../../core/errors.ts';
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { secretOptionWarnings } from '../../run/recording/redaction.ts';
 import { gateStatus } from '../gate-status.ts';
 import { listenForInterruption } from '../interruption.ts';
@@ -123,7 +123,7 @@ function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string
   const { plan } = cells[0]!;
   return [
     `seed ${seeds.first}`,
-    `${describeCluster(plan)}, ${hasTimeLimit(plan) ? `${plan.timeLimitSeconds} s` : 'no time limit'}, ${plan.runtime}, ${origin.name}`,
+    `${describeCluster(plan)}, ${modeTraitsOf(plan).hasTimeLimit ? `${plan.timeLimitSeconds} s` : 'no time limit'}, ${plan.runtime}, ${origin.name}`,
     folder,
   ].join(' · ');
 }

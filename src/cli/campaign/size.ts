@@ -1,8 +1,8 @@
 /** The size of a campaign, which a few flags can multiply to days of work. */
 import { type Campaign, plannedRuns, runsPlanned } from '../../campaign/campaign.ts';
-import { hasTimeLimit } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { grouped } from '../../core/text/numbers.ts';
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { duration } from './progress.ts';
 
 type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
@@ -23,7 +23,11 @@ const sampledRunsMax = 2000;
 
 /** Empty if the plans do not tell: virtual time depends on the CPU, and a sweep on its steps. */
 function loadText(matrix: Matrix): string {
-  if (matrix.cells.some(({ plan }) => traitsOf(plan.runtime).isVirtual || !hasTimeLimit(plan)))
+  if (
+    matrix.cells.some(
+      ({ plan }) => traitsOf(plan.runtime).isVirtual || !modeTraitsOf(plan).hasTimeLimit,
+    )
+  )
     return '';
   const sample = plannedRuns(matrix).take(sampledRunsMax).toArray();
   const seconds = sample.reduce((sum, { plan }) => sum + plan.timeLimitSeconds, 0);

@@ -135,21 +135,3 @@ export const defaultRecoveryBoundSeconds = 20;
 
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;
-
-/** A sweep or an exploration has none unless the user has set one. */
-export const hasTimeLimit = ({ sweep, explore }: Plan): boolean =>
-  explore
-    ? explore.timeLimitSeconds !== undefined
-    : (sweep?.fixed.includes('timeLimitSeconds') ?? true);
-
-/** What a watchdog must allow for the load. A sweep has up to about ten steps for each role. */
-export const loadSecondsMaxOf = (plan: Plan): number =>
-  hasTimeLimit(plan)
-    ? plan.timeLimitSeconds
-    : 10 * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
-
-/** The kinds of faults of a run, for its names and titles. */
-export const faultNamesOf = ({
-  nemeses,
-  explore,
-}: Pick<Plan, 'nemeses' | 'explore'>): readonly string[] => (explore ? ['explore'] : nemeses);

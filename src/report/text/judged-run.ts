@@ -1,6 +1,7 @@
 /** A judged run, the input of every gate. Its text may come from a node, so it must be escaped. */
 import { describeVerdict, type UnknownReason } from '../../core/findings/verdict.ts';
-import { faultNamesOf, type Plan } from '../../core/model/plan.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { faultNamesOf } from '../../core/model/mode-traits.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 
 export interface JudgedRun {

@@ -10,6 +10,7 @@ import type { Cluster } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { shown } from '../../core/text/shown.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { isCommand } from '../../config/definitions/check-definition.ts';
 import { refuseMissingProgram } from '../../runtimes/process/find-program.ts';
 import { runFiles } from '../../store/run-folder.ts';
@@ -60,7 +61,7 @@ export async function startClientProgram(
       folder: join(folder, runFiles.clients),
       nodes: topologyOf(plan).nodes,
       // A duplicate is sent on a second session.
-      sessions: concurrency * (plan.sweep || plan.nemeses.includes('duplicate-request') ? 2 : 1),
+      sessions: concurrency * (modeTraitsOf(plan).mayDuplicateRequests ? 2 : 1),
       operationTimeoutMs,
       readyTimeoutMs,
       log,

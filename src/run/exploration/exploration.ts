@@ -14,15 +14,14 @@ import { orGiveUp, type Scheduler, type State, Unexplorable } from '../../explor
 import { openState } from '../../explore/state/state.ts';
 import { directUrl } from '../phases/actions-run.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
+import { hasEndedInSetUp, setUp } from '../phases/set-up.ts';
+import { usesDatabases } from '../phases/unused-databases.ts';
 import { isStore } from './refusals.ts';
 import { restartsOf } from './restarts.ts';
 
 const settledPollMs = 50;
 
-/** Runs the ordinary set-up, and resolves to whether the load may begin. */
-type SetUp = (beforeWarmUp: () => Promise<void>) => Promise<boolean>;
-
-export async function runExploration(run: ActiveRun, setUp: SetUp): Promise<void> {
+export async function runExploration(run: ActiveRun): Promise<void> {
   const { plan, resolved, cluster, interpreter, originNs, explorationWatch, signal } = run;
   const { workload, log } = run.actions!;
   const requests = workload.requests();
@@ -37,7 +36,8 @@ export async function runExploration(run: ActiveRun, setUp: SetUp): Promise<void
     early = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
   };
   try {
-    const mayBegin = await setUp(beforeWarmUp);
+    await setUp(run, beforeWarmUp);
+    const mayBegin = !hasEndedInSetUp(run) && (await usesDatabases(run, interpreter));
     if (signal.aborted) return;
     await cluster.links.wire?.requireDecrypted();
     if (!mayBegin) return;

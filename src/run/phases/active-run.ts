@@ -3,14 +3,18 @@ import { measured } from '../../../nemeses/measured.ts';
 import { type Entry, isNemesis } from '../../core/history/entry.ts';
 import { classify } from '../../core/model/error-registry.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
-import { clientNodes } from '../../core/model/topology.ts';
-import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
+import type { Generator } from '../../core/seams/generator.ts';
 import { type Clients, clientsOf } from '../clients/clients.ts';
-import { type Interpreter, openInterpreter } from '../interpreter/interpreter.ts';
+import {
+  type Interpretation,
+  type Interpreter,
+  openInterpreter,
+} from '../interpreter/interpreter.ts';
 import { type ActionsRun, actionsRun } from './actions-run.ts';
 import { trackObservations, type Observations } from './observations.ts';
 import type { RunContext } from './run-context.ts';
 import { type Trials, trialsOf } from './trials.ts';
+import type { NodeExit } from './first-operation.ts';
 
 export interface ActiveRun extends RunContext {
   readonly rules: Rules;
@@ -20,21 +24,29 @@ export interface ActiveRun extends RunContext {
   readonly trials: Trials;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
-  /** Kept only in a sweep, whose length is bounded. */
+  /** The unexpected exits of nodes, which may explain why the first operations fail. */
+  readonly exits: NodeExit[];
+  /** Empty unless the mode keeps the history in memory. */
   readonly history: readonly Entry[];
-  /** Each receives every entry. */
+  /** Called with every entry of the history as it is recorded. */
   readonly listeners: Set<(entry: Entry) => void>;
 }
 
+/** The settings of the clients, which a mode may choose instead of the plan's. */
+export interface ClientSettings {
+  readonly concurrency: number;
+  readonly operationTimeoutMs: number;
+  /** Only for a load whose length is bounded. */
+  readonly keepsHistory: boolean;
+}
+
 /** The caller disposes of the interpreter. */
-export function openRun(context: RunContext): ActiveRun {
+export function openRun(context: RunContext, settings: ClientSettings): ActiveRun {
   const { resolved, cluster, program, originNs, record } = context;
-  const { sweep } = resolved;
-  const plan = sweep
-    ? { ...context.plan, concurrency: threadCount(sweep, clientNodes(cluster.topology).length) }
-    : context.plan;
+  const plan = { ...context.plan, concurrency: settings.concurrency };
   const history: Entry[] = [];
-  const listeners: ActiveRun['listeners'] = new Set(sweep && [(entry) => history.push(entry)]);
+  const listeners: ActiveRun['listeners'] = new Set();
+  if (settings.keepsHistory) listeners.add((entry) => history.push(entry));
   const rules = rulesOf(plan);
   const observations = trackObservations(resolved.workload);
   const actions = actionsRun({ ...context, plan }, (): Interpreter => interpreter);
@@ -53,9 +65,7 @@ export function openRun(context: RunContext): ActiveRun {
     nemeses: [...families.keys()],
     clock: cluster.clock,
     originNs,
-    operationTimeoutMs: sweep
-      ? (sweep.operationTimeoutMs ?? firstTimeoutMs)
-      : plan.operationTimeoutMs,
+    operationTimeoutMs: settings.operationTimeoutMs,
     openClient(process: number, thread: number) {
       program?.admission.claim(thread);
       return clients.open(process, thread);
@@ -79,6 +89,7 @@ export function openRun(context: RunContext): ActiveRun {
   return {
     ...context,
     plan,
+    exits: [],
     history,
     listeners,
     rules,
@@ -88,4 +99,17 @@ export function openRun(context: RunContext): ActiveRun {
     trials: trialsOf(plan, resolved),
     actions,
   };
+}
+
+/** Marks a phase in the history, and runs its generator until that ends or `until` aborts. */
+export function runPhase(
+  { interpreter, observations }: ActiveRun,
+  name: string,
+  generator: Generator,
+  until: AbortSignal,
+  mark?: unknown,
+): Promise<Interpretation> {
+  interpreter.markPhase(name, mark);
+  observations.startPhase();
+  return interpreter.interpret(generator, until);
 }

@@ -14,7 +14,6 @@ import { clientNodes } from '../../core/model/topology.ts';
 import { untilCompletion } from '../../core/generator/until.ts';
 import { readAtEveryNode, readUntilConverged, type NodeReadOptions } from './convergence-reads.ts';
 import { finalGenerator } from './generators.ts';
-import { checkerSpecsOf } from '../verdict/checker-specs.ts';
 import type { ActiveRun } from './active-run.ts';
 
 /**
@@ -44,7 +43,7 @@ export async function runFinalReads(run: ActiveRun): Promise<void> {
   };
   const leader = cluster.nodes.lastKnownLeader();
   const leadership = leader === undefined ? {} : { leader };
-  const converged = checkerSpecsOf(plan).find(({ checker }) => checker === 'converged');
+  const converged = run.checks.find(({ checker }) => checker === 'converged');
   if (converged !== undefined) {
     const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
     return runConvergenceReads(run, atNodes, { leadership, anyOrder, renew });

@@ -1,11 +1,25 @@
 /** Collects resource counts for the leak check, from node statuses and `calm.held`. */
-import { type HeldByNodes, isLeak } from '../../../checkers/leaks.ts';
+import { type HeldByNodes, isLeak, nodesHold } from '../../../checkers/leaks.ts';
 import { runningStatuses } from '../../../nemeses/leader.ts';
 import { rootCauseOf, usageError } from '../../core/errors.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Held, System } from '../../core/seams/system.ts';
 import { shown } from '../../core/text/shown.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
+import type { ActiveRun } from './active-run.ts';
+
+/** Records the nodes' final resource counts, if they report any: see `checkers/leaks.ts`. */
+export async function recordHeldResources({
+  plan,
+  resolved,
+  cluster,
+  interpreter,
+  signal,
+}: ActiveRun): Promise<void> {
+  const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
+  const held = await pollHeldResources(cluster, deadlineNs, signal, resolved.system.held);
+  if (Object.keys(held).length > 0 && !signal.aborted) interpreter.note(nodesHold, held);
+}
 
 const pollMs = 250;
 const countSecondsMax = 10;

@@ -1,14 +1,27 @@
 /** Finds the Compose services that listen although they have no ports, and so no links. */
 import type { Cluster } from '../../core/seams/runtime.ts';
+import type { Rules } from '../../core/model/rules.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
 /** In ascending order, by role. */
 export type FoundPorts = ReadonlyMap<string, readonly number[]>;
 
+/** Receives the ports that a run finds in its set-up phase; see `../found-ports.ts`. */
+export interface PortSearch {
+  report(ports: FoundPorts): void;
+  /** Whether this attempt must end before its load, so that the next one has links to the ports. */
+  needsRestart(): boolean;
+}
+
 interface Run {
   readonly cluster: Cluster;
   readonly resolved: ResolvedPlan;
 }
+
+/** The roles that the report names as untested. Older rules do not record them. */
+export const findUnlinkedRoles = (
+  run: Run & { readonly rules: Rules },
+): Promise<FoundPorts> | undefined => (run.rules.followsImages ? listeningRoles(run) : undefined);
 
 /** Undefined if no role could have any, which spares a simulation the `await`. */
 export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> | undefined {

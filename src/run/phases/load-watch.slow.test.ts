@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { type LiveViolation, watchLoad } from './load-watch.ts';
 import { simPlan } from '../plan/plan.fixture.ts';
+import { checkerSpecsOf } from '../verdict/checker-specs.ts';
 
 const staleThenImpossible = historyFrom([
   ...[1, 2].flatMap((value) => [`0 invoke write ${value}`, `0 ok write ${value}`]),
@@ -19,7 +20,8 @@ test('the load goes on after an excused violation, and ends at the next new one'
   const lines = staleThenImpossible.entries.map(encodeEntry);
   writeFileSync(join(folder.path, runFiles.history), lines.join(''));
   const observations: LiveViolation[] = [];
-  await using watch = watchLoad(simPlan(), folder.path, {
+  const plan = simPlan();
+  await using watch = watchLoad(plan, checkerSpecsOf(plan), folder.path, {
     stopOnViolation: true,
     isExcused: ({ summary }) => summary.startsWith('stale read'),
     onViolation: (violation) => void observations.push(violation),

@@ -4,10 +4,10 @@
  */
 import type { Plan } from '../../core/model/plan.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
 import { type LiveJudge, openLiveJudge } from '../../judge/live/live-judge.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import { checkerSpecsOf } from '../verdict/checker-specs.ts';
 
 export interface LoadWatchOptions {
   /** Called within a second or two after a violation has happened. */
@@ -45,10 +45,10 @@ const loadSecondsMin = 10;
 /** Undefined if nothing is to be reported. */
 export function watchLoad(
   plan: Plan,
+  checks: readonly CheckerSpec[],
   folder: string,
   { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
 ): LoadWatch | undefined {
-  if (plan.explore) return undefined;
   const isShort = plan.timeLimitSeconds < loadSecondsMin;
   if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;
@@ -66,7 +66,7 @@ export function watchLoad(
         folder,
         nodes: plan.nodes,
         roles: plan.roles,
-        checks: checkerSpecsOf(plan),
+        checks,
         everyKind: stopOnViolation && isExcused !== undefined,
       };
       report = (violation) => {

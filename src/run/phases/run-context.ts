@@ -4,12 +4,13 @@ import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { StartGuard } from '../../core/seams/start-guard.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import type { FoundPorts } from './listening-roles.ts';
+import type { PortSearch } from './listening-roles.ts';
 import type { LoadWatch } from './load-watch.ts';
 import type { NeverSettled } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
@@ -21,8 +22,10 @@ export interface RunContext {
   readonly resolved: ResolvedPlan;
   readonly cluster: Cluster;
   readonly calm: CalmBounds;
+  /** The checks that will judge the run. */
+  readonly checks: readonly CheckerSpec[];
   /** The nodes' last statuses in the set-up, if they had not settled within the bound. */
-  readonly neverSettled?: NeverSettled;
+  readonly neverSettled?: NeverSettled | undefined;
   /** The clock's time at the run's origin. */
   readonly originNs: number;
   readonly record: (entry: Entry) => void;
@@ -33,11 +36,11 @@ export interface RunContext {
   /** Whether nodes and time are simulated. */
   readonly isVirtual: boolean;
   /** Errors from the user's code; absent if the system and the workload are built in. */
-  readonly userCode?: UserCode;
+  readonly userCode?: UserCode | undefined;
   /** Measures whether the host is overloaded; absent in a simulation. */
-  readonly host?: HostWatch;
+  readonly host?: HostWatch | undefined;
   /** The length of the nodes' logs when they were ready; absent for simulated nodes. */
-  readonly logLines?: LineCounts;
+  readonly logLines?: LineCounts | undefined;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
@@ -48,8 +51,8 @@ export interface RunContext {
   readonly wire?: WireRecording | undefined;
   /** Serves the sessions, where `connect` is a program. */
   readonly program?: RunningProgram | undefined;
-  /** Called before the load with the ports that have no links. It may throw to end the run. */
-  readonly onPorts?: ((ports: FoundPorts) => void) | undefined;
+  /** Present if the run looks for ports that have no links. */
+  readonly portSearch?: PortSearch | undefined;
   /** Receives the interpreter as soon as it exists, to read its progress. */
   readonly onStart: (interpreter: Interpreter) => void;
 }

@@ -24,7 +24,6 @@ import { needsConfig } from '../../config/definitions/own-check.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
-import { validateExploration } from '../exploration/refusals.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
@@ -33,38 +32,30 @@ import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
-import { validateSteps } from '../sweep/steps.ts';
 import { sweepFamilies } from '../sweep/steps-faults.ts';
-import {
-  fixedSettings,
-  isSweep,
-  sweepEntry,
-  sweepSettingsOf,
-  validateSweep,
-} from './sweep-settings.ts';
+import { fixedSettings, isSweep, sweepEntry, sweepSettingsOf } from './sweep-settings.ts';
 import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
+import { modeOf, modeOfRun } from '../modes/registry.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
-  const { system: definition, sweep } = resolvePlan(settings, definitions);
+  const definition = lookUp('--system', settings.system, definitions.systems);
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
     ...settings,
     ...present({ roles: definition.plannedRoles }),
     ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
-    ...(sweep && { sweep: { fixed: fixedSettings(settings) } }),
+    ...(isSweep(settings.nemeses, definitions) && { sweep: { fixed: fixedSettings(settings) } }),
     rules: currentRules,
   };
-  const { system, workload } = checkPlan(plan, definitions);
+  const resolved = checkPlan(plan, definitions);
   return {
     ...plan,
-    leaderFirst: system.leaderless !== true,
-    invariants: invariantNamesOf(system.patterns),
-    checks: plan.explore
-      ? [{ checker: 'explore' }, { checker: 'actions', options: { onlyErrors: true } }]
-      : workload.checks({ ...system.promises?.(plan.options), ...plan.options }),
+    leaderFirst: resolved.system.leaderless !== true,
+    invariants: invariantNamesOf(resolved.system.patterns),
+    checks: modeOfRun(plan, resolved).planning.checks(plan, resolved),
   };
 }
 
@@ -75,17 +66,13 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
 export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   const resolved = resolvePlan(plan, definitions);
   validateRules(plan);
-  if (plan.explore) validateExploration(plan, resolved);
   validateRoles(plan, resolved.system);
+  modeOfRun(plan, resolved).planning.validate(plan, resolved);
   validateNodeCount(plan, resolved.system);
   validatePorts(plan, resolved.system);
   validateImages(plan, definitions);
   validateBugs(plan, resolved.system, definitions);
   validateCalls(resolved, definitions);
-  if (resolved.sweep) {
-    validateSweep(plan, resolved.workload);
-    validateSteps(plan, resolved);
-  }
   validateExternal(plan, resolved);
   validateNemeses(resolved);
   validateCapabilities(plan, resolved);
@@ -101,7 +88,7 @@ type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'rol
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
   const workload = lookUp('--workload', plan.workload, definitions.workloads);
-  const runtime = lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes);
+  const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const nemeses = sweepFamilies
       .map((family): Nemesis => builtInNemeses[family])
@@ -120,6 +107,9 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   };
 }
 
+export const runtimeOf = (plan: Pick<Plan, 'runtime'>): RuntimeEntry =>
+  lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes);
+
 /** The plan's options, plus those of `defaults` that the run reads. */
 export function withDefaultOptions(
   plan: PlanNames & Pick<Plan, 'options'>,
@@ -131,16 +121,17 @@ export function withDefaultOptions(
   return { ...Object.fromEntries(read), ...plan.options };
 }
 
-const optionNames = ({
-  system,
-  workload,
-  nemeses,
-  runtime,
-  sweep,
-}: ResolvedPlan): readonly string[] =>
-  [system, workload, ...(sweep ? [sweepEntry] : nemeses), runtime]
-    .flatMap(({ options }) => Object.keys(options))
-    .concat(loadOptionNames(workload, system));
+/** The options that some part of the run reads. */
+function optionNames(resolved: ResolvedPlan): readonly string[] {
+  const { system, workload, runtime } = resolved;
+  return [
+    ...Object.keys(system.options),
+    ...Object.keys(workload.options),
+    ...modeOf(resolved).planning.optionNames(resolved),
+    ...Object.keys(runtime.options),
+    ...loadOptionNames(workload, system),
+  ];
+}
 
 /** `alsoValid`: words that are accepted instead of a family, for the error's hint. */
 export const nemesisOf = (
@@ -294,7 +285,7 @@ function runtimeHint({ needs }: Nemesis, system: System, plan: Plan): string {
  * values.
  */
 function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Definitions): void {
-  const { system, workload, nemeses } = resolved;
+  const { system, workload } = resolved;
   const { settings = [], options: configured = Object.keys(plan.options) } = plan.given ?? {};
   const otherRunOptions = [definitions.workloads, allNemesesOf(definitions)]
     .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
@@ -315,7 +306,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   checkLoadOptions(options, system);
   checkWireOptions(options);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
-  for (const nemesis of resolved.sweep ? [] : nemeses)
+  for (const nemesis of modeOfRun(plan, resolved).planning.requiredNemeses(resolved))
     nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });
   for (const [name, [min, max]] of Object.entries(stability)) {
     if (min > max) {

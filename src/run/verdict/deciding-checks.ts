@@ -5,7 +5,7 @@
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
-import { generalChecks } from './checker-specs.ts';
+import { modeOf } from '../modes/registry.ts';
 
 export function decidingChecks(
   plan: Plan,
@@ -14,7 +14,10 @@ export function decidingChecks(
 ): readonly CheckResult[] {
   if (plan.schedule !== undefined && tookEffect(counts))
     return checks.filter((check) => !isVacuous(check));
-  const generalCheckers = new Set([...generalChecks(plan), ...bookkeepingCheckers]);
+  const generalCheckers = new Set([
+    ...modeOf(plan).judging.generalCheckers(plan),
+    ...bookkeepingCheckers,
+  ]);
   const isWorkloadJudged = checks.some(
     (check) => !generalCheckers.has(check.checker) && !isVacuous(check),
   );

@@ -16,9 +16,9 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { recheckCommand, replayFolderCommand, withStepCommands } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
-import { canRepeatByFlags, replayCommand, withOnlySubject } from '../plan/replay.ts';
+import { canRepeatByFlags } from '../plan/replay.ts';
 import { verdictFrom } from './verdict-from.ts';
-import { withSubjectCommands } from '../../judge/exploration.ts';
+import { modeOf } from '../modes/registry.ts';
 
 /** The limits of each checker. */
 export type PlannedBudget = Pick<Plan, 'checkBudgetSeconds' | 'checkMemoryMegabytes'>;
@@ -59,9 +59,7 @@ export async function judgeRun(
     ...redacted,
     ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
     ...withStepCommands(redacted, hasFlags),
-    ...(plan.explore &&
-      hasFlags &&
-      withSubjectCommands(redacted, (id) => replayCommand(withOnlySubject(plan, id)))),
+    ...(hasFlags && modeOf(plan).judging.withCaseCommands?.(plan, redacted)),
     recheck: recheckCommand(folder),
   };
 }

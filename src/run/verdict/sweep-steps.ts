@@ -8,7 +8,7 @@ import { stepIn, type StepSpan, stepSpans, sweepMarks } from '../../core/history
 import { actionMarks } from '../../core/model/action-marks.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
-import { otherFaultCommand, replayCommand } from '../plan/replay.ts';
+import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why'>;
 
@@ -46,7 +46,7 @@ export function stepResults(
     .filter(({ id }) => !ran.some((step) => step.id === id));
   const withCommand = (step: StepResult): StepResult => ({
     ...step,
-    replay: replayCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
+    replay: testCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
   });
   const notTried = [planned?.notTried ?? []].flat().map((step) => notTriedResult(plan, step));
   return [...ran.concat(skipped).map(withCommand), ...notTried];

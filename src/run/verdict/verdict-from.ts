@@ -30,8 +30,7 @@ import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
-import { leftoversCheck, withSweep } from './sweep-check.ts';
-import { explorationOf } from '../../judge/exploration.ts';
+import { modeOfRun } from '../modes/registry.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -52,14 +51,17 @@ export function verdictFrom(
   const late = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const waits = marks.filter(({ f }) => f === clientsWaited);
-  const all = [...withInsideStory(results).map(withShortLines), ...leftoversCheck(marks)];
+  // A history with steps is that of a sweep, whether or not its plan says so.
+  const { judging } = modeOfRun(plan, { sweep: outline.steps.length > 0 });
+  const recorded = judging.recordedChecks?.(marks) ?? [];
+  const all = [...withInsideStory(results).map(withShortLines), ...recorded];
   const onThisHost = withOverload(all, marks, late);
   const judged = withCompleteness(
     [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, marks, waits, slowClientProgram)],
     phases,
     error,
   );
-  const { checks, sweep } = withSweep(plan, outline, judged);
+  const { checks, ...modeFields } = judging.conclude(plan, outline, judged);
   const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
   const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
@@ -77,8 +79,7 @@ export function verdictFrom(
     checks,
     findings,
     counts,
-    ...(sweep && { sweep }),
-    ...(plan.explore && { exploration: explorationOf(marks) }),
+    ...modeFields,
     ...(Array.isArray(goals) && goals.length > 0 && { goals }),
     phases: phases.map(({ f, timeNs }) => ({ name: f, startNs: timeNs })),
     versions: versionsOf(phases),

@@ -1,0 +1,96 @@
+/**
+ * A run has one of three modes: random faults, a sweep or an exploration. This table describes
+ * them, for reports, campaigns and commands, which read it instead of testing `plan.sweep` or
+ * `plan.explore`. How each mode is planned, run and judged is in `src/run/modes`.
+ */
+import type { Plan, PlannedExploration } from './plan.ts';
+import type { DerivedSetting } from './sweep.ts';
+
+export type ModeName = 'random' | 'sweep' | 'exploration';
+
+/** The fields of a plan, or of its settings, whose presence selects a mode. */
+export type ModeSelector = Readonly<Partial<Record<'explore' | 'sweep', unknown>>>;
+
+export interface ModeTraits {
+  /**
+   * The plan's settings and seed determine the load, so a campaign can vary it and a schedule can
+   * replace it. The other modes choose their own load as they go.
+   */
+  readonly hasPlannedLoad: boolean;
+  /** Clients run side by side, and the history has their operations. Otherwise it has trials. */
+  readonly hasClientLoad: boolean;
+  /** Every run of the plan tries the same cases, so repeating or shrinking it gains nothing. */
+  readonly isExhaustive: boolean;
+  /** Whether `timeLimitSeconds` ends the load. */
+  readonly hasTimeLimit: boolean;
+  /** Whether a client may send a request twice, which takes a second session. */
+  readonly mayDuplicateRequests: boolean;
+  /** The cases that the user has selected, if not all. */
+  readonly selection?: string | undefined;
+  /** The settings that shape the load, for lists of runs. */
+  readonly loadFacts: () => Readonly<Record<string, string | number>>;
+  /** Whether a setting, such as `rateOpsPerSec` or `options.keys`, applies to this mode. */
+  readonly usesSetting: (path: string) => boolean;
+}
+
+export function modeTraitsOf(plan: Plan): ModeTraits {
+  if (plan.explore) return explorationTraits(plan, plan.explore);
+  if (plan.sweep) return sweepTraits(plan, plan.sweep.fixed);
+  return randomTraits(plan);
+}
+
+export function modeNameOf(plan: ModeSelector): ModeName {
+  if (plan.explore) return 'exploration';
+  return plan.sweep ? 'sweep' : 'random';
+}
+
+/** The kinds of faults of a run, for its names and titles. */
+export const faultNamesOf = (plan: Pick<Plan, 'nemeses' | 'explore'>): readonly string[] =>
+  plan.explore ? ['explore'] : plan.nemeses;
+
+/** Whether the run chooses this setting itself. A sweep does, unless the user has set it. */
+export const derivesSetting = (plan: Pick<Plan, 'sweep'>, setting: DerivedSetting): boolean =>
+  plan.sweep !== undefined && !plan.sweep.fixed.includes(setting);
+
+/** What a watchdog must allow for the load. A sweep has up to about ten steps for each role. */
+export const loadSecondsMaxOf = (plan: Plan): number =>
+  modeTraitsOf(plan).hasTimeLimit
+    ? plan.timeLimitSeconds
+    : 10 * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
+
+const randomTraits = (plan: Plan): ModeTraits => ({
+  hasPlannedLoad: true,
+  hasClientLoad: true,
+  isExhaustive: false,
+  hasTimeLimit: true,
+  mayDuplicateRequests: plan.nemeses.includes('duplicate-request'),
+  loadFacts: () => ({
+    concurrency: plan.concurrency,
+    rate: plan.rateOpsPerSec,
+    timeLimit: plan.timeLimitSeconds,
+    faultSeconds: plan.stability.faultSeconds.join('-'),
+    calmSeconds: plan.stability.calmSeconds.join('-'),
+  }),
+  usesSetting: () => true,
+});
+
+const sweepTraits = (plan: Plan, fixed: readonly DerivedSetting[]): ModeTraits => ({
+  ...randomTraits(plan),
+  hasPlannedLoad: false,
+  hasTimeLimit: fixed.includes('timeLimitSeconds'),
+  mayDuplicateRequests: true,
+});
+
+const explorationTraits = (plan: Plan, explore: PlannedExploration): ModeTraits => ({
+  ...randomTraits(plan),
+  hasPlannedLoad: false,
+  hasClientLoad: false,
+  isExhaustive: true,
+  hasTimeLimit: explore.timeLimitSeconds !== undefined,
+  selection: explore.only?.join(),
+  loadFacts: () => ({ preemptions: explore.preemptions }),
+  usesSetting: (path) => explorationSettings.test(path),
+});
+
+const explorationSettings =
+  /^(system|workload|runtime|seed|recoveryBound|options\.|explore\.(?!overrides))/;

@@ -1,0 +1,75 @@
+/**
+ * A mode decides how a run tests its cluster. Everything around that is the same for all modes: the
+ * run's folder, the cluster, the history and the checkers' process.
+ *
+ * The members are in the order in which a run uses them. What reports and campaigns need to know
+ * about a mode is in `src/core/model/mode-traits.ts`, below their layers.
+ */
+import type { Settings } from '../../config/settings.ts';
+import type { StepResult } from '../../core/findings/sweep-table.ts';
+import type { CheckResult } from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Deployment } from '../../core/model/roles.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
+import type { Outline } from '../../judge/outline.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
+import type { RunContext } from '../phases/run-context.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+
+export interface Mode {
+  readonly planning: Planning;
+  readonly running: Running;
+  readonly judging: Judging;
+  /** The command that repeats a run with these settings, quoted for a shell. */
+  replayCommand(settings: Settings): string;
+}
+
+interface Planning {
+  /** Throws a usage error for a plan that cannot run in this mode. */
+  validate(plan: Plan, resolved: ResolvedPlan): void;
+  /** The checks that the plan records, and that judge the load. */
+  checks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[];
+  /** The nemeses that must work. A mode leaves out others where the cluster cannot have them. */
+  requiredNemeses(resolved: ResolvedPlan): readonly Nemesis[];
+  /** The names that `--option` accepts for the mode and its faults. */
+  optionNames(resolved: ResolvedPlan): readonly string[];
+}
+
+interface Running {
+  /**
+   * Whether the mode controls all traffic and data of the cluster. The run then adds nothing to
+   * them: it polls no status, holds no statement and shares no snapshot of a database.
+   */
+  readonly controlsCluster: boolean;
+  /** What the mode needs from the runtime, besides what the plan says. */
+  clusterSpec?(deployment: Deployment): Pick<ClusterSpec, 'guard' | 'decrypts'>;
+  /**
+   * Present if a cluster that never settles is an error of the environment, not a finding. It may
+   * throw a more precise error.
+   */
+  explainUnsettled?(cluster: Cluster): Promise<void>;
+  clientSettings(context: RunContext): ClientSettings;
+  /** Runs all phases between the start of a settled cluster and its stop. */
+  test(run: ActiveRun): Promise<void>;
+}
+
+interface Judging {
+  /** The checkers that judge every run of this mode, whatever its workload. */
+  generalCheckers(plan: Plan): readonly string[];
+  /** Results that need no checker, because the load has recorded them as marks. */
+  recordedChecks?(marks: readonly Entry[]): readonly CheckResult[];
+  /** Completes the results of all checks, and adds the mode's fields of the verdict. */
+  conclude(plan: Plan, outline: Outline, checks: readonly CheckResult[]): Conclusion;
+  /** Gives each finding the command that repeats only the case that it was found in. */
+  withCaseCommands?(plan: Plan, verdict: Results): Results;
+}
+
+type Results = Pick<VerdictFile, 'checks' | 'findings'>;
+
+interface Conclusion extends Pick<VerdictFile, 'checks' | 'exploration'> {
+  readonly sweep?: readonly StepResult[];
+}

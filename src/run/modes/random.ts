@@ -1,0 +1,52 @@
+/** The mode of `dsp test`: clients and nemeses run side by side, as drawn from the seed. */
+import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import { randomLoadOf } from '../phases/load.ts';
+import { testUnderFaults } from '../phases/under-faults.ts';
+import { builtIn } from '../plan/definitions.ts';
+import { testCommand } from '../plan/test-command.ts';
+import type { Mode } from './mode.ts';
+
+export const randomMode: Mode = {
+  planning: {
+    validate: () => {},
+    checks: ({ options }, { system, workload }) =>
+      workload.checks({ ...system.promises?.(options), ...options }),
+    requiredNemeses: ({ nemeses }) => nemeses,
+    optionNames: ({ nemeses }) => nemeses.flatMap(({ options }) => Object.keys(options)),
+  },
+  running: {
+    controlsCluster: false,
+    clientSettings: ({ plan }) => ({
+      concurrency: plan.concurrency,
+      operationTimeoutMs: plan.operationTimeoutMs,
+      keepsHistory: false,
+    }),
+    test: (run) => testUnderFaults(run, randomLoadOf),
+  },
+  judging: {
+    generalCheckers,
+    conclude: (_plan, _outline, checks) => ({ checks }),
+  },
+  replayCommand: testCommand,
+};
+
+function generalCheckers(plan: Plan): readonly string[] {
+  const rules = rulesOf(plan);
+  return [
+    'availability',
+    'unexpected-exits',
+    'leaks',
+    'log-patterns',
+    ...(rules.assertions ? ['assertions'] : []),
+    ...(rules.calmBounds ? ['calm'] : []),
+    ...(plan.invariants ?? invariantsOfBuiltIn(plan.system)),
+  ];
+}
+
+/** For plans that do not list their invariants. A damaged plan may name even `toString`. */
+function invariantsOfBuiltIn(system: string): readonly string[] {
+  const patterns = Object.hasOwn(builtIn.systems, system) ? builtIn.systems[system]!.patterns : [];
+  return invariantNamesOf(patterns);
+}

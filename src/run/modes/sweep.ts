@@ -1,0 +1,64 @@
+/**
+ * The mode of `--nemesis sweep`: one fault at a time, on each role and link (ADR 31). It has the
+ * phases and checkers of a random run, with another load.
+ */
+import { clientNodes } from '../../core/model/topology.ts';
+import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
+import { beginLoad, type Load } from '../phases/load.ts';
+import type { RunContext } from '../phases/run-context.ts';
+import { testUnderFaults } from '../phases/under-faults.ts';
+import { sweepEntry, validateSweep } from '../plan/sweep-settings.ts';
+import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
+import { validateSteps } from '../sweep/steps.ts';
+import { Sweep } from '../sweep/sweep.ts';
+import { leftoversCheck, withSweep } from '../verdict/sweep-check.ts';
+import type { Mode } from './mode.ts';
+import { randomMode } from './random.ts';
+
+export const sweepMode: Mode = {
+  planning: {
+    validate(plan, resolved) {
+      validateSweep(plan, resolved.workload);
+      validateSteps(plan, resolved);
+    },
+    checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
+    requiredNemeses: () => [],
+    optionNames: () => Object.keys(sweepEntry.options),
+  },
+  running: {
+    controlsCluster: false,
+    clientSettings,
+    test: (run) => testUnderFaults(run, sweepLoadOf),
+  },
+  judging: {
+    generalCheckers: (plan) => randomMode.judging.generalCheckers(plan),
+    recordedChecks: leftoversCheck,
+    conclude: withSweep,
+  },
+  replayCommand: (settings) => randomMode.replayCommand(settings),
+};
+
+/** The sweep measures the service first, and then chooses how many of these clients it uses. */
+function clientSettings({ resolved, cluster }: RunContext): ClientSettings {
+  const settings = resolved.sweep!;
+  return {
+    concurrency: threadCount(settings, clientNodes(cluster.topology).length),
+    operationTimeoutMs: settings.operationTimeoutMs ?? firstTimeoutMs,
+    keepsHistory: true,
+  };
+}
+
+function sweepLoadOf(run: ActiveRun): Load {
+  const sweep = new Sweep(run);
+  return {
+    includesRecovery: true,
+    hasStopped: () => sweep.hasStopped,
+    async run() {
+      // Each step turns the holds on for as long as it needs them.
+      const { until, mark } = beginLoad(run, { holdsStatements: false });
+      run.interpreter.markPhase('load', mark);
+      await sweep.run(until);
+      return run.loadWatch?.end();
+    },
+  };
+}

@@ -1,0 +1,54 @@
+/** Waits until a cluster that has just started can be tested. */
+import { environmentError } from '../../core/errors.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
+import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
+import { errorLine } from '../../runtimes/error-line.ts';
+import { diedAtStart } from '../../runtimes/failed-start.ts';
+import { nodeFolder } from '../../runtimes/nodes.ts';
+import { verifyLinks } from './open-links.ts';
+import { setUpSystem } from './set-up-system.ts';
+import { settle, type Unsettled } from './settle.ts';
+
+/**
+ * Runs the system's own set-up, waits for the nodes to settle and verifies the links.
+ *
+ * Resolves with the nodes' last statuses if they do not settle. That is the system's own failure
+ * only if all nodes run and can reach each other: anything else is thrown as an environment error.
+ */
+export async function awaitCluster(
+  cluster: Cluster,
+  spec: ClusterSpec,
+  boundSeconds: number,
+  untilLost: AbortSignal,
+): Promise<Unsettled | undefined> {
+  const { system, runFolder, readyTimeoutMs } = spec;
+  const died = new AbortController();
+  let lastExit: Error | undefined;
+  cluster.nodes.onUnexpectedExit((node, how, _error, outcome) => {
+    if (outcome === 'finished') return;
+    const folder = nodeFolder(runFolder, node);
+    const line = errorLine(folder, { stderr: 0, stdout: 0 });
+    lastExit = diedAtStart({ node, system, folder }, how, line);
+    if (outcome !== 'restarted') died.abort(lastExit);
+  });
+  const signal = AbortSignal.any([untilLost, died.signal]);
+  await setUpSystem(cluster, spec, signal);
+  const unsettled = await settle(cluster, system, boundSeconds, signal);
+  if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
+  if (unsettled !== undefined && hasExternalRoles(system))
+    throw unsettledError(system.name, unsettled);
+  await verifyLinks(cluster, readyTimeoutMs, signal);
+  return unsettled;
+}
+
+/** For a cluster that may be unhealthy for unrelated reasons, so that this is not a verdict. */
+export function unsettledError(system: string, { leaders, silent }: Unsettled): Error {
+  const states = [
+    ...Object.entries(leaders).map(([node, leader]) => `${node} names ${leader ?? 'no leader'}`),
+    ...silent.map((node) => `${node} gives no status`),
+  ];
+  return environmentError(
+    `${system} has not settled before any fault: ${states.join(', ')}`,
+    'the cluster must be healthy at the start; status and settled say what that means',
+  );
+}

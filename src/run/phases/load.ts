@@ -1,0 +1,82 @@
+/** The load phase, in which clients work under faults, and the heal phase that ends the faults. */
+import { endingFaults } from '../../core/generator/ending-faults.ts';
+import { usesEnv } from '../../core/model/roles.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Interpretation } from '../interpreter/interpreter.ts';
+import { type ActiveRun, runPhase } from './active-run.ts';
+import { calmLoad } from './calm-cluster.ts';
+import { healGenerator, loadGenerator } from './generators.ts';
+import { calmAfter, slowStartEndNs } from './slow-starts.ts';
+
+/** What a mode does in the load phase. */
+export interface Load {
+  run(): Promise<void>;
+  /** Whether the load itself shows that the system recovers, so no recover phase follows. */
+  readonly includesRecovery: boolean;
+  /** Whether it ended at a problem, so that the later phases could only repeat its waits. */
+  hasStopped(): boolean;
+}
+
+interface LoadStart {
+  /** Aborts when the run is interrupted, or is to stop at a violation. */
+  readonly until: AbortSignal;
+  /** The value of the phase's mark, from which checkers learn how the load was configured. */
+  readonly mark: object;
+}
+
+/** The load of a random run: the plan's schedule, or operations and faults drawn from its seed. */
+export const randomLoadOf = (run: ActiveRun): Load => ({
+  includesRecovery: false,
+  hasStopped: () => false,
+  async run() {
+    const { until, mark } = beginLoad(run, { holdsStatements: true });
+    const loading = runPhase(run, 'load', operationsAndFaults(run), until, mark);
+    await (run.actions?.during(loading) ?? loading);
+    await run.loadWatch?.end();
+  },
+});
+
+/** Notifies the cluster and the watchers that the load begins. The caller marks the phase. */
+export function beginLoad(
+  run: ActiveRun,
+  { holdsStatements }: { readonly holdsStatements: boolean },
+): LoadStart {
+  const { cluster, interpreter, loadWatch, originNs, signal } = run;
+  cluster.onLoad?.(true);
+  run.wire?.onLoad(holdsStatements);
+  const violated = loadWatch?.begin(interpreter, cluster.clock, originNs);
+  const until = violated === undefined ? signal : AbortSignal.any([signal, violated]);
+  return { until, mark: loadMark(run) };
+}
+
+export function heal(run: ActiveRun): Promise<Interpretation> {
+  run.cluster.onLoad?.(false);
+  run.wire?.onLoad(false);
+  return runPhase(run, 'heal', healGenerator(run.resolved.nemeses), run.stopNow);
+}
+
+function operationsAndFaults(run: ActiveRun): Generator {
+  const { plan, rules, resolved, cluster } = run;
+  const paceFaults = (faults: Generator): Generator =>
+    cluster.nodes.restarts ? calmAfter(() => slowStartEndNs(run), faults) : faults;
+  const generator = loadGenerator(plan, resolved, paceFaults, cluster.topology);
+  return rules.endingFaults || !run.isVirtual ? endingFaults(generator) : generator;
+}
+
+function loadMark(run: ActiveRun): object {
+  const { plan, rules, cluster, calm, interpreter } = run;
+  const { nemeses, system } = run.resolved;
+  const families = (selected: readonly Nemesis[]) => selected.map(({ family }) => family);
+  const stallSecondsMax = system.stallSecondsMax?.(plan.options);
+  return {
+    nemeses: families(nemeses),
+    ...(plan.roles && { roles: cluster.topology.roles }),
+    leaderAskedBy: families(nemeses.filter((nemesis) => nemesis.asksForLeader?.(plan.options))),
+    ...(stallSecondsMax === undefined ? {} : { stallSecondsMax }),
+    ...(rules.awaitsRestarts && !usesEnv(system) && { needsProgress: true }),
+    ...calmLoad(calm, cluster),
+    logLines: run.logLines,
+    ...(rules.trials && { okInWarmUp: interpreter.progress().ok }),
+  };
+}

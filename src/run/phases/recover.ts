@@ -1,0 +1,29 @@
+/**
+ * The recover phase: after healing, each client repeats its trial, one operation of each kind,
+ * until all of them work again or the recovery bound has passed (ADR 5).
+ */
+import { present } from '../../core/data/present.ts';
+import { usesEnv } from '../../core/model/roles.ts';
+import { type ActiveRun, runPhase } from './active-run.ts';
+import { drainBacklog } from './drain.ts';
+import { recoveryGenerator } from './generators.ts';
+import { recoveryTrials, trialsAfterHealing } from './trials.ts';
+
+/** Resolves to whether any trial got a response. */
+export async function recover(run: ActiveRun): Promise<boolean> {
+  const { plan, rules, resolved, cluster, observations, signal } = run;
+  const bound = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
+  if (!rules.trials) {
+    // Under the rules 1, a client has recovered after one successful operation of any kind.
+    await runPhase(run, 'recover', recoveryGenerator(plan, resolved), signal, bound);
+    return false;
+  }
+  const progress = observations.startRecovery(plan.concurrency);
+  const trialOf = trialsAfterHealing(run.trials, observations.keys(), progress);
+  const { refusalsMayLast } = resolved.workload;
+  const mark = { ...bound, trials: true, ...present({ refusalsMayLast }) };
+  const generator = recoveryTrials(run, trialOf, progress, cluster.clock);
+  await runPhase(run, 'recover', generator, signal, mark);
+  if (rules.gentleRecovery && !usesEnv(resolved.system)) await drainBacklog(run, progress, trialOf);
+  return progress.isAnyAnswered;
+}

@@ -1,0 +1,66 @@
+/**
+ * The phases of a random run and of a sweep, in their order: set-up, load, heal, recover, settle
+ * and final reads. Each is marked in the history where it begins.
+ *
+ * Healing always follows the load, whatever happened in it. An interrupted run ends there: its
+ * history is judged for safety, but not for liveness.
+ *
+ * Keep the `await`s as they are: see `phases.ts`. Where plans of older rules take another path, the
+ * file of that phase decides, unless the difference is an `await` here.
+ */
+import { undeclaredPort } from '../../../checkers/availability/failover.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import type { ActiveRun } from './active-run.ts';
+import { noteIdleTraffic } from './calm-cluster.ts';
+import { runFinalReads } from './final-reads.ts';
+import { recordHeldResources } from './held.ts';
+import { heal, type Load } from './load.ts';
+import { recover } from './recover.ts';
+import { hasEndedInSetUp, setUp } from './set-up.ts';
+import { settleAfterHealing } from './settle-phase.ts';
+import { untilRestarted } from './slow-starts.ts';
+import { usesDatabases } from './unused-databases.ts';
+
+export async function testUnderFaults(
+  run: ActiveRun,
+  loadOf: (run: ActiveRun) => Load,
+): Promise<void> {
+  const { plan, rules, cluster, interpreter, actions, signal } = run;
+
+  await setUp(run);
+  if (hasEndedInSetUp(run)) return;
+  if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
+
+  // The scan runs beside the load, because it takes a moment and the first fault comes later.
+  const portScan = cluster.undeclaredPorts?.();
+  const load = loadOf(run);
+  try {
+    await load.run();
+    for (const port of (await portScan) ?? []) interpreter.note(undeclaredPort, port);
+  } finally {
+    await heal(run);
+  }
+  await cluster.ledger?.undoAll();
+  if (signal.aborted || plan.schedule?.calm === false || load.hasStopped()) return;
+
+  // The recovery bound starts only once the nodes are back.
+  if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
+  if (cluster.nodes.restarts) await untilRestarted(cluster.nodes, cluster.clock, signal);
+  const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
+  const isResponding = load.includesRecovery || (await recover(run));
+  if (!signal.aborted) actions?.workload.afterRecovery();
+
+  const recovery = { deadlineNs, isResponding, hadRecoverPhase: !load.includesRecovery };
+  const isSettled = !signal.aborted && (await settleAfterHealing(run, recovery));
+  if (!isSettled) {
+    // Final reads would prove nothing, because the state may still change. Inspections poll, and
+    // may need none of the nodes that are down.
+    if (rules.alwaysInspects && actions && !signal.aborted) await actions.inspector.afterHealing();
+    return;
+  }
+
+  await runFinalReads(run);
+  await actions?.inspector.afterHealing();
+  await recordHeldResources(run);
+  await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
+}

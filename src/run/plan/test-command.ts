@@ -1,0 +1,64 @@
+/**
+ * Builds the `dsp test` command that repeats a run: the seed, and every setting that is not its
+ * default. Some settings are always named: those from a configuration file or a variable, because
+ * they have other defaults there and may be missing elsewhere, and those that a planted bug would
+ * change.
+ */
+import { configSchema } from '../../config/schema.ts';
+import { type Settings, settingsOf } from '../../config/settings.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
+import { triggerSettings } from './bug-settings.ts';
+import { flagsOf, flagValues } from './setting-flags.ts';
+
+/** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
+export function testCommand(settings: Settings): string {
+  const { nodes } = configSchema.parse({});
+  const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
+  const { config, settings: given = [] } = settings.given ?? {};
+  const chosen = settings.bugs.length === 0 ? [] : changedByBugs(settings);
+  const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
+    const values = valuesIn(settings);
+    if (given.includes(key) || chosen.includes(key))
+      return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);
+    return values.join() === valuesIn(defaults).join() ? [] : flagsOf(key, values);
+  });
+  const file = config === undefined ? [] : flagsOf('config', [config]);
+  const size =
+    settings.nodes === nodes && !given.includes('nodes') ? [] : [`--nodes ${settings.nodes}`];
+  return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
+}
+
+/** Runs the system and workload of a sweep with the faults that `flags` select. */
+export function otherFaultCommand(settings: Settings, flags: string): string {
+  const words = testCommand(settings).match(/--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/g) ?? [];
+  const kept = words.filter((flag) =>
+    /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/.test(
+      flag,
+    ),
+  );
+  return ['npx dsp test', ...kept, flags].join(' ');
+}
+
+/** The settings that the planted bugs would override unless a flag sets them. */
+function changedByBugs({
+  bugs,
+  runtime,
+  workload,
+  nemeses,
+  stability,
+}: Settings): readonly string[] {
+  const trigger = triggerSettings(bugs, runtime);
+  return [
+    ...(trigger?.workload === workload ? [] : ['workload']),
+    ...(trigger?.nemesis.join() === nemeses.join() ? [] : ['nemesis']),
+    ...((trigger?.faultSeconds ?? stability.faultSeconds).join() === stability.faultSeconds.join()
+      ? []
+      : ['faultSeconds']),
+  ];
+}
+
+/** The flags that replace a configured list by an empty one. */
+const emptyListFlags: Readonly<Record<string, readonly string[]>> = {
+  nemesis: ['--nemesis none'],
+  bug: ["--bug ''"],
+};

@@ -1,0 +1,107 @@
+/** Executes a plan on a cluster, and appends the history to the run's folder as it happens. */
+import { join } from 'node:path';
+import { harnessError } from '../core/errors.ts';
+import { phaseProcess } from '../core/history/entry.ts';
+import type { StorageWatch } from '../core/host/storage-watch.ts';
+import type { Plan } from '../core/model/plan.ts';
+import type { Delivery } from '../runtimes/delivery.ts';
+import { ownFolder } from '../runtimes/leftovers/own-folder.ts';
+import { openHistoryWriter } from '../store/history-writer.ts';
+import { runFiles } from '../store/run-folder.ts';
+import { writeInjected } from '../store/simulated-record.ts';
+import { traceEnds } from '../store/trace-ends.ts';
+import { startClientProgram } from './clients/client-program.ts';
+import { historyHeader, liveRun } from './live-run.ts';
+import { modeOf } from './modes/registry.ts';
+import type { PortSearch } from './phases/listening-roles.ts';
+import { watchLoad } from './phases/load-watch.ts';
+import { definitionsIn } from './plan/definitions.ts';
+import { resolvePlan, runtimeOf } from './plan/plan.ts';
+import { differences } from './recording/determinism.ts';
+import { entryRedaction } from './recording/redaction.ts';
+import type { RunOptions } from './run-options.ts';
+import { checkerSpecsOf } from './verdict/checker-specs.ts';
+import { watchRun } from './watch.ts';
+
+/** A run whose folder exists. */
+export interface RunInFolder {
+  readonly plan: Plan;
+  readonly folder: string;
+  readonly options: RunOptions;
+  /** Notices if the run's folder or its temporary files vanish. */
+  readonly storage: StorageWatch;
+  readonly portSearch: PortSearch | undefined;
+}
+
+interface RecordingHooks {
+  /** Writes one line to the run's log. */
+  readonly log: (line: string) => void;
+  /** Called with each message between simulated nodes. */
+  readonly onDelivery: (delivery: Delivery) => void;
+  /** Called when the clients have recovered: the host is idle until the final reads. */
+  readonly onSettle: () => void;
+}
+
+/** Resolves when the cluster has stopped. If it rejects, the history up to there is on disk. */
+export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promise<void> {
+  const { plan, folder, options, storage } = run;
+  const { log } = hooks;
+  const { controlsCluster } = modeOf(plan).running;
+  const runtime = runtimeOf(plan).make(plan, hooks.onDelivery);
+  const header = historyHeader(runtime);
+  using _traceEnds = traceEnds(folder, plan);
+  await using writer = openHistoryWriter(join(folder, runFiles.history), header);
+  // Creating the temporary folder may fail, and the verdict of that failure needs the history.
+  using _temporary = runtime.isVirtual
+    ? undefined
+    : storage.watch(ownFolder(), 'the temporary folder');
+  await using loadWatch =
+    runtime.isVirtual || controlsCluster
+      ? undefined
+      : watchLoad(plan, checkerSpecsOf(plan), folder, options);
+  await using progress = watchRun(runtime, header.originNs, options.onProgress);
+  await using program = await startClientProgram(plan, { ...options, folder, log });
+  const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
+  const redacted = entryRedaction(plan, options.definitions);
+
+  await liveRun(plan, resolved, runtime, {
+    originNs: header.originNs,
+    clusterOptions: {
+      runFolder: folder,
+      keepDisks: options.keep,
+      snapshots: options.snapshots,
+      coverage: options.coverage,
+      storage,
+      warn(line) {
+        log(line);
+        options.onWarning?.(line);
+      },
+    },
+    record(entry) {
+      writer.append(redacted(entry));
+      if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
+    },
+    log,
+    program,
+    loadWatch,
+    explorationWatch: options.explorationWatch,
+    portSearch: run.portSearch,
+    onStart: (interpreter, cluster) =>
+      progress.follow(interpreter, controlsCluster ? undefined : cluster),
+    signal: options.signal,
+    stopNow: options.stopNow,
+  });
+
+  progress.stopping();
+  writer.flush();
+  writeInjected(folder, runtime.injected?.());
+  if (options.checkDeterminism === true) await assertDeterministic(plan, folder, options);
+}
+
+async function assertDeterministic(plan: Plan, folder: string, options: RunOptions): Promise<void> {
+  const found = await differences(folder, plan, options.definitions, options.signal);
+  if (found.length > 0)
+    throw harnessError(`the run does not repeat: ${found.slice(0, differencesMax).join('; ')}`);
+}
+
+const differencesMax = 3;
