@@ -1,4 +1,7 @@
-/** Advice for a system that does not start in the simulator, which may itself be the cause. */
+/**
+ * Adds advice to the error of a system that does not start in the simulator. The simulator itself
+ * may be the cause, so the user should try real processes.
+ */
 import { DspError, firstFailure } from '../core/errors.ts';
 import { StartError } from '../core/host/start-error.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -16,7 +19,7 @@ export function suggestProcesses(thrown: unknown, plan?: Plan): void {
   Object.assign(error, { hint: hints.filter(Boolean).join('; ') });
 }
 
-/** From here on, the hundreds of statements of a migration or an ORM take seconds. */
+/** At this latency, the hundreds of statements of a migration or an ORM take seconds. */
 const slowMs = 5;
 
 function slowNetworkHint({ options, seed }: Plan): string | undefined {

@@ -1,5 +1,6 @@
 /**
- * One process of a client program: requests go to its stdin, and results come from its stdout in
+ * One process of a client program, which is a client that the user has written in any language
+ * (docs/guides/client-programs.md). Requests go to its stdin, and results come from its stdout in
  * the same order. After a protocol error, further output is ignored.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -29,8 +30,8 @@ interface Pending extends Request {
 }
 
 const lineLengthMax = 64 * 2 ** 20;
-/** An exit and the end of stdout come in either order, and one may never come. */
-const endMsMax = 1000;
+/** How long to wait for the exit after stdout has ended, or the reverse. One may never come. */
+const exitAndCloseGapMsMax = 1000;
 const protocolHint = 'docs/guides/client-programs.md describes the protocol';
 
 export class ClientProcess {
@@ -42,7 +43,7 @@ export class ClientProcess {
   #lastId = 0;
   #lastLine = '';
   #partialLine = '';
-  /** Its output and its exit no longer matter. */
+  /** Set once the process has failed or been asked to end; its output and exit are then ignored. */
   #isRetired = false;
   #hasExited = false;
 
@@ -133,7 +134,7 @@ export class ClientProcess {
       timer = setTimeout(() => {
         if (this.#hasExited) child.stdout!.destroy();
         else this.#fail('closed its stdout: expected it to respond until stdin ends');
-      }, endMsMax);
+      }, exitAndCloseGapMsMax);
     };
     child.stdout!.once('end', restartTimer);
     child.once('exit', () => {
@@ -153,7 +154,7 @@ export class ClientProcess {
     });
   }
 
-  #reportExit(how: string): void {
+  #reportExit(exitDescription: string): void {
     if (this.#isRetired) return;
     const { folder } = this.#spec;
     const loggedError = errorLine(folder, { stderr: 0, stdout: 0 });
@@ -163,16 +164,16 @@ export class ClientProcess {
         : [`after it responded with ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
     const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;
     this.#fail(
-      `${how} ${when}${logSuffix}: expected ${expected}`,
+      `${exitDescription} ${when}${logSuffix}: expected ${expected}`,
       loggedError === undefined ? protocolHint : `its stderr is in ${logPath(folder)}`,
     );
   }
 
-  #fail(what: string, hint = protocolHint): void {
+  #fail(problem: string, hint = protocolHint): void {
     if (this.#isRetired) return;
     this.#isRetired = true;
     const name = shortened(visibleLine(this.#spec.command.join(' ')), 60);
-    this.#spec.onError(environmentError(`the client \`${name}\` ${what}`, hint));
+    this.#spec.onError(environmentError(`the client \`${name}\` ${problem}`, hint));
   }
 }
 

@@ -1,16 +1,19 @@
-/** The calls of the built-in workloads that a client program offers, and their valid results. */
+/**
+ * The calls that dsp may send to a client program, such as `get` and `put`, with the results that
+ * each accepts. A result of another type is a bug in the program and ends the run.
+ */
 import { workloads } from '../../../workloads/registry.ts';
 import { type CallInfo, type ReturnType, returns } from '../../core/seams/calls.ts';
 
 interface OfferedCall {
   readonly returns: ReturnType;
-  /** Called before it is sent. The last argument may be a signal. */
+  /** Called before the call is sent. The last argument may be an abort signal. */
   readonly onCall?: (args: readonly unknown[], closeSession: () => void) => void;
 }
 
 export type OfferedCalls = ReadonlyMap<string, OfferedCall>;
 
-/** They have state, so each run needs its own. */
+/** The known calls that `offers` names. Some keep state, so call this once for each run. */
 export function offeredCalls(offers: readonly string[]): OfferedCalls {
   const declared = Object.values(workloads).flatMap(({ calls }) => Object.entries<CallInfo>(calls));
   const all = new Map<string, OfferedCall>([
@@ -29,8 +32,8 @@ function registerCalls(): [string, OfferedCall][] {
   let isNumeralWritten = false;
   const isNumeral = (value: unknown): boolean =>
     typeof value === 'string' && /^-?\d{1,16}$/.test(value);
-  const writes = (at: number) => (args: readonly unknown[]) => {
-    isNumeralWritten ||= isNumeral(args[at]);
+  const noteWrittenValue = (valueIndex: number) => (args: readonly unknown[]) => {
+    isNumeralWritten ||= isNumeral(args[valueIndex]);
   };
   const asWritten: ReturnType = {
     description: 'null, or a number or a string as it was written (3 and "3" differ)',
@@ -38,8 +41,8 @@ function registerCalls(): [string, OfferedCall][] {
   };
   return [
     ['get', { returns: asWritten }],
-    ['put', { returns: returns.nothing, onCall: writes(1) }],
-    ['compare-and-set', { returns: returns.boolean, onCall: writes(2) }],
+    ['put', { returns: returns.nothing, onCall: noteWrittenValue(1) }],
+    ['compare-and-set', { returns: returns.boolean, onCall: noteWrittenValue(2) }],
   ];
 }
 

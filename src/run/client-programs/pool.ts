@@ -139,7 +139,7 @@ export class ClientPool implements AsyncDisposable {
     if (this.#starting.size === 0) this.#filled.resolve();
   }
 
-  /** The `close` shows at once whether the program survives one without a session. */
+  /** A first `close` checks at once that the program accepts one without an open session. */
   #startOne(): void {
     const { folder, readyTimeoutMs } = this.#spec;
     const startedMs = performance.now();
@@ -151,7 +151,10 @@ export class ClientPool implements AsyncDisposable {
     });
     this.#all.add(process);
     this.#starting.add(process);
-    void process.ended.then(() => (this.#all.delete(process), this.#overdue.delete(process)));
+    void process.ended.then(() => {
+      this.#all.delete(process);
+      this.#overdue.delete(process);
+    });
     const cancel = this.#after(readyTimeoutMs, () => process.reportTimeout(readyTimeoutMs));
     const request = (call: string, next: () => void) =>
       process.send(call, noArguments, (result: Result) =>
@@ -177,8 +180,15 @@ export class ClientPool implements AsyncDisposable {
   }
 
   #after(ms: number, work: () => void): () => void {
-    const timer = setTimeout(() => (this.#timers.delete(timer), work()), ms);
+    const cancel = (): void => {
+      this.#timers.delete(timer);
+      clearTimeout(timer);
+    };
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer);
+      work();
+    }, ms);
     this.#timers.add(timer);
-    return () => (this.#timers.delete(timer), clearTimeout(timer));
+    return cancel;
   }
 }

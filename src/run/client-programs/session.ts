@@ -1,4 +1,7 @@
-/** A session that a process of the pool serves, from `connect` to `close`. */
+/**
+ * Sessions that a client program serves. Each takes a process from the pool at `connect`, forwards
+ * its calls to it as lines of JSON, and returns the process at `close`.
+ */
 import { SessionError } from '../../core/model/error-registry.ts';
 import { usageError } from '../../core/errors.ts';
 import type { ReturnType } from '../../core/seams/calls.ts';

@@ -37,7 +37,7 @@ export function clientAdmission(
   let interpreter: Pick<Interpreter, 'note'> | undefined;
   let nowNs = () => 0;
   let fromNs = 0;
-  const note = () => {
+  const recordWait = () => {
     const toNs = nowNs();
     const lateMs = Math.round((toNs - fromNs) / nsPerMs);
     if (lateMs < waitMsMin) return;
@@ -48,7 +48,7 @@ export function clientAdmission(
     mayOpen(thread) {
       if (reserved.has(thread) || pool.idleCount > reserved.size) {
         reserved.add(thread);
-        if (waiting.delete(thread) && waiting.size === 0) note();
+        if (waiting.delete(thread) && waiting.size === 0) recordWait();
         return true;
       }
       if (waiting.size === 0) fromNs = nowNs();
@@ -61,7 +61,7 @@ export function clientAdmission(
       nowNs = () => clock.now() - originNs;
     },
     flush() {
-      if (waiting.size > 0) note();
+      if (waiting.size > 0) recordWait();
       waiting.clear();
     },
   };

@@ -40,8 +40,8 @@ export interface Clients {
 
 /**
  * Thread t uses node t modulo the number of nodes that serve clients. If sessions follow the leader
- * and a node refuses one for not being it, the thread's next client uses the next node, as a driver
- * would.
+ * and a node refuses one because it is not the leader, the thread's next client uses the next node,
+ * as a driver would.
  */
 export function clientsOf(
   cluster: Cluster,
@@ -83,7 +83,10 @@ export function clientsOf(
     pinToNodes: (offset) => void (fixedOffset = offset),
     renew: () => void (generation += 1),
     faultChanged: () => ages.faultChanged(),
-    setRoundRobin: (on) => void ((fixedOffset = on ? 0 : undefined), (isRoundRobin = on)),
+    setRoundRobin(on) {
+      fixedOffset = on ? 0 : undefined;
+      isRoundRobin = on;
+    },
     async open(process, thread) {
       const node = nodeOf(thread);
       lastNodes.set(thread, node);

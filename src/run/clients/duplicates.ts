@@ -10,7 +10,7 @@ import type { ClientFaults, DuplicateMode } from '../../core/seams/nemesis.ts';
 const duplicatedShare = 0.5;
 
 export interface Duplicates extends ClientFaults {
-  /** The client, whose operations may also be sent through a second one from `open`. */
+  /** Wraps a client, so that it may send an operation again through a second client from `open`. */
   wrap(client: Client, open: (node: NodeId) => Promise<Client>): Client;
 }
 
@@ -22,7 +22,8 @@ export function duplicatesOf(
   const randoms = seededRandom(seed).fork('duplicates');
   let modes: readonly DuplicateMode[] = [];
   let count = 0;
-  const planFor = ({ f, value }: OperationSpec, firstNode: NodeId) => {
+  /** Decides whether this operation is sent twice, when, and to which node. */
+  const planDuplicate = ({ f, value }: OperationSpec, firstNode: NodeId) => {
     if (modes.length === 0 || !idempotent.includes(f)) return undefined;
     const random = randoms.fork(String(value));
     if (!random.chance(duplicatedShare)) return undefined;
@@ -59,7 +60,7 @@ export function duplicatesOf(
         },
         async invoke(operation, signal) {
           second = undefined;
-          const plan = planFor(operation, client.node!);
+          const plan = planDuplicate(operation, client.node!);
           const secondClient = plan && (await open(plan.node).catch(() => undefined));
           if (plan === undefined || secondClient === undefined)
             return client.invoke(operation, signal);

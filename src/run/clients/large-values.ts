@@ -1,11 +1,12 @@
 /**
- * Makes the values in a store large, while those in the history stay small. A value that comes back
- * with any other padding is not unwrapped, so the checkers see one that was never written.
+ * Pads the values that a session writes to a given size, and strips the padding from those it
+ * reads, so that the store holds large values while the history stays small. A value that comes
+ * back with any other padding is not unwrapped, so the checkers see one that was never written.
  */
 import { hash32 } from '../../core/random.ts';
 import type { Session, Value } from '../../core/seams/system.ts';
 
-interface Stores {
+interface KeyValueCalls {
   get?(key: string, signal: AbortSignal): Promise<Value>;
   put?(key: string, value: Value, signal: AbortSignal): Promise<unknown>;
   'compare-and-set'?(key: string, from: Value, to: Value, signal: AbortSignal): Promise<unknown>;
@@ -13,7 +14,7 @@ interface Stores {
 
 const prefix = 'dsp:';
 
-export function withLargeValues(session: Session<Stores>, bytes: number): Session {
+export function withLargeValues(session: Session<KeyValueCalls>, bytes: number): Session {
   const padded = (value: Value): Value => {
     const start = `${prefix}${JSON.stringify(value)}:`;
     if (value === null || start.length > bytes) return value;
@@ -28,7 +29,7 @@ export function withLargeValues(session: Session<Stores>, bytes: number): Sessio
       return stored;
     }
   };
-  const large: Required<Stores> = {
+  const large: Required<KeyValueCalls> = {
     get: async (key, signal) => unpadded(await session.get!(key, signal)),
     put: (key, value, signal) => session.put!(key, padded(value), signal),
     'compare-and-set': (key, from, to, signal) =>

@@ -1,6 +1,7 @@
 /**
- * Wraps the calls of a session for a workload: each exists, returns a valid type, and a failed read
- * is known to have changed nothing.
+ * Fits a system's session to a workload. A workload declares the calls that it needs, such as `get`
+ * and `put`, and a system lists those it offers. The wrapped calls check that each exists and
+ * returns a valid type, and report a failed read as having changed nothing.
  */
 import { asRead } from '../../core/model/error-registry.ts';
 import { harnessError } from '../../core/errors.ts';

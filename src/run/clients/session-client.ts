@@ -1,4 +1,7 @@
-/** One client: a session with one node, on which the workload performs its operations. */
+/**
+ * Builds the client that the interpreter uses: it opens a session with one node, wraps the
+ * session's calls, and lets the workload's handlers perform each operation on them.
+ */
 import type { NoteMark } from '../../core/model/action-marks.ts';
 import { harnessError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -29,6 +32,7 @@ interface SessionClientOptions
 interface Owner {
   /** Receives every error; true if the node rejected the client. */
   isRefused(thrown: unknown): boolean;
+  /** False once the thread wants a new session, or another node. */
   isWanted(): boolean;
 }
 
@@ -40,11 +44,11 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
   const binding = bindCalls(workload, system)!;
   const bytes = Number(options[valueBytes] ?? 0);
   const { clientAddresses: nodes = {}, keyPrefix } = cluster;
-  const run = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
+  const asUser = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
   return async (node, thread, name, owner) => {
     let session: Session;
     try {
-      session = await run(() => cluster.connect({ client: `${seed}/${name}`, node, options }));
+      session = await asUser(() => cluster.connect({ client: `${seed}/${name}`, node, options }));
     } catch (thrown) {
       failures.set(node, thrown);
       owner?.isRefused(thrown);
@@ -69,7 +73,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
       onClose: (close) => void (onClose = close),
       onPrepare: (prepare) =>
         void Object.assign(client, {
-          prepare: (operation: OperationSpec) => run(() => prepare(operation)),
+          prepare: (operation: OperationSpec) => asUser(() => prepare(operation)),
         }),
     });
     let isBroken = false;
@@ -81,7 +85,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
             `the workload ${workload.name} generates ${operation.f} and its client cannot perform it`,
           );
         try {
-          const value = await run(() => perform(operation, signal));
+          const value = await asUser(() => perform(operation, signal));
           if (!isOperationError(value)) return ok(value);
           failures.set(node, value);
           return value;
@@ -94,13 +98,13 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
       isOpen: () => !isBroken && owner?.isWanted() !== false && isOpen(session),
       async close() {
         onClose?.();
-        await run(() => session.close?.());
+        await asUser(() => session.close?.());
       },
     } satisfies Client);
   };
 }
 
-/** A class, because a getter in an object literal is costly (see ADR 10). */
+/** Reports the node that served the last call. A getter in an object literal is slow (ADR 10). */
 class SessionNode {
   readonly #session: Session;
   readonly #connectedTo: NodeId;

@@ -1,4 +1,7 @@
-/** Restarts a service during an exploration. These restarts are not faults of the history. */
+/**
+ * Restarts nodes for an exploration: the service's instances, to clear what they hold in memory,
+ * and any node that has crashed. The history does not record these restarts as faults.
+ */
 import { messageOf } from '../../core/errors.ts';
 import { coveredByPolicy } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -15,18 +18,19 @@ export type Restarts = Pick<ExploreContext, 'restart' | 'takeCrash'>;
 export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunContext): Restarts {
   const { nodes, topology, clock } = cluster;
   const crashes = new Map<NodeId, string>();
-  let isEarlier = true;
+  // The listener is first called for the exits that happened while the cluster started.
+  let isFromStartup = true;
   nodes.onUnexpectedExit((node, how, error, outcome) => {
     if (outcome === 'finished' || nodes.supervision?.isPeriodic(node)) return;
-    if (isEarlier && outcome === 'restarted') return;
+    if (isFromStartup && outcome === 'restarted') return;
     const policy = outcome === 'restarted' ? coveredByPolicy : '';
     crashes.set(node, `${node} exited with ${how}${error ? `: ${error}` : ''}${policy}`);
   });
-  isEarlier = false;
+  isFromStartup = false;
 
-  const restart = async (some: readonly NodeId[]): Promise<void> => {
-    await Promise.all(some.map((node) => nodes.kill(node)));
-    const starts = await Promise.allSettled(some.map((node) => nodes.restart(node)));
+  const restart = async (targets: readonly NodeId[]): Promise<void> => {
+    await Promise.all(targets.map((node) => nodes.kill(node)));
+    const starts = await Promise.allSettled(targets.map((node) => nodes.restart(node)));
     const failed = starts.find((start) => start.status === 'rejected');
     if (failed) throw new Unexplorable('not-restarted', messageOf(failed.reason));
     const boundSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
@@ -34,17 +38,17 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
     await untilRestarted(nodes, clock, signal);
     const unsettled = await settle(cluster, system, 0, signal);
     if (unsettled === undefined) return;
-    const late = unsettled.silent.join(', ') || system.name;
-    throw new Unexplorable('not-restarted', `${late} did not become ready after a restart`);
+    const notReady = unsettled.silent.join(', ') || system.name;
+    throw new Unexplorable('not-restarted', `${notReady} did not become ready after a restart`);
   };
-  const hasNoData = (node: NodeId): boolean => {
+  const isStateless = (node: NodeId): boolean => {
     const role = roleAt({ system, topology }, node);
     const { faults, servesClients } = topology.roles.find((each) => each.nodes.includes(node))!;
     // A mock without faults may hold what `setUp` has created.
     return (faults || servesClients) && !isDatabase(role) && !isStore(role);
   };
   return {
-    restart: () => restart(nodes.ids.filter(hasNoData)),
+    restart: () => restart(nodes.ids.filter(isStateless)),
     async takeCrash() {
       const [first] = crashes.values();
       while (crashes.size > 0) {

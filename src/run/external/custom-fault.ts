@@ -1,4 +1,8 @@
-/** One fault of a custom nemesis on one node: its steps, with timeouts and error handling. */
+/**
+ * Turns a nemesis that the user has defined (`defineNemesis`) into one fault on one node. The
+ * user's `start`, `stop` and `verify` steps are commands or functions; each runs with a timeout,
+ * and its errors are reported as errors of the configuration.
+ */
 import { DspError, environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { originOf } from '../../core/host/origin.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -13,7 +17,7 @@ export interface FaultTarget extends Omit<FaultContext, 'random'> {
   readonly seed: string;
 }
 
-/** Undefined if the step is a function. */
+/** The command that a step runs; undefined if the step is a function. */
 export function commandOfStep(
   { place, definition }: DefinedNemesis,
   stepName: 'start' | 'stop',

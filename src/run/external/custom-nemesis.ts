@@ -1,4 +1,7 @@
-/** Converts a checked definition of a custom nemesis into a nemesis of the harness. */
+/**
+ * Converts the user's `defineNemesis` into a nemesis of the harness. Its faults go through the
+ * ledger, which records each before it begins, so that it can be undone however the run ends.
+ */
 import { attemptAll } from '../../../nemeses/attempt.ts';
 import { cycle } from '../../../nemeses/cycle.ts';
 import { strikableNodes } from '../../../nemeses/roles.ts';
@@ -76,7 +79,7 @@ function faultTargetAt(
   };
 }
 
-/** A node at which the fault is active beforehand is left out: it would prove nothing. */
+/** Skips a node at which the fault is already active, because injecting it would prove nothing. */
 async function apply(
   defined: DefinedNemesis,
   drawn: DrawnFault,

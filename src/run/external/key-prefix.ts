@@ -8,8 +8,8 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 
 /**
- * Not from the seed, which may be run twice. It has no punctuation, which some databases ignore
- * when they sort and others forbid in names.
+ * The prefix is not drawn from the seed, because a seed may be run twice. It has no punctuation,
+ * which some databases ignore when they sort and others forbid in names.
  */
 export const newKeyPrefix = (): string => `dsp${randomUUID().slice(-12)}x`;
 
@@ -53,7 +53,7 @@ const withOneKey = [
   'delete-siblings',
 ];
 
-/** A workload with any other call is refused. */
+/** How each call gets the prefix. A workload with any other call is refused. */
 const wraps: Readonly<Record<string, Wrap>> = {
   ...Object.fromEntries(withOneKey.map((name) => [name, firstIsKey])),
   'next-id': unchanged,

@@ -1,4 +1,7 @@
-/** What a run may do outside dsp's own processes: the hosts, and the user's commands. */
+/**
+ * Lists what a run may do outside dsp's own processes, so that the user sees it beforehand: the
+ * running nodes that it connects to, and the user's commands that it may run on them.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles, roleAt } from '../../core/model/roles.ts';

@@ -1,4 +1,6 @@
-/** The preview of many runs: one for each system, with the nemeses of all its runs. */
+/**
+ * The preview (`preview.ts`) for many runs: one for each system, with the nemeses of all its runs.
+ */
 import type { Plan } from '../../core/model/plan.ts';
 import { type Definitions, hasCustomNemeses } from '../plan/definitions.ts';
 import { resolvePlan } from '../plan/plan.ts';

@@ -55,6 +55,7 @@ export function withinReach(nemesis: Nemesis, system: System): Nemesis {
   };
 }
 
+/** The topology as this nemesis sees it: roles that it cannot target have `faults: false`. */
 export const reachOf = (
   nemesis: Nemesis,
   system: System,

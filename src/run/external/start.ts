@@ -1,4 +1,7 @@
-/** Starts a run's cluster, with a ledger if it has external nodes or custom nemeses. */
+/**
+ * Starts a run's cluster. If it has nodes that dsp did not start, or custom nemeses, it gets a
+ * ledger: a record on disk of the faults that must be undone however the run ends.
+ */
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
@@ -7,7 +10,7 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { newKeyPrefix } from './key-prefix.ts';
 import { previewOf } from './preview.ts';
 
-interface Start {
+interface StartOptions {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   readonly runtime: Runtime;
@@ -18,7 +21,7 @@ interface Start {
 /** Disposal undoes the external faults before it stops anything. */
 export async function startWithLedger(
   spec: ClusterSpec,
-  { plan, resolved, runtime, log, signal }: Start,
+  { plan, resolved, runtime, log, signal }: StartOptions,
 ): Promise<Cluster> {
   const { system, runFolder } = spec;
   const isExternal = hasExternalRoles(system);

@@ -187,7 +187,10 @@ class EventDrivenInterpreter implements Interpreter {
     const closed = Promise.all([...this.#performers.values()].map((each) => each.close()));
     await new Promise<void>((resolve) => {
       const cancel = this.#options.clock.after(this.#limits.interruptGraceMs * nsPerMs, resolve);
-      void closed.then(() => (cancel(), resolve()));
+      void closed.then(() => {
+        cancel();
+        resolve();
+      });
     });
   }
 

@@ -33,10 +33,15 @@ export class Recorder {
   }
 
   /** Records an event of a process and returns the entry. Throws the sink's errors. */
-  record(process: ProcessId, { f, key }: OperationSpec, type: EntryType, rest: Rest): Entry {
+  record(
+    process: ProcessId,
+    { f, key }: OperationSpec,
+    type: EntryType,
+    fields: EntryFields,
+  ): Entry {
     const index = this.#index;
     const timeNs = this.nowNs();
-    const { value, error, node, requests } = rest;
+    const { value, error, node, requests } = fields;
     // Written out instead of spread: this runs twice for every operation, and shows in its profile.
     const entry: Writable<Entry> =
       key === undefined
@@ -63,4 +68,4 @@ export class Recorder {
   }
 }
 
-type Rest = Pick<RecordedCompletion, 'value' | 'error' | 'node' | 'requests'>;
+type EntryFields = Pick<RecordedCompletion, 'value' | 'error' | 'node' | 'requests'>;

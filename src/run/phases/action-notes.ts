@@ -1,4 +1,8 @@
-/** Records the marks of an actions workload in the history, and limits duplicates. */
+/**
+ * Records what a workload of actions reports (failed assertions, broken invariants, warnings and
+ * errors in its own code) as marks in the history. Repeated reports are dropped, so that the
+ * history stays small.
+ */
 import { plainMessage } from '../../../checkers/actions/headline.ts';
 import type { ActionMarks, NoteMark } from '../../core/model/action-marks.ts';
 import type { Violation } from '../../judge/live/messages.ts';
@@ -11,7 +15,7 @@ export interface ActionNotes {
 }
 
 const errorsMax = 5;
-/** For each action, so that a frequent failure cannot hide a rare one. */
+/** The limit is per action, so that a frequent failure cannot hide a rare one. */
 const assertionsMax = 20;
 
 /** `onViolation` gets each kind of violation once, as soon as it is certain. */
@@ -22,7 +26,7 @@ export function actionNotes(
   const errors = new Set<string>();
   const warnings = new Set<string>();
   const assertions = new Map<string, number>();
-  /** Each returns whether the mark is written. */
+  /** For each kind of mark: notes it, and returns whether it goes into the history. */
   const shouldRecord: {
     readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean;
   } = {

@@ -1,4 +1,8 @@
-/** The hooks that an actions workload adds to the phases of a run. */
+/**
+ * What a workload of actions (ADR 24) adds to the phases of a run: its `setUp` hook, a log of the
+ * performed actions, and the inspector, which checks the user's invariants before, during and after
+ * the load.
+ */
 import { rootCauseOf } from '../../core/errors.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -22,15 +26,16 @@ export interface ActionsRun extends ActionNotes {
   readonly log: ActionLog;
   readonly inspector: Inspector;
   /**
-   * Records workload errors. False if the clients never reached the service, which points to ports
-   * or the network instead.
+   * Runs the inspections if an action has succeeded, and otherwise records a workload error.
+   * Resolves to false if the clients never reached the service, which points to ports or the
+   * network instead.
    */
   afterWarmUp(anySucceeded: boolean, failures: ReadonlyMap<NodeId, unknown>): Promise<boolean>;
   /** Checks the invariants that must hold under load, until the load has ended. */
   during(load: Promise<unknown>): Promise<void>;
 }
 
-/** Undefined for other workloads. */
+/** Undefined for a workload that does not consist of actions. */
 export function actionsRun(
   { plan, resolved, cluster, userCode, loadWatch, isVirtual, originNs, signal }: RunContext,
   interpreter: () => Interpreter,
@@ -92,6 +97,9 @@ export function actionsRun(
   };
 }
 
+/**
+ * The URL of a database that bypasses the links. `name` is a node, or a role for its first node.
+ */
 export function directUrl(
   { topology, nodes }: Cluster,
   system: System,

@@ -1,4 +1,8 @@
-/** Records the nodes' assertions: each violation when it is seen, and the rest once at the end. */
+/**
+ * Records the results of the assertions in the nodes' own code (`src/assert`) as marks in the
+ * history. A violation is recorded when it is first seen. Goals, which are assertions that must be
+ * reached at least once, are recorded together at the end.
+ */
 import { assertionFinding } from '../../../checkers/assertions.ts';
 import {
   assertionFailed,

@@ -11,7 +11,7 @@ export class Backlog {
   readonly #fastestNs = new Map<string, number>();
   readonly #abandoned = new Map<string, number>();
 
-  /** Takes the entries of clients. */
+  /** Must be called with every entry of a client. */
   note(entry: Entry): void {
     const { process, type, timeNs } = entry;
     if (type === 'invoke') return void this.#invokedNs.set(process, timeNs);
@@ -23,6 +23,7 @@ export class Backlog {
     else if (isAbandoned(entry)) this.#abandoned.set(kind, (this.#abandoned.get(kind) ?? 0) + 1);
   }
 
+  /** The time that the server needs for all abandoned requests. */
   get workNs(): number {
     return this.#abandoned
       .entries()

@@ -1,4 +1,8 @@
-/** Takes the measurements that a system's bounds for a calm cluster need: see `checkers/calm`. */
+/**
+ * A system may declare bounds that hold while there is no fault, such as a maximum response time or
+ * idle traffic. This module records those bounds and measures the idle traffic, for `checkers/calm`
+ * to judge.
+ */
 import {
   type CalmBounds,
   type CalmLoad,
@@ -26,7 +30,10 @@ export function calmLoad(
   return { calm: present({ responseMsMax, failureShareMax, isHarsh }) };
 }
 
-/** A backlog may still be draining, so one quiet second within `secondsMax` is enough. */
+/**
+ * Measures the messages per second between idle nodes. A backlog may still be draining, so the
+ * quietest second within `secondsMax` counts.
+ */
 export async function noteIdleTraffic(
   { idleMessagesPerSecondMax: max }: CalmBounds,
   { links, clock }: Cluster,

@@ -1,7 +1,8 @@
 /**
- * The final reads of a run that is judged by `converged`. Every node is read, then read again for
- * the objects on which the nodes disagree, until they agree or the bound has passed. One round
- * proves nothing, because a write of unknown outcome may take effect between two reads.
+ * The final reads of an eventually consistent system, which the `converged` checker judges. Every
+ * node is read, then read again for the objects on which the nodes disagree, until they agree or
+ * the bound has passed. One round proves nothing, because a write of unknown outcome may take
+ * effect between two reads.
  */
 import { compare } from '../../../checkers/converged/compare.ts';
 import { lastAnswers, type ReadObject } from '../../../checkers/converged/last-answers.ts';
@@ -51,12 +52,14 @@ export async function readUntilConverged(options: ConvergenceReadOptions): Promi
     if (pauseMs === pauseMsFirst) options.onFirstRound?.();
     const differing = divergentObjects(entries, anyOrder);
     const responding = new Set(entries.filter(({ type }) => type === 'ok').map(({ node }) => node));
-    const isSilent =
+    const mustRetrySilentNode =
       options.retriesSilent === true && pauseMs === pauseMsFirst && responding.size < options.nodes;
-    if ((differing.length === 0 && !isSilent) || isLast || signal.aborted) return;
+    if ((differing.length === 0 && !mustRetrySilentNode) || isLast || signal.aborted) return;
     const differingKeys = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));
     keysToRead =
-      differingKeys.length === differing.length && !isSilent ? [...new Set(differingKeys)] : keys;
+      differingKeys.length === differing.length && !mustRetrySilentNode
+        ? [...new Set(differingKeys)]
+        : keys;
     await sleep(clock, Math.min(pauseMs * nsPerMs, Math.max(0, deadlineNs - clock.now())));
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Tells a service that is stuck from one that dsp's own retries keep saturated: the clients stop,
- * and one at a time tries again while the backlog drains.
+ * Distinguishes a service that is stuck from one that is only saturated by requests that dsp's
+ * clients have abandoned. When recovery fails with timeouts, all clients stop. One client for each
+ * node then retries slowly, for as long as the estimated backlog (`backlog.ts`) needs to drain.
  */
 import { isAbandoned } from '../../../checkers/availability/answers.ts';
 import { draining } from '../../../checkers/availability/recovery-phase.ts';
@@ -12,9 +13,9 @@ import type { Generator } from '../../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import type { ActiveRun } from './active-run.ts';
 
-/** The estimate uses the fastest response, and the usual one is slower. */
+/** The estimate assumes the fastest response that was seen, so it is doubled. */
 const estimateFactor = 2;
-/** In operation timeouts, so that the attempts add little to the backlog. */
+/** The pause between attempts, in operation timeouts. It keeps them from adding to the backlog. */
 const pauseFactor = 3;
 
 export async function drainBacklog(

@@ -17,8 +17,8 @@ import { finalGenerator } from './generators.ts';
 import type { ActiveRun } from './active-run.ts';
 
 /**
- * Any clients read first, then every node is read on new sessions. For a run that is judged by
- * convergence, clients instead read every node until the nodes agree.
+ * Reads everything on the existing sessions, and then at every node on new ones. If the run is
+ * judged by convergence, clients instead read every node until the nodes agree.
  */
 export async function runFinalReads(run: ActiveRun): Promise<void> {
   const { plan, resolved, cluster, interpreter, clients, observations, signal } = run;
@@ -75,7 +75,7 @@ async function runConvergenceReads(
   const boundSeconds = plan.recoveryBoundSeconds;
   const { withoutClients } = resolved.system;
   const afterSeconds = calm.agreeWithinSeconds;
-  // The quiet period has passed without any client.
+  // The nodes get `afterSeconds` to agree, of which the quiet period has already passed.
   if (afterSeconds !== undefined && afterSeconds > plan.quietSeconds)
     await sleep(cluster.clock, (afterSeconds - plan.quietSeconds) * nsPerSecond, signal).catch(
       () => {},

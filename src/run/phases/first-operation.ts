@@ -1,10 +1,11 @@
 /**
- * One operation before the load, tried at one node after the other until it succeeds. Runs of rules
- * 1 do this instead of `warm-up.ts`.
+ * Checks before the load that a client can perform any operation at all, and builds the errors for
+ * when it cannot. Without this check, a wrong password or a bug in the client would be reported as
+ * a system that does not recover.
  *
- * If no client ever succeeds, the cause is a wrong password or a bug in the client, but the verdict
- * would blame the system for not recovering. The operation is recorded like any other, so checkers
- * know what it has changed.
+ * Current runs check more, in `warm-up.ts`. `tryFirstOperation` serves plans of the first rules
+ * version (ADR 21), and the diagnosis of a cluster that never settles. Its operation is recorded
+ * like any other, so checkers know what it has changed.
  */
 import { type DspError, environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -32,7 +33,7 @@ export interface FirstOperation {
  */
 const shareOfReadyTime = 2 / 3;
 
-/** Whether a client has succeeded in time. */
+/** Tries one operation at one node after the other. Resolves to whether it succeeded in time. */
 export async function tryFirstOperation(run: FirstOperation): Promise<boolean> {
   const { plan, resolved, clients, interpreter, observations, signal } = run;
   observations.startPhase();
@@ -57,13 +58,13 @@ export function noOperationSucceeded({
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
   );
   const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
-  const slow =
+  const looksLikeTimeout =
     observations.mostTimedOut() || messages.every((each) => /abort|time|no reply/i.test(each));
   return new StartError(
     { kind: 'no-operation-succeeded' },
     `${messages.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
     {
-      hint: `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${slow ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
+      hint: `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${looksLikeTimeout ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
       cause: [...failures.values()][0],
     },
   );

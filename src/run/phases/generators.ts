@@ -29,7 +29,7 @@ const recoveryIntervalSeconds = 0.1;
 const finalReadsSecondsMax = 60;
 /** Pause between attempts of the first operation, before the load. */
 const firstIntervalSeconds = 0.2;
-/** A number that no thread has and that no thread's recovery attempts use. */
+/** The thread number from which the first operation derives its values. No real thread has it. */
 const firstThread = 1_005_000;
 
 /**
@@ -97,7 +97,7 @@ export function faultTargets(
 export const healGenerator = (nemeses: readonly Nemesis[]): Generator =>
   any(...nemeses.map(({ family }) => onNemesis(family, once({ f: 'stop', value: null }))));
 
-/** Rules 1: each client until its first `ok`, within the bound. */
+/** For plans of the first rules version: each client retries until its first `ok`. */
 export function recoveryGenerator(plan: Plan, resolved: ResolvedPlan): Generator {
   const context = workloadContext(plan, resolved, 'recover');
   const attempts = perThread({

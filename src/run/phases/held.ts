@@ -1,4 +1,8 @@
-/** Collects resource counts for the leak check, from node statuses and `calm.held`. */
+/**
+ * Collects the counts of resources that the system still holds after the load, such as waiting
+ * requests or open connections, for `checkers/leaks.ts`. They come from the nodes' statuses, and
+ * from the functions in the system's `calm.held`.
+ */
 import { type HeldByNodes, isLeak, nodesHold } from '../../../checkers/leaks.ts';
 import { runningStatuses } from '../../../nemeses/leader.ts';
 import { rootCauseOf, usageError } from '../../core/errors.ts';
@@ -8,7 +12,7 @@ import { shown } from '../../core/text/shown.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import type { ActiveRun } from './active-run.ts';
 
-/** Records the nodes' final resource counts, if they report any: see `checkers/leaks.ts`. */
+/** Records the final counts as a mark, if there are any. */
 export async function recordHeldResources({
   plan,
   resolved,

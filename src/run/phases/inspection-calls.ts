@@ -1,4 +1,8 @@
-/** Calls an inspection with a timeout, once for each instance if it sends requests to one. */
+/**
+ * Calls one inspection, which is a user's check of the service's state (an invariant, or `once`).
+ * Each call has a timeout. An inspection that sends requests to the service is called once for each
+ * instance, and the worst result counts. `inspector.ts` decides when to call it.
+ */
 import { rootCauseOf } from '../../core/errors.ts';
 import type { ActionLog } from '../../core/history/performed-actions.ts';
 import { originOf } from '../../core/host/origin.ts';
@@ -25,13 +29,14 @@ export interface CallOptions {
   readonly signal: AbortSignal;
 }
 
-/** The worst result of all instances. `heldAt` is there only if some of the others passed. */
+/** The worst result of all instances. If it is a failure, `heldAt` lists those that passed. */
 export type Result = InspectionResult & { readonly heldAt?: readonly NodeId[] };
 
 export class InspectionCalls {
   readonly inspection: Inspection;
-  /** The instances to ask. */
+  /** The instances of the service to inspect. */
   nodes: readonly NodeId[];
+  /** The most recent result that passed. */
   lastHeld: Extract<InspectionResult, { state: 'holds' }> | undefined;
   readonly #options: CallOptions;
   #sendsRequests = false;
@@ -47,7 +52,7 @@ export class InspectionCalls {
     return this.#sendsRequests;
   }
 
-  /** Lazy, because only the first call shows whether the instance matters. */
+  /** Yields further instances only if the first call turned out to send requests to the service. */
   *instances(): Generator<NodeId> {
     yield this.nodes[0]!;
     if (this.#sendsRequests) yield* this.nodes.slice(1);
@@ -61,7 +66,12 @@ export class InspectionCalls {
     const results = new Map<NodeId, InspectionResult>();
     for (const node of this.instances())
       try {
-        const result = await this.#call((at) => this.inspection.inspect(at), node, seconds, until);
+        const result = await this.#call(
+          (context) => this.inspection.inspect(context),
+          node,
+          seconds,
+          until,
+        );
         if (result.state === 'holds') this.lastHeld = result;
         results.set(node, result);
       } catch (thrown) {
@@ -70,7 +80,7 @@ export class InspectionCalls {
     return worstOf([...results]);
   }
 
-  /** `problem` completes a sentence that begins with the inspection's name, here and in `warn`. */
+  /** Records a bug in the inspection itself. `problem` follows its name, here and in `warn`. */
   noteMistake(problem: string): void {
     this.#options.note('workload-error', { message: `${this.inspection.name} ${problem}` });
   }
@@ -107,7 +117,10 @@ export class InspectionCalls {
         abandoned.abort();
       };
       const cancel = cluster.clock.after(seconds * nsPerSecond, abandon);
-      const end = (): void => (cancel(), until.removeEventListener('abort', abandon));
+      const end = (): void => {
+        cancel();
+        until.removeEventListener('abort', abandon);
+      };
       if (until.aborted) return abandon();
       until.addEventListener('abort', abandon);
       const working = sink === undefined ? work(context) : asUserCode(sink, () => work(context));
@@ -124,11 +137,13 @@ function problemOf(thrown: unknown): string {
   return `threw: ${rootCauseOf(thrown)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
+/** The number of actions whose effects are still missing. */
 export const backlogOf = (result: Result): number => ('missing' in result && result.missing) || 0;
 
+/** Whether the inspection threw an error that looks like a bug in its own code. */
 export const isSuspect = (result: Result): boolean => 'isSuspect' in result;
 
-/** An instance that cannot be read hides no failure at another. */
+/** `unread` ranks low, so that an unreachable instance hides no failure at another. */
 const severity = { holds: 0, unread: 1, late: 2, mistaken: 3, broken: 4 };
 
 function worstOf(results: readonly (readonly [NodeId, InspectionResult])[]): Result {

@@ -1,6 +1,13 @@
 /**
- * Runs a workload's inspections: before the load, where a failure is a workload error; during the
- * load; and after healing, where missing effects may arrive until the recovery bound.
+ * Decides when a workload's inspections run, and what their results mean. An inspection is a user's
+ * check of the service's state: an invariant, or `once`, which checks that each action took effect
+ * exactly once.
+ *
+ * Before the load a failure is an error in the workload. During the load it is a violation. After
+ * healing the inspections are polled, because missing effects may arrive until the recovery bound.
+ *
+ * A result is `holds`, `broken` (a violation), `late` (effects are missing, but may still arrive),
+ * `unread` (the state could not be read) or `mistaken` (a bug in the inspection).
  */
 import { isAnswer } from '../../../checkers/availability/answers.ts';
 import type { Ending } from '../../core/model/action-marks.ts';
@@ -22,7 +29,7 @@ export interface InspectorOptions extends CallOptions {
 }
 
 /** Receives one result for each inspection. */
-type Finish = (results: readonly Result[], ending: Ending) => void | Promise<void>;
+type OnResults = (results: readonly Result[], ending: Ending) => void | Promise<void>;
 
 const pauseSeconds = 0.25;
 /** Timeout of one call, unless the operation timeout is longer. A query may scan a whole table. */
@@ -35,7 +42,7 @@ const lateSecondsMax = 60;
 
 /** Between the steps of a sweep. The whole quiet period follows the last one. */
 const stepQuietSecondsMax = 0.3;
-/** The share of the recovery bound after which a failure in a still system is final. */
+/** If the service has no traffic, a failure is final after this share of the recovery bound. */
 const stillShare = 0.25;
 
 const cutShort: Ending = { unfinished: 'cut-short' };
@@ -45,7 +52,7 @@ export class Inspector {
   readonly #options: InspectorOptions;
   readonly #rules: Rules;
   readonly #checks: readonly InspectionCalls[];
-  /** They are not reported a second time after healing. */
+  /** These checks have been reported, and are not reported again after healing. */
   readonly #brokenUnderLoad = new Set<InspectionCalls>();
   /** The checks that failed in an earlier step of a sweep, with the number of missing effects. */
   readonly #failedBefore = new Map<InspectionCalls, number>();
@@ -88,7 +95,7 @@ export class Inspector {
     }
   }
 
-  /** Resolves soon after `until` aborts. */
+  /** Repeats the inspections that must hold under load. Resolves soon after `until` aborts. */
   async underLoad(until: AbortSignal): Promise<void> {
     const { plan, log, note } = this.#options;
     const watch = async (check: InspectionCalls): Promise<void> => {
@@ -113,7 +120,10 @@ export class Inspector {
     await Promise.all(intact.filter(({ inspection }) => inspection.underLoad).map(watch));
   }
 
-  /** After a step of a sweep. If it `isDecided` already, missing effects are not awaited. */
+  /**
+   * Inspects after a step of a sweep. If the step has failed already (`isDecided`), missing effects
+   * are not awaited. `isStill` detects a service without traffic, which ends the wait early.
+   */
   async afterStep(
     isDecided: boolean,
     isStill?: IsStill,
@@ -121,14 +131,14 @@ export class Inspector {
   ): Promise<{ isInspected: boolean; hasFailed: boolean }> {
     const { plan, isVirtual } = this.#options;
     const outcome = { isInspected: true, hasFailed: false };
-    const finish: Finish = (results, ending) => {
+    const finish: OnResults = (results, ending) => {
       this.#record(results, ending);
       outcome.isInspected = results.every((result) => 'record' in result);
-      for (const [at, result] of results.entries()) {
+      for (const [index, result] of results.entries()) {
         const isFinal = ending.unfinished === undefined;
         if (result.state !== 'broken' && !(result.state === 'late' && isFinal)) continue;
         outcome.hasFailed = true;
-        this.#failedBefore.set(this.#checks[at]!, isFinal ? backlogOf(result) : 0);
+        this.#failedBefore.set(this.#checks[index]!, isFinal ? backlogOf(result) : 0);
       }
     };
     for (const check of this.#brokenUnderLoad) this.#failedBefore.set(check, 0);
@@ -149,35 +159,40 @@ export class Inspector {
     return outcome;
   }
 
-  /** An earlier step's violation is recorded again, but nothing waits for it to go away. */
-  #excusing(check: InspectionCalls, result: Result): Result {
+  /**
+   * Treats a violation from an earlier step as passing, so that nothing waits for it to go away.
+   */
+  #ignoringEarlierFailure(check: InspectionCalls, result: Result): Result {
     const isOld = backlogOf(result) <= (this.#failedBefore.get(check) ?? -1);
     return isOld && 'record' in result ? { state: 'holds', record: result.record } : result;
   }
 
-  /** Also works if the service has not recovered. */
+  /** The last inspection of a run. It also works if the service has not recovered. */
   afterHealing(): Promise<void> {
     const { plan, isVirtual } = this.#options;
     const seconds = Math.min(lateSecondsMax, lateQuietPeriods * plan.quietSeconds);
-    const waits = isVirtual && this.#rules.alwaysInspects && seconds > plan.quietSeconds;
+    const checksAgainLater = isVirtual && this.#rules.alwaysInspects && seconds > plan.quietSeconds;
     return this.#poll(false, (results, ending) =>
-      waits && results.every(({ state }) => state === 'holds')
+      checksAgainLater && results.every(({ state }) => state === 'holds')
         ? this.#checkAgainAfter(seconds, results)
         : this.#record(results, ending),
     );
   }
 
-  /** Data and logins may expire in this time, so what is only gone or unreadable is a warning. */
+  /**
+   * Checks once more after a long wait, to catch late duplicates. Data and logins may expire in
+   * this time, so a result that is only missing or unreadable becomes a warning.
+   */
   async #checkAgainAfter(seconds: number, earlier: readonly Result[]): Promise<void> {
     if (!(await this.#pause(seconds))) return this.#record(earlier, {});
     return this.#poll(true, (results, ending) => {
-      const kept = results.map((result, at) => {
-        if (this.#options.signal.aborted && result.state !== 'broken') return earlier[at]!;
+      const kept = results.map((result, index) => {
+        if (this.#options.signal.aborted && result.state !== 'broken') return earlier[index]!;
         const isUnreadable = result.state === 'unread' && !isSuspect(result);
         if (!isUnreadable && !('mayHaveExpired' in result)) return result;
         const later = `${Number(seconds.toFixed(1))} s later`;
-        this.#checks[at]!.warn('failed-later', `passed, but ${later} ${result.problem}`);
-        return earlier[at]!;
+        this.#checks[index]!.warn('failed-later', `passed, but ${later} ${result.problem}`);
+        return earlier[index]!;
       });
       this.#record(kept, ending);
     });
@@ -189,46 +204,55 @@ export class Inspector {
    * It may drain even after a duplicate is found, or its actions would count as lost.
    */
   async #poll(
-    heldBefore: boolean,
-    finish: Finish,
+    passedBefore: boolean,
+    finish: OnResults,
     quietSeconds = this.#options.plan.quietSeconds,
     isStill?: IsStill,
-    bound = this.#options.plan.recoveryBoundSeconds,
+    boundSeconds = this.#options.plan.recoveryBoundSeconds,
   ): Promise<void> {
     const { plan, signal } = this.#options;
     const startSeconds = this.#seconds();
+    // The smallest backlog so far, and the second at which it was reached.
     let progress = { missing: Infinity, at: -Infinity };
-    let readAt = 0;
-    let hasHeld = heldBefore;
-    let withBacklog: readonly Result[] | undefined;
+    let lastReadSeconds = 0;
+    let passedLastTime = passedBefore;
+    let brokenResults: readonly Result[] | undefined;
     for (let round = 1; this.#checks.length > 0; round++) {
-      const waited = this.#seconds() - startSeconds;
+      const waitedSeconds = this.#seconds() - startSeconds;
       if (isStill) await isStill('pause');
       const results: Result[] = [];
       for (const check of this.#checks)
-        results.push(this.#excusing(check, await check.inspect(callSeconds)));
-      const holds = results.every(({ state }) => state === 'holds');
+        results.push(this.#ignoringEarlierFailure(check, await check.inspect(callSeconds)));
+      const allPass = results.every(({ state }) => state === 'holds');
       const missing = results.reduce((sum, each) => sum + backlogOf(each), 0);
-      const isRead = results.every(({ state }) => state !== 'unread');
-      if (isRead && missing < progress.missing) progress = { missing, at: waited };
-      const isCatchingUp = progress.at > 0 && waited - progress.at < bound / 4;
+      const allWereRead = results.every(({ state }) => state !== 'unread');
+      if (allWereRead && missing < progress.missing) progress = { missing, at: waitedSeconds };
+      const isCatchingUp = progress.at > 0 && waitedSeconds - progress.at < boundSeconds / 4;
       const isBroken = results.some(({ state }) => state === 'broken');
       // A duplicate counts even if it is no longer visible.
-      if (withBacklog !== undefined && !isBroken) return finish(withBacklog, cutShort);
+      if (brokenResults !== undefined && !isBroken) return finish(brokenResults, cutShort);
       if (signal.aborted || results.some((result) => this.#endsWaiting(result)))
         return finish(results, cutShort);
-      if (isBroken) withBacklog = results;
-      if (holds ? hasHeld : waited >= bound && !isCatchingUp) return finish(results, {});
-      if (!holds && waited >= 2 * bound) return finish(results, { unfinished: 'catching-up' });
-      const hasUsedService = this.#checks.some(({ sendsRequests }) => sendsRequests);
-      const isFinal = isStill !== undefined && (await isStill('inspection', hasUsedService));
-      if (isFinal && isRead && !holds && waited >= stillShare * bound) return finish(results, {});
-      if (isRead) readAt = waited;
-      const isOnlyUnread = results.every(({ state }) => /^(holds|unread)$/.test(state));
-      if (isOnlyUnread && waited - readAt >= unreadSecondsMax + plan.quietSeconds && this.#isDown())
+      if (isBroken) brokenResults = results;
+      if (allPass ? passedLastTime : waitedSeconds >= boundSeconds && !isCatchingUp)
         return finish(results, {});
-      hasHeld = holds;
-      await this.#pause(holds ? quietSeconds : Math.min(1, round * pauseSeconds));
+      if (!allPass && waitedSeconds >= 2 * boundSeconds)
+        return finish(results, { unfinished: 'catching-up' });
+      const hasUsedService = this.#checks.some(({ sendsRequests }) => sendsRequests);
+      const isServiceIdle = isStill !== undefined && (await isStill('inspection', hasUsedService));
+      if (isServiceIdle && allWereRead && !allPass && waitedSeconds >= stillShare * boundSeconds)
+        return finish(results, {});
+      if (allWereRead) lastReadSeconds = waitedSeconds;
+      // Do not wait for the whole bound if the service is down and cannot be read.
+      const isOnlyUnread = results.every(({ state }) => /^(holds|unread)$/.test(state));
+      if (
+        isOnlyUnread &&
+        waitedSeconds - lastReadSeconds >= unreadSecondsMax + plan.quietSeconds &&
+        this.#isDown()
+      )
+        return finish(results, {});
+      passedLastTime = allPass;
+      await this.#pause(allPass ? quietSeconds : Math.min(1, round * pauseSeconds));
     }
   }
 
@@ -250,8 +274,8 @@ export class Inspector {
 
   #record(results: readonly Result[], ending: Ending): void {
     const { note, signal } = this.#options;
-    for (const [at, result] of results.entries()) {
-      const check = this.#checks[at]!;
+    for (const [index, result] of results.entries()) {
+      const check = this.#checks[index]!;
       if (this.#brokenUnderLoad.has(check)) continue;
       if ('record' in result) result.record(note, this.#hasBacklog(result) ? ending : {});
       else if (signal.aborted) continue;

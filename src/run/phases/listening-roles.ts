@@ -1,9 +1,12 @@
-/** Finds the Compose services that listen although they have no ports, and so no links. */
+/**
+ * Finds Compose services that listen on a port which their Compose file does not declare. dsp
+ * creates links only to declared ports, so no fault can affect the traffic to such a service.
+ */
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
-/** In ascending order, by role. */
+/** The undeclared ports of each role, in ascending order. */
 export type FoundPorts = ReadonlyMap<string, readonly number[]>;
 
 /** Receives the ports that a run finds in its set-up phase; see `../found-ports.ts`. */
@@ -23,7 +26,7 @@ export const findUnlinkedRoles = (
   run: Run & { readonly rules: Rules },
 ): Promise<FoundPorts> | undefined => (run.rules.followsImages ? listeningRoles(run) : undefined);
 
-/** Undefined if no role could have any, which spares a simulation the `await`. */
+/** Returns undefined if no role could have such ports, which spares a simulation the `await`. */
 export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> | undefined {
   const { topology, listeningPorts } = cluster;
   const roles = topology.roles.filter(({ name }) => resolved.system.roles[name]!.withPorts);
@@ -36,5 +39,5 @@ export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> 
   return Promise.all(found).then((all) => new Map(all.filter(([, ports]) => ports.length > 0)));
 }
 
-/** Linux picks random ports from 32768 on, where gRPC's usual ones are too. */
+/** Linux assigns random ports from 32768 on. The conventional ports of gRPC are in that range. */
 const isFixed = (port: number): boolean => port < 32_768 || (port >= 50_051 && port <= 50_059);

@@ -1,6 +1,7 @@
 /**
- * What later phases of a run need to know about clients' earlier operations. Its size is bounded by
- * the number of keys and threads.
+ * Follows the history as it is recorded, and keeps what later phases need to know about the
+ * clients' earlier operations: the keys they used, which threads succeeded, and what worked before
+ * the faults. Its size is bounded by the number of keys and threads.
  */
 import { Baseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';

@@ -14,7 +14,7 @@ export async function recover(run: ActiveRun): Promise<boolean> {
   const { plan, rules, resolved, cluster, observations, signal } = run;
   const bound = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
   if (!rules.trials) {
-    // Under the rules 1, a client has recovered after one successful operation of any kind.
+    // In plans of the first rules version (ADR 21), one successful operation of any kind is enough.
     await runPhase(run, 'recover', recoveryGenerator(plan, resolved), signal, bound);
     return false;
   }

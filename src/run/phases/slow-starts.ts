@@ -1,4 +1,8 @@
-/** Keeps the time that a restarted node needs to start out of calm periods and recovery. */
+/**
+ * Gives slow nodes time to restart. A service may need half a minute to start after a kill. That
+ * time must count neither as the calm period between two faults nor against the recovery bound, so
+ * both wait until the node is ready.
+ */
 import { mapNext, pending } from '../../core/generator/step.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
@@ -7,9 +11,12 @@ import type { Nodes, Restart } from '../../core/seams/runtime.ts';
 import { type Clock, nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import type { RunContext } from './run-context.ts';
 
-/** Faults may hit the beginning of a start, so that a crash during crash recovery is tested. */
+/** A shorter start delays no fault, so that a crash during crash recovery is still tested. */
 const slowStartNs = 2 * nsPerSecond;
-/** One attempt may fail because a dependency was down, and the host is busier than at first. */
+/**
+ * A restart may take this many times as long as the first start: one attempt may fail because a
+ * dependency was down, and the host is busier.
+ */
 const firstStartFactor = 3;
 const pollNs = 100 * nsPerMs;
 
@@ -38,8 +45,16 @@ export function slowStartEndNs({ plan, resolved, cluster, originNs }: RunContext
  * is never delayed, because the starting node may be waiting for it.
  */
 export function calmAfter(readyNs: () => number, faults: Generator): Generator {
-  /** `calmNs` is known once the fault has been due. `dueNs` outlasts the node's next kill. */
-  const from = (inner: Generator, sinceNs?: number, calmNs?: number, dueNs = 0): Generator => ({
+  /**
+   * `sinceNs` is when the calm period began, and `calmNs` its length, which is known once the fault
+   * has been due. `dueNs` remembers the postponed time, even if the node is killed again.
+   */
+  const postponing = (
+    inner: Generator,
+    sinceNs?: number,
+    calmNs?: number,
+    dueNs = 0,
+  ): Generator => ({
     step(context) {
       const { timeNs } = context;
       const beganNs = sinceNs ?? timeNs;
@@ -47,14 +62,14 @@ export function calmAfter(readyNs: () => number, faults: Generator): Generator {
       if (step.kind === 'operation' && step.operation.f === 'start') {
         const lengthNs = calmNs ?? timeNs - beganNs;
         const untilNs = Math.max(dueNs, readyNs() + lengthNs);
-        const held = from(inner, beganNs, lengthNs, untilNs === Infinity ? dueNs : untilNs);
+        const held = postponing(inner, beganNs, lengthNs, untilNs === Infinity ? dueNs : untilNs);
         if (timeNs < untilNs) return pending(held, Math.min(untilNs, timeNs + pollNs));
       }
-      return mapNext(step, (next) => from(next, beganNs));
+      return mapNext(step, (next) => postponing(next, beganNs));
     },
-    update: (context, entry) => from(inner.update(context, entry), entry.timeNs),
+    update: (context, entry) => postponing(inner.update(context, entry), entry.timeNs),
   });
-  return from(faults);
+  return postponing(faults);
 }
 
 /** Waits for restarted nodes. One that takes too long is left to the check of recovery. */

@@ -1,16 +1,20 @@
 /**
- * Keys for recovery trials of a workload whose operations may succeed only once per key.
+ * Chooses the keys for the operations that test recovery, in a workload whose operations may
+ * succeed only once per key, such as booking a seat.
  *
- * Users seed data for the keys of the load, so trials take the lowest integers that are unused. A
- * key that failed may be spent, or beyond the seeded data, so retries alternate between one of the
- * first spare keys and a new one. Keys of the load are never used: a stored response for one of
- * them would not show that the service works.
+ * Users seed data for the keys of the load, so the lowest unused integers are the most likely to
+ * exist. A key that failed may be used up, or beyond the seeded data, so retries alternate between
+ * one of the first spare keys and a new one. Keys of the load are never used: a cached response for
+ * one of them would not show that the service works.
  */
 import type { Key } from '../../core/history/entry.ts';
 
 const revisitedMax = 3;
 
-/** `isUnreached`: the thread's last trial got no response, so its key is not what failed. */
+/**
+ * Returns a function that gives a thread its next key. `isUnreached` reports that the thread's last
+ * attempt got no response, so its key is not what failed and is used again.
+ */
 export function spareKeys(
   usedKeys: readonly Key[],
   isUnreached: (thread: number) => boolean,

@@ -71,7 +71,8 @@ export function recoveryTrials(
     resolved.workload.trialsMayBlock === true
       ? needOfOtherClients(plan, progress, clock)
       : undefined;
-  const turn = (thread: number, n: number): Generator | undefined => {
+  /** The thread's n-th step: trials alternate with pauses. Undefined ends its sequence. */
+  const nextStep = (thread: number, n: number): Generator | undefined => {
     if (n === 0) return trialOf(thread);
     if (clock.now() >= deadlineNs) return undefined;
     const need = progress.isRecovered(thread) ? (others?.() ?? 'nothing') : 'trial';
@@ -80,15 +81,16 @@ export function recoveryTrials(
     return need === 'trial' ? trialOf(thread) : nothing;
   };
   return perThread({
-    begin: (thread) => (typeof thread === 'number' ? sequence((n) => turn(thread, n)) : nothing),
+    begin: (thread) =>
+      typeof thread === 'number' ? sequence((n) => nextStep(thread, n)) : nothing,
     first: 'next-in-turn',
   });
 }
 
 /**
- * What the other clients need from one that has recovered. It may hold what they wait for, such as
- * a lock, which its next trial releases. Clients that get no response are waiting for their node
- * instead.
+ * Decides what a client that has recovered should do for the others. It may hold what they wait
+ * for, such as a lock, which its next `trial` releases. If they get no response at all, they are
+ * waiting for their node, and it should `wait`. Once all have recovered, it does `nothing`.
  */
 function needOfOtherClients({ concurrency }: Plan, progress: RecoveryProgress, clock: Clock) {
   const threads = Array.from({ length: concurrency }, (_, thread) => thread);
@@ -100,7 +102,8 @@ function needOfOtherClients({ concurrency }: Plan, progress: RecoveryProgress, c
     if (clock.now() - checkedNs < (pauseSeconds / 2) * nsPerSecond) return need;
     checkedNs = clock.now();
     waiting = waiting.filter((thread) => !progress.isRecovered(thread));
-    if (waiting.length === 0) return (need = 'nothing');
-    return (need = waiting.some((thread) => progress.isAnswered(thread)) ? 'trial' : 'wait');
+    if (waiting.length === 0) need = 'nothing';
+    else need = waiting.some((thread) => progress.isAnswered(thread)) ? 'trial' : 'wait';
+    return need;
   };
 }

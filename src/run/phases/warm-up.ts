@@ -1,10 +1,10 @@
 /**
- * Trials before the load, at one node after the other, until writes work. Many servers accept
- * connections and reads some seconds before they accept writes, and faults in that time test
- * nothing.
+ * Before the load, a client repeats a trial (one operation of each kind) at one node after the
+ * other, until writes work. Many servers accept connections and reads some seconds before they
+ * accept writes, and faults in that time test nothing.
  *
  * The trials are recorded like any operation, so checkers know what they changed. Each runs on the
- * session that its thread later uses under load, which can then release what the trial took.
+ * session that its thread later uses under load, which can then release what the trial acquired.
  */
 import { isRefusal, isTimeout } from '../../../checkers/availability/answers.ts';
 import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
@@ -35,7 +35,7 @@ export async function warmUp(
   const writeTimeoutSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   for (let round = 0; ; round++) {
     const thread = round % Math.min(plan.concurrency, clientNodes(topologyOf(plan)).length);
-    // Fresh keys soon leave the seeded data while a service is warming up.
+    // Each trial takes a new key, and would soon be past the seeded data, so some reuse the first.
     const key = round % 3 === 2 ? entries[0]?.key : undefined;
     const trial = untilCompletion(isTimeout, trials('warm-up', key));
     await interpreter.interpret(

@@ -1,4 +1,7 @@
-/** Default settings of a run with planted bugs. */
+/**
+ * Default settings for `--bug`. Each bug that is planted in dsp's demo systems declares the
+ * workload and faults that expose it, so the user need not name them.
+ */
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
 import type { CompleteConfig } from '../../config/schema.ts';
 import type { PlantedBug } from '../../core/seams/pattern.ts';

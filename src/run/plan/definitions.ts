@@ -82,7 +82,7 @@ export const hasBuiltInClients = ({ system, workload }: Plan): boolean =>
 export const isMaelstromPlan = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
   system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
 
-/** Also if it has a built-in nemesis that the configuration may replace. */
+/** Also true for a built-in nemesis whose name the configuration may redefine. */
 export const hasCustomNemeses = (plan: Plan): boolean =>
   plan.nemeses.some((family) => family !== 'none' && !reservedFamilies.includes(family));
 

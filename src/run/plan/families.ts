@@ -1,4 +1,4 @@
-/** Which fault families a runtime supports. */
+/** Decides which nemeses (families of faults) apply to a runtime, a system and a workload. */
 import { nemeses } from '../../../nemeses/registry.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { System } from '../../core/seams/system.ts';

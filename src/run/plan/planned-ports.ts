@@ -1,4 +1,8 @@
-/** Applies the `foundPorts` of a plan's roles to its system. */
+/**
+ * A run may discover ports that a Compose service listens on but does not declare
+ * (`../found-ports.ts`). The plan records them as `foundPorts`, and this module adds them to the
+ * system's roles, so that they get links like declared ports.
+ */
 import type { PlannedRole } from '../../core/model/topology.ts';
 import type { System } from '../../core/seams/system.ts';
 
@@ -15,6 +19,7 @@ export function withPlannedPorts(system: System, planned: readonly PlannedRole[]
   return { ...system, roles, plannedRoles };
 }
 
+/** The role with these ports; unchanged if there are none. */
 export const listeningAt = (
   role: PlannedRole,
   foundPorts: PlannedRole['foundPorts'],

@@ -1,4 +1,7 @@
-/** What a plan with `--nemesis sweep` resolves to, and what it cannot be combined with. */
+/**
+ * The settings of `--nemesis sweep`, which tries one fault at a time. A sweep chooses its own load,
+ * except for the settings that the user has set, which are called fixed.
+ */
 import { choice } from '../../../nemeses/options.ts';
 import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsOf } from '../../config/settings.ts';
@@ -13,7 +16,7 @@ import {
 import type { Workload } from '../../core/seams/workload.ts';
 import type { Definitions } from './definitions.ts';
 
-/** Has only the numbers that the user has set. */
+/** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly only?: readonly string[] | undefined;
   readonly keepsGoing: boolean;
@@ -32,11 +35,13 @@ export const sweepEntry = {
   },
 };
 
-/** A user's nemesis of that name wins. */
+/** Whether the built-in sweep is selected. A user's nemesis of that name takes precedence. */
 export const isSweep = (nemeses: readonly string[], definitions: Definitions): boolean =>
   nemeses.includes(sweepName) && definitions.nemeses?.[sweepName] === undefined;
 
-/** The same rule as in `replayCommand`, so that the command gives the same plan. */
+/**
+ * The settings that the user has set. `testCommand` names the same ones, so it repeats the plan.
+ */
 export function fixedSettings(settings: Settings): DerivedSetting[] {
   const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
   return Object.entries(derivedSettings)

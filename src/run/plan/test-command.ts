@@ -12,26 +12,28 @@ import { flagsOf, flagValues } from './setting-flags.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function testCommand(settings: Settings): string {
-  const { nodes } = configSchema.parse({});
+  const { nodes: defaultNodes } = configSchema.parse({});
   const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
-  const { config, settings: given = [] } = settings.given ?? {};
-  const chosen = settings.bugs.length === 0 ? [] : changedByBugs(settings);
+  const { config, settings: configured = [] } = settings.given ?? {};
+  const overriddenByBugs = settings.bugs.length === 0 ? [] : changedByBugs(settings);
   const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
     const values = valuesIn(settings);
-    if (given.includes(key) || chosen.includes(key))
+    if (configured.includes(key) || overriddenByBugs.includes(key))
       return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);
     return values.join() === valuesIn(defaults).join() ? [] : flagsOf(key, values);
   });
   const file = config === undefined ? [] : flagsOf('config', [config]);
   const size =
-    settings.nodes === nodes && !given.includes('nodes') ? [] : [`--nodes ${settings.nodes}`];
+    settings.nodes === defaultNodes && !configured.includes('nodes')
+      ? []
+      : [`--nodes ${settings.nodes}`];
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
 }
 
-/** Runs the system and workload of a sweep with the faults that `flags` select. */
+/** The command that tests the same system and workload with the faults that `flags` select. */
 export function otherFaultCommand(settings: Settings, flags: string): string {
-  const words = testCommand(settings).match(/--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/g) ?? [];
-  const kept = words.filter((flag) =>
+  const allFlags = testCommand(settings).match(/--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/g) ?? [];
+  const kept = allFlags.filter((flag) =>
     /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/.test(
       flag,
     ),

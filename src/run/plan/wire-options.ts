@@ -1,4 +1,7 @@
-/** Options of an actions workload on real nodes: reading the links, and holding statements back. */
+/**
+ * The `wire.*` options. With a workload of actions on real nodes, dsp parses the traffic between a
+ * service and its databases, and delays a share of the statements to provoke races.
+ */
 import { usageError } from '../../core/errors.ts';
 import type { CalmBounds } from '../../core/model/calm.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -8,25 +11,28 @@ import type { ResolvedPlan } from './resolved-plan.ts';
 
 const wireRead = 'wire.read';
 const wireHoldShare = 'wire.hold-share';
-const usualHoldShare = 0.05;
+const defaultHoldShare = 0.05;
 
 export const wireOptions = {
   [wireRead]: 'false: the statements and calls of real nodes are neither read nor held [true]',
-  [wireHoldShare]: `the share of real nodes' writes and statements in transactions that are held back [${usualHoldShare}]`,
+  [wireHoldShare]: `the share of real nodes' writes and statements in transactions that are held back [${defaultHoldShare}]`,
 };
 
-/** See `ClusterSpec`. */
+/** Whether the traffic on the links is parsed; undefined for a run to which that does not apply. */
 export const readsLinks = (
   { options }: Plan,
   { workload, runtime }: ResolvedPlan,
 ): boolean | undefined =>
   workload.openRun === undefined || runtime.isVirtual ? undefined : options[wireRead] !== 'false';
 
-/** Holds would count against `responseMsMax`, and keep a running cluster's rows locked. */
+/**
+ * The share of statements to delay. It defaults to 0 where delays would count against
+ * `responseMsMax`, or keep rows locked in a cluster that dsp did not start.
+ */
 export function realHoldShare(plan: Plan, { system }: ResolvedPlan, calm: CalmBounds): number {
   const isHarmless = calm.responseMsMax === undefined && !hasExternalRoles(system);
-  const usual = isHarmless && rulesOf(plan).wireLayer ? usualHoldShare : 0;
-  return Number(plan.options[wireHoldShare] ?? usual);
+  const defaultShare = isHarmless && rulesOf(plan).wireLayer ? defaultHoldShare : 0;
+  return Number(plan.options[wireHoldShare] ?? defaultShare);
 }
 
 export function checkWireOptions(options: Readonly<Record<string, string>>): void {

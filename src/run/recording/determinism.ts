@@ -17,7 +17,9 @@ export async function differences(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const bypasses = new Map<string, EnvBypass>();
-  using _ = watchForEnvBypass((each) => bypasses.set(`${each.call} ${each.place}`, each));
+  using _bypassWatch = watchForEnvBypass((each) =>
+    bypasses.set(`${each.call} ${each.place}`, each),
+  );
   const replayed = await simulate(plan, definitions, { signal });
   const comparison = compareRuns(linesInFolder(folder), linesOf(replayed));
   return [

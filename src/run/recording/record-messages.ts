@@ -1,8 +1,11 @@
 /**
- * Records the messages around a run's findings, where dsp sees them. All messages would take far
- * more space than the history, and the relevant moments are only known after the run is judged. So
- * they are kept in memory until then. A simulated run with too many is repeated, which gives the
- * same messages; any other keeps its first and its last ones.
+ * Saves the messages between nodes around a run's findings, for the report's diagram. This is
+ * possible where dsp is the network: in the simulator, and for Maelstrom's nodes.
+ *
+ * All messages would take far more space than the history, and the relevant moments are only known
+ * after the run is judged, so they are kept in memory until then. If there are too many, a
+ * simulated run is repeated, which gives the same messages; any other run keeps its first and its
+ * last ones.
  */
 import type { ProcessId, RecordedHistory } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -39,6 +42,7 @@ export function bufferDeliveries(isRepeatable: boolean): DeliveryBuffer {
   return {
     keep(delivery) {
       if (buffered?.push(delivery) !== deliveriesMax) return;
+      // The buffer is full: give up if the run can be repeated, or else drop a part of the middle.
       buffered = isRepeatable
         ? undefined
         : buffered.toSpliced(deliveriesMax / 2, deliveriesMax / 4);

@@ -1,4 +1,11 @@
-/** Moves a real run's exchanges from the relay to the log, and says when to hold statements. */
+/**
+ * Writes the wire log of a run on real nodes. The relay process parses the traffic on the links
+ * into exchanges (a request and its response); this class polls it for them and appends them to the
+ * log.
+ *
+ * It also turns the relay's holds on and off. A hold delays a statement to provoke a race, and is
+ * allowed only during the load and while no action is close to its timeout.
+ */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Links } from '../../core/seams/runtime.ts';
@@ -16,7 +23,9 @@ export interface WireSettings {
 const pollMs = 50;
 /** The clients run in this process, and must not wait for a whole batch to be redacted. */
 const exchangesPerTurn = 50;
-/** An action that took half of its timeout is slow until it was quicker this often in a row. */
+/**
+ * An action that took half of its timeout counts as slow until it is faster this often in a row.
+ */
 const quickRunsMin = 5;
 
 export class WireRecording implements AsyncDisposable {
@@ -26,7 +35,7 @@ export class WireRecording implements AsyncDisposable {
   readonly #links: Pick<Links, 'all' | 'wire'>;
   readonly #settings: WireSettings;
   readonly #invokedNs = new Map<Entry['process'], number>();
-  /** The slow actions, with the quick runs that each still needs. */
+  /** For each slow action, the number of fast completions that it still needs. */
   readonly #slow = new Map<string, number>();
   #writer: WireLogWriter | undefined;
   #polling: Promise<void> | undefined;
@@ -52,7 +61,7 @@ export class WireRecording implements AsyncDisposable {
     this.#polling = this.#poll(wire, writer).catch((error: unknown) => this.#failure.abort(error));
   }
 
-  /** A sweep passes the timeout that it has derived. */
+  /** Called when the load starts or stops. A sweep passes the timeout that it has derived. */
   onLoad(isRunning: boolean, timeoutMs = this.#timeoutMs): void {
     if (timeoutMs !== this.#timeoutMs) this.#slow.clear();
     this.#isLoading = isRunning;
@@ -60,13 +69,15 @@ export class WireRecording implements AsyncDisposable {
     this.#setHolds();
   }
 
-  /** Holds must not push a slow service over the timeout. */
+  /**
+   * Follows the latency of actions, because holds must not push a slow service over the timeout.
+   */
   note({ process, type, f, timeNs }: Entry): void {
     if (!isClient(process)) return;
     if (type === 'invoke') return void this.#invokedNs.set(process, timeNs);
     const tookMs = (timeNs - this.#invokedNs.get(process)!) / nsPerMs;
     this.#invokedNs.delete(process);
-    // Timeouts are usual under faults.
+    // Timeouts are expected under faults.
     if (type === 'info') return;
     const isSlow = tookMs > this.#timeoutMs / 2;
     const before = this.#slow.size;
@@ -96,11 +107,11 @@ export class WireRecording implements AsyncDisposable {
       isLast = this.#isEnding;
       if (isLast || writer.isFull) await wire.record(false);
       const { exchanges, unread, offsetNs } = await wire.take();
-      const byNs = offsetNs - this.#settings.originNs;
+      const shiftNs = offsetNs - this.#settings.originNs;
       for (const link of unread) writer.addUnread(link);
       for (const [index, exchange] of exchanges.entries()) {
-        exchange.arrivedNs += byNs;
-        if (exchange.endedNs !== undefined) exchange.endedNs += byNs;
+        exchange.arrivedNs += shiftNs;
+        if (exchange.endedNs !== undefined) exchange.endedNs += shiftNs;
         writer.add(exchange);
         if (index % exchangesPerTurn === 0) await setImmediate();
       }

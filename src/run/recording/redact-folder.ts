@@ -1,7 +1,8 @@
 /**
- * Redacts what the checkers had to see unchanged. If a verdict could depend on it, the folder is
- * judged again, and the originals are restored unless the outcome is the same. So `dsp check`
- * agrees with the run, and a secret that has to stay is reported.
+ * Redacts secrets from a run's history and logs after the checkers have seen them unchanged. If the
+ * verdict could depend on the redacted values, the folder is judged again, and the originals are
+ * restored unless the outcome is the same. So `dsp check` agrees with the run, and a secret that
+ * has to stay is reported.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,21 +42,22 @@ export async function judgeAndRedact(
     for (const file of redactLogs(folder)) file.commit();
     throw error;
   });
-  const isJudged = judgesUserValues(plan, definitions);
+  const areValuesJudged = judgesUserValues(plan, definitions);
   let verdict = original;
-  const keepIfSame = async (what: string, files: readonly Rewritten[]): Promise<void> => {
-    let isSame = files.length === 0 || !(isJudged || quotesLogs(original));
+  /** Commits the redacted files if they leave the verdict as it is, and restores them otherwise. */
+  const keepIfSame = async (description: string, files: readonly Rewritten[]): Promise<void> => {
+    let isSame = files.length === 0 || !(areValuesJudged || quotesLogs(original));
     try {
       if (isSame) return;
       const rejudged = await judge(false);
       isSame = isSameOutcome(original, rejudged);
       if (isSame) verdict = rejudged;
-      else warn(`secrets stay in ${what}, because the verdict depends on them`);
+      else warn(`secrets stay in ${description}, because the verdict depends on them`);
     } finally {
       for (const file of files) file[isSame ? 'commit' : 'undo']();
     }
   };
-  if (isJudged) await keepIfSame(runFiles.history, redactResults(folder, warn));
+  if (areValuesJudged) await keepIfSame(runFiles.history, redactResults(folder, warn));
   await keepIfSame("the nodes' logs", [...redactLogs(folder)]);
   return verdict;
 }

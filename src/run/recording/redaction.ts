@@ -22,6 +22,7 @@ import {
 /** False if the run executes only built-in code. */
 export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isMaelstromPlan(plan);
 
+/** Registers the run's secrets, and the names that are not secret, until the result is disposed. */
 export function beginRedaction(plan: Plan, definitions: Definitions): Disposable {
   const scope = redactionScope();
   if (!mayHaveSecrets(plan)) return scope;
@@ -45,7 +46,7 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
   return scope;
 }
 
-/** A plan must repeat its run, so it cannot be redacted. */
+/** The plan must be able to repeat its run, so secret options stay in it, with a warning. */
 export const secretOptionWarnings = (options: Plan['options']): string[] =>
   Object.entries(options)
     .filter(([name, value]) => redactor().data(value, redactor().names.secrecyOf(name)) !== value)
@@ -70,7 +71,7 @@ export function entryRedaction(plan: Plan, definitions: Definitions): (entry: En
   return (entry) => {
     // Replaying and shrinking repeat the invocations.
     if (entry.type === 'invoke') return entry;
-    // These come redacted, and a second pass could make different values equal.
+    // An exploration redacts its own marks, and a second pass could make different values equal.
     if (!isClient(entry.process))
       return entry.f.startsWith('explore-') ? entry : redactRecord(entry);
     return isJudged ? entry : redactOperation(entry, withValue);

@@ -1,6 +1,7 @@
 /**
- * Writes the wire log of a simulated run with findings about actions. Following async contexts and
- * reading stacks is slow, so the run is replayed for it, and only after it has failed.
+ * Explains the findings of a failed simulated run with the statements that each action sent, and
+ * the source lines that sent them. Collecting those is slow, so the run is replayed with tracing
+ * only after it has failed. The result is the run's wire log, and findings with a longer story.
  */
 import { actionFindings } from '../../core/findings/sequence.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -24,19 +25,20 @@ import { compareRuns, linesInFolder, linesOf, type RunLines } from './same-run.t
 const findingsMax = 20;
 const suspectsMax = 50;
 
-const aboutActions = ({ findings }: VerdictFile): Finding[] =>
+const findingsAboutActions = ({ findings }: VerdictFile): Finding[] =>
   findings.filter(({ type }) => actionFindings.has(type)).slice(0, findingsMax);
 
-/** Retells the findings from the log. If the replay diverges, there is no log and no change. */
+/** Returns the verdict with explained findings. If the replay diverges, it is left unchanged. */
 export async function withWireLog(
   verdict: VerdictFile,
   folder: string,
   plan: Plan,
   { definitions, signal }: { readonly definitions: Definitions; readonly signal: AbortSignal },
 ): Promise<VerdictFile> {
-  if (aboutActions(verdict).length === 0) return verdict;
+  if (findingsAboutActions(verdict).length === 0) return verdict;
   const { traceCalls } = await import('../../simulator/nodejs/calls/trace-calls.ts');
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
+  /** Replays the run and collects stack frames for the actions with these ids. */
   const replay = async (ids: readonly number[]) => {
     const { result, exchanges, unread, withFrames } = await traceCalls(ids, (useClock) =>
       simulate(plan, definitions, { signal, useClock }),
@@ -48,19 +50,22 @@ export async function withWireLog(
     for (const exchange of exchanges) log.add(exchange);
     log.close();
     const wire = readWireLog(folder);
-    const explained = retold(verdict, { ...input, wire });
+    const explained = explainFindings(verdict, { ...input, wire });
     const logged = wire?.between(-Infinity, Infinity) ?? [];
-    writeExcerpts(folder, logged, aboutActions(explained).flatMap(shownIds));
-    return { told: explained, withFrames };
+    writeExcerpts(folder, logged, findingsAboutActions(explained).flatMap(shownIds));
+    return { verdict: explained, withFrames };
   };
   const performed = actionsIn(eachEntry(input.history));
-  const suspects = aboutActions(verdict).flatMap((finding) => suspectsOf(finding, performed));
+  const suspects = findingsAboutActions(verdict).flatMap((finding) =>
+    suspectsOf(finding, performed),
+  );
   const first = await replay(suspects);
   if (first === undefined) return verdict;
   // The log may point to actions that the history did not, and those have no frames yet.
-  const shown = aboutActions(first.told).map(shownIds);
-  if (shown[0]!.every((id) => first.withFrames.has(id))) return first.told;
-  return ((await replay(shown.flat())) ?? first).told;
+  const shown = findingsAboutActions(first.verdict).map(shownIds);
+  if (shown[0]!.every((id) => first.withFrames.has(id))) return first.verdict;
+  const second = await replay(shown.flat());
+  return (second ?? first).verdict;
 }
 
 /** The body of a server error may have a stack trace, to which tracing adds frames. */
@@ -70,7 +75,9 @@ const comparable = (run: RunLines): RunLines =>
     Iterator.from(lines).filter((line) => !line.includes('"f":"server-error"')),
   ]);
 
-/** The actions that the picture will probably show: those it cites, and rivals for their keys. */
+/**
+ * The actions that the report will probably show: those cited, and concurrent ones on their keys.
+ */
 function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): number[] {
   const ids = shownIds(finding);
   const cited = new Set(finding.entries);
@@ -82,17 +89,21 @@ function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): nu
   return [...ids, ...suspects.map(({ id }) => id)];
 }
 
-function retold(verdict: VerdictFile, input: StoryInput): VerdictFile {
-  const tell = actionTeller(input);
-  const told = new Map(verdict.findings.map((finding) => [finding, tell(finding) ?? finding]));
+function explainFindings(verdict: VerdictFile, input: StoryInput): VerdictFile {
+  const explain = actionTeller(input);
+  const explained = new Map(
+    verdict.findings.map((finding) => [finding, explain(finding) ?? finding]),
+  );
   const notes: Finding[] = [];
   const checks = verdict.checks.map((check) => {
-    const findings = check.findings.map((finding) => told.get(finding) ?? tell(finding) ?? finding);
+    const findings = check.findings.map(
+      (finding) => explained.get(finding) ?? explain(finding) ?? finding,
+    );
     const summary = retoldSummary(check.summary, check.findings, findings);
     const noted = withWireNotes({ ...check, summary, findings }, input);
     notes.push(...noted.findings.slice(findings.length));
     return noted;
   });
-  const summary = retoldSummary(verdict.summary, [...told.keys()], [...told.values()]);
-  return { ...verdict, summary, findings: [...told.values(), ...notes], checks };
+  const summary = retoldSummary(verdict.summary, [...explained.keys()], [...explained.values()]);
+  return { ...verdict, summary, findings: [...explained.values(), ...notes], checks };
 }

@@ -1,6 +1,7 @@
 /**
- * The generators of a sweep. Unlike others they share state: all take their actions from one
- * sequence, so that ids stay unique and keys fresh from step to step.
+ * Builds the generators for the steps of a sweep: a steady load, short surges of concurrent
+ * actions, and the start and stop of one fault. Unlike other generators they share state: all take
+ * their actions from one sequence, so that ids stay unique and keys fresh from step to step.
  */
 import { any } from '../../core/generator/any.ts';
 import { eachThread } from '../../core/generator/each-thread.ts';
@@ -18,6 +19,7 @@ import type { Generator, Step } from '../../core/seams/generator.ts';
 import type { LoadSettings } from './calibration.ts';
 import type { Fault } from './steps-faults.ts';
 
+/** The steady load runs this long before the fault begins. */
 const leadSeconds = 0.2;
 const surgeClientsMax = 12;
 
@@ -28,10 +30,14 @@ export class SweepLoad {
   readonly #random: Random;
   readonly #maySurge: boolean;
   #remaining: Generator;
-  /** A paced generator looks at an action before it is due, so only its invocation consumes it. */
+  /**
+   * The last action that was offered. A paced generator peeks at an action before it is due, so
+   * only its invocation consumes it.
+   */
   #offered: Step | undefined;
+  /** The number of starts and stops of faults that have completed. */
   #faultOperations = 0;
-  #spells = 0;
+  #pacedLoadCount = 0;
   readonly #actions: Generator = {
     step: (context) => {
       const step = this.#remaining.step(context);
@@ -47,7 +53,7 @@ export class SweepLoad {
     this.#maySurge = maySurge;
   }
 
-  /** Takes every entry of the history. */
+  /** Must be called with every entry of the history. */
   note({ process, type, value }: Entry): void {
     if (isNemesis(process) && type !== 'invoke') this.#faultOperations += 1;
     if (!isClient(process) || type !== 'invoke' || this.#offered?.kind !== 'operation') return;
@@ -59,14 +65,15 @@ export class SweepLoad {
     return onFirstClients(threads, eachThread(limit(1, this.#actions)));
   }
 
+  /** The load of the step without a fault, with one surge in the middle. */
   calm(settings: LoadSettings, seconds: number): Generator {
     const surge = sequence([sleep(seconds / 2), this.#surge(settings, 4)]);
     return timeLimit(seconds, any(this.#paced(settings), surge));
   }
 
   /**
-   * Load until the fault has been healed. It begins amid a surge: at the steady rate, a kill would
-   * often find no request in flight.
+   * Injects the fault, with load until it has been healed. The fault begins during a surge: at the
+   * steady rate, a kill would often find no request in flight.
    */
   around({ family, value, seconds }: Fault, settings: LoadSettings): Generator {
     const before = this.#faultOperations;
@@ -83,7 +90,7 @@ export class SweepLoad {
   }
 
   #paced({ clients, rateOpsPerSec }: LoadSettings): Generator {
-    const random = this.#random.fork(String(this.#spells++));
+    const random = this.#random.fork(String(this.#pacedLoadCount++));
     const actions = this.#actions;
     const paced = rateOpsPerSec === 0 ? actions : stagger(random, rateOpsPerSec, actions);
     return onFirstClients(clients, paced);

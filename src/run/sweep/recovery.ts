@@ -1,4 +1,8 @@
-/** Waits after a step until every action works at every instance, by the rules of `recover`. */
+/**
+ * After each step of a sweep, waits until every action works again at every instance of the
+ * service. One client for each instance repeats a trial (each action once), as in the recover
+ * phase. A service that only refuses, because the load has used up its stock, counts as recovered.
+ */
 import { isRefusal } from '../../../checkers/availability/answers.ts';
 import type { Baseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
@@ -12,7 +16,7 @@ import { untilRestarted } from '../phases/slow-starts.ts';
 import { recoveryTrials } from '../phases/trials.ts';
 import { onFirstClients, until } from './load.ts';
 
-/** Resolves to the seconds since `healedNs`, or to undefined without a recovery. */
+/** Resolves to the seconds that recovery took since `healedNs`, or to undefined if it failed. */
 export async function awaitRecovery(
   run: ActiveRun,
   baseline: Baseline,
@@ -26,20 +30,22 @@ export async function awaitRecovery(
 
   const { concurrency: threads, recoveryBoundSeconds: boundSeconds } = plan;
   const clients = Math.min(threads, clientNodes(cluster.topology).length);
-  const trying = Array.from({ length: clients }, (_, thread) => thread);
+  const clientThreads = Array.from({ length: clients }, (_, thread) => thread);
   const progress = new RecoveryProgress(baseline, threads);
-  const trials = trying.map(() => 0);
+  const trialCounts = clientThreads.map(() => 0);
   const hasSoldOut = (): boolean => {
-    const failures = trying.flatMap((thread) => progress.failuresOf(thread));
+    const failures = clientThreads.flatMap((thread) => progress.failuresOf(thread));
     return (
       failures.length > 0 && failures.every(isRefusal) && isSoldOut(failures, { entries: history })
     );
   };
-  let isSpent = false;
+  let isStockUsedUp = false;
   const trialOf = (thread: number) => {
-    trials[thread]! += 1;
-    const haveAllTried = trying.every((each) => progress.isRecovered(each) || trials[each]! > 3);
-    isSpent ||= haveAllTried && hasSoldOut();
+    trialCounts[thread]! += 1;
+    const haveAllTried = clientThreads.every(
+      (each) => progress.isRecovered(each) || trialCounts[each]! > 3,
+    );
+    isStockUsedUp ||= haveAllTried && hasSoldOut();
     return run.trials('recover');
   };
   const listener = (entry: Entry): void => progress.note(entry);
@@ -48,16 +54,18 @@ export async function awaitRecovery(
   listeners.add(listener);
   const attempts = onFirstClients(clients, recoveryTrials(run, trialOf, progress, clock));
   await interpreter.interpret(
-    until(() => isSpent || shouldGiveUp(), attempts),
+    until(() => isStockUsedUp || shouldGiveUp(), attempts),
     signal,
   );
-  const waiting = trying.filter((thread) => !progress.isRecovered(thread));
-  const hasRecovered = waiting.length === 0 || isSpent || hasSoldOut();
+  const waiting = clientThreads.filter((thread) => !progress.isRecovered(thread));
+  const hasRecovered = waiting.length === 0 || isStockUsedUp || hasSoldOut();
   if (!hasRecovered && !shouldGiveUp()) await drainBacklog(run, progress, trialOf);
   listeners.delete(listener);
   // Without the closing mark, attempts that were cut short are not judged.
   if (signal.aborted || shouldGiveUp()) return undefined;
-  const failedAt = Object.fromEntries(waiting.map((at) => [at, run.clients.lastNodes.get(at)]));
+  const failedAt = Object.fromEntries(
+    waiting.map((thread) => [thread, run.clients.lastNodes.get(thread)]),
+  );
   interpreter.note('sweep-recovered', { threads, failedAt });
   const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
   return hasRecovered ? (tookMs * nsPerMs) / nsPerSecond : undefined;

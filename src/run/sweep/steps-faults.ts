@@ -1,4 +1,7 @@
-/** The faults of a sweep, as `start` values of the nemeses. */
+/**
+ * The catalogue of faults that a sweep tries, for roles and for links. Each names a nemesis, the
+ * value of its `start` operation, and how long it lasts.
+ */
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
@@ -7,7 +10,7 @@ import type { UsedLink } from './leaks/leaks.ts';
 export interface Fault {
   readonly family: NemesisName;
   readonly value: object;
-  /** From the completed `start` to the `stop`. */
+  /** How long the fault lasts, from the completed `start` to the `stop`. */
   readonly seconds: number;
   /** The clients' timeout during this fault, if they are to give up early. */
   readonly giveUpMs?: number;
@@ -28,7 +31,7 @@ export const sweepFamilies: readonly NemesisName[] = [
   'duplicate-request',
 ];
 
-const aimAt = (role: RoleNodes, target: 'one' | 'all') => ({
+const targetOf = (role: RoleNodes, target: 'one' | 'all') => ({
   target: isReplicated(role) ? 'leader' : target,
   role: role.name,
   order: role.nodes,
@@ -43,16 +46,19 @@ export const roleFaults = {
     repeatSeconds: 1.5,
   }),
   // Each instance is another chance to interrupt a request between two writes.
-  kill: (role) => ({ family: 'kill', value: aimAt(role, 'all'), seconds: 0.5 }),
+  kill: (role) => ({ family: 'kill', value: targetOf(role, 'all'), seconds: 0.5 }),
   // It outlasts the common timeout of 5 s, while other instances take over locks and jobs.
-  pause: (role) => ({ family: 'pause', value: aimAt(role, 'one'), seconds: 6 }),
+  pause: (role) => ({ family: 'pause', value: targetOf(role, 'one'), seconds: 6 }),
 } satisfies Record<string, (role: RoleNodes) => Fault>;
 
 const shareMax = 0.2;
 const durableShareMax = 0.6;
 
-/** At a fixed share, an action of 30 statements would always fail before it got to its commit. */
-const onceIn = (count: number, limit = shareMax): number =>
+/**
+ * The share that hits one of `count` requests. With a fixed share, an action of 30 statements would
+ * always fail before it got to its commit.
+ */
+const shareForOneOf = (count: number, limit = shareMax): number =>
   Number(Math.min(limit, 1 / count).toPrecision(2));
 
 export const linkFaults = {
@@ -60,16 +66,19 @@ export const linkFaults = {
     family: 'lost-reply',
     value: {
       mode: 'reset',
-      ...(onceIn(requests) === shareMax
+      ...(shareForOneOf(requests) === shareMax
         ? { share: shareMax }
-        : { share: onceIn(2 * requests), durableShare: onceIn(durable, durableShareMax) }),
+        : {
+            share: shareForOneOf(2 * requests),
+            durableShare: shareForOneOf(durable, durableShareMax),
+          }),
     },
     seconds: 3,
     isSampled: true,
   }),
   'error-reply': ({ protocol, requests, writes }) => ({
     family: 'error-reply',
-    value: { share: onceIn(protocol === 'http' ? requests : writes) },
+    value: { share: shareForOneOf(protocol === 'http' ? requests : writes) },
     seconds: 2,
     isSampled: true,
   }),

@@ -1,4 +1,9 @@
-/** The load phase of a sweep: the calm step, then one fault at a time. See ADR 31. */
+/**
+ * The load phase of a sweep (ADR 31). The first step has no fault: it measures the service, and
+ * shows which links are in use. Each further step injects one fault under load, heals it, waits for
+ * recovery, looks for leaked connections and runs the user's invariants. The sweep stops at the
+ * first problem.
+ */
 import { Baseline } from '../../../checkers/availability/baseline.ts';
 import { present } from '../../core/data/present.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
@@ -20,25 +25,29 @@ import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
 import { watchStillness } from './stillness.ts';
 import { type Problem, problemIn } from './violations.ts';
 
-/** For a slow service, the load lasts until that many requests are due, up to `secondsMax`. */
-const calm = { seconds: 3, requests: 100, secondsMax: 30 };
-const faulty = { requests: 20, secondsMax: 15 };
-const sampled = { requests: 60, secondsMax: 30 };
+/**
+ * The length of each kind of step. For a slow service it is extended until `requests` actions have
+ * been due, up to `secondsMax`.
+ */
+const calmLength = { seconds: 3, requests: 100, secondsMax: 30 };
+const faultLength = { requests: 20, secondsMax: 15 };
+const sampledFaultLength = { requests: 60, secondsMax: 30 };
 const measuring = { roundsMax: 5, secondsMax: 2 };
+/** With more timeouts than this in the calm step, the load is reduced. */
 const calmTimeoutShareMax = 0.05;
 
 export class Sweep {
   /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
   hasStopped = false;
   readonly #run: ActiveRun;
-  readonly #fixed: NonNullable<ActiveRun['resolved']['sweep']>;
+  readonly #userSettings: NonNullable<ActiveRun['resolved']['sweep']>;
   readonly #load: SweepLoad;
   readonly #baseline = new Baseline();
   readonly #problems = new Set<Problem | undefined>();
   readonly #deadlineNs: number;
   #burstSize: number;
   #settings!: LoadSettings;
-  #watcher!: LeftoverWatcher;
+  #leakWatcher!: LeftoverWatcher;
   #healedNs: number | undefined;
   #isCutOff = false;
 
@@ -46,8 +55,8 @@ export class Sweep {
     const { plan, resolved, cluster } = run;
     this.#run = run;
     this.#burstSize = run.actions!.workload.clientLimit?.() ?? plan.concurrency;
-    this.#fixed = resolved.sweep!;
-    const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#fixed;
+    this.#userSettings = resolved.sweep!;
+    const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#userSettings;
     this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
     const actions = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
     const random = seededRandom(plan.seed).fork('pace');
@@ -62,24 +71,24 @@ export class Sweep {
     run.listeners.add(observe);
   }
 
-  /** Once `ending` has aborted, no further step begins. */
+  /** Runs all steps. Once `ending` has aborted, no further step begins. */
   async run(ending: AbortSignal): Promise<void> {
     const { plan, resolved, cluster, actions, signal } = this.#run;
     // The simulator's random resets would be a second fault.
     cluster.onLoad?.(false);
     cluster.allowResets?.(false);
-    this.#begin(calmStep);
+    this.#beginStep(calmStep);
     const boundSeconds = plan.recoveryBoundSeconds;
     const burst = () => this.#burst();
-    this.#watcher = await watchLeftovers({ cluster, boundSeconds, burst, signal });
+    this.#leakWatcher = await watchLeftovers({ cluster, boundSeconds, burst, signal });
     this.#settings = await this.#measure();
     const { timeoutMs } = this.#settings;
-    await this.#perform(this.#load.calm(this.#settings, this.#lengthOf(calm)), timeoutMs);
+    await this.#runLoad(this.#load.calm(this.#settings, this.#lengthOf(calmLength)), timeoutMs);
     if (signal.aborted) return;
     this.#easeIfSaturated();
-    await this.#finish(calmStep, boundSeconds);
+    await this.#finishStep(calmStep, boundSeconds);
     if (signal.aborted) return;
-    const links = await this.#watcher.usedLinks(actions!.log.actions.length || 1);
+    const links = await this.#leakWatcher.usedLinks(actions!.log.actions.length || 1);
     const { steps, notTried } = stepsOf(
       plan,
       resolved,
@@ -89,38 +98,41 @@ export class Sweep {
     );
     const planned = { steps: steps.map(({ step }) => step), notTried };
     this.#note('sweep-planned', { ...this.#settings, ...planned });
-    for (const [at, each] of steps.entries()) {
+    for (const [index, plannedStep] of steps.entries()) {
       if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
-      this.#begin(each.step, ` (${at + 2}/${steps.length + 1})`);
-      await this.#injectEnough(each);
-      await this.#finish(each.step, effectBoundSeconds(plan, each.step, links));
+      this.#beginStep(plannedStep.step, ` (${index + 2}/${steps.length + 1})`);
+      await this.#injectEnough(plannedStep);
+      await this.#finishStep(plannedStep.step, effectBoundSeconds(plan, plannedStep.step, links));
     }
   }
 
-  #begin(step: SweepStep, position = ''): void {
+  #beginStep(step: SweepStep, position = ''): void {
     this.#note('sweep-step', step);
     this.#run.interpreter.showStep(`${step.id}${position}`);
   }
 
-  /** One client at a time. The first round warms every instance up, and counts only if slow. */
+  /**
+   * Measures the latency with one client at a time, and derives the load from it. The first round
+   * warms every instance up, and counts only if there is no time for a second.
+   */
   async #measure(): Promise<LoadSettings> {
     const { plan, cluster, interpreter, actions, trials, isVirtual, signal } = this.#run;
     const instances = clientNodes(cluster.topology).length;
     const performed = actions!.log.actions;
     const endNs = cluster.clock.now() + measuring.secondsMax * nsPerSecond;
-    let from = performed.length;
+    let firstMeasured = performed.length;
     for (let round = 0; round < measuring.roundsMax && cluster.clock.now() < endNs; round++) {
-      if (round === 1) from = performed.length;
+      if (round === 1) firstMeasured = performed.length;
       for (let thread = 0; thread < Math.min(instances, plan.concurrency); thread++) {
         const trial = onThreads((id) => id === thread, trials('warm-up'), 'client');
         await interpreter.interpret(trial, signal);
       }
     }
     const latenciesMs = performed
-      .slice(from)
+      .slice(firstMeasured)
       .filter(({ error }) => error !== 'timeout')
       .map(({ callNs, returnNs }) => (returnNs - callNs) / nsPerMs);
-    const settings = calibrate(latenciesMs, this.#fixed, { instances, isVirtual });
+    const settings = calibrate(latenciesMs, this.#userSettings, { instances, isVirtual });
     return { ...settings, clients: Math.min(settings.clients, this.#burstSize) };
   }
 
@@ -129,35 +141,42 @@ export class Sweep {
     const performed = actions!.log.actions;
     const timeouts = performed.filter(({ error }) => error === 'timeout').length;
     if (timeouts <= calmTimeoutShareMax * performed.length) return;
-    this.#settings = eased(this.#settings, this.#fixed, clientNodes(cluster.topology).length);
+    this.#settings = eased(
+      this.#settings,
+      this.#userSettings,
+      clientNodes(cluster.topology).length,
+    );
     this.#burstSize = this.#settings.clients;
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
+  /** Injects the fault, once more if it missed, and then for as long as the step asks. */
   async #injectEnough(planned: PlannedStep): Promise<void> {
     const { clock } = this.#run.cluster;
     const untilNs = clock.now() + (planned.repeatSeconds ?? 0) * nsPerSecond;
-    const mayGoOn = (): boolean => !this.#mustStop() && this.#secondsLeft() > 0;
-    if (!(await this.#inject(planned)) && mayGoOn()) await this.#inject(planned);
-    while (clock.now() < untilNs && mayGoOn()) await this.#inject(planned);
+    const mayContinue = (): boolean => !this.#mustStop() && this.#secondsLeft() > 0;
+    if (!(await this.#inject(planned)) && mayContinue()) await this.#inject(planned);
+    while (clock.now() < untilNs && mayContinue()) await this.#inject(planned);
   }
 
-  /** Resolves to whether the fault hit something, and a busy host let it meet enough actions. */
+  /**
+   * Resolves to whether the fault hit something and, if it hits only a sample, met enough actions.
+   */
   async #inject(planned: PlannedStep): Promise<boolean> {
     const { history, actions } = this.#run;
     const from = history.length;
     const before = actions!.log.actions.length;
-    const size = planned.isSampled ? sampled : faulty;
+    const size = planned.isSampled ? sampledFaultLength : faultLength;
     const seconds = this.#lengthOf({ ...size, seconds: planned.seconds });
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
-    await this.#perform(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
+    await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
     if (planned.isSampled && actions!.log.actions.length - before < size.requests) return false;
     const faults = faultTimeline(history.slice(from).filter(({ process }) => !isClient(process)));
     return faults.some(({ outcome, miss }) => outcome === 'installed' && miss === undefined);
   }
 
   /** Statements are held, and invariants checked, only while this load lasts. */
-  async #perform(load: Generator, timeoutMs: number): Promise<void> {
+  async #runLoad(load: Generator, timeoutMs: number): Promise<void> {
     const { interpreter, actions, wire, signal } = this.#run;
     interpreter.setOperationTimeout(timeoutMs);
     wire?.onLoad(true, this.#settings.timeoutMs);
@@ -166,6 +185,9 @@ export class Sweep {
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
+  /**
+   * Sends one action on many new sessions at once, which shows how large the service's pools are.
+   */
   async #burst(): Promise<void> {
     const { interpreter, clients, signal } = this.#run;
     // Keep-alive pins clients to a server's worker processes, which would look like a pool's limit.
@@ -176,19 +198,20 @@ export class Sweep {
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
-  async #finish({ id }: SweepStep, bound: number): Promise<void> {
+  /** Waits for recovery, checks for leaks, runs the inspections and records the step's end. */
+  async #finishStep({ id }: SweepStep, bound: number): Promise<void> {
     const { cluster, actions, isVirtual, signal } = this.#run;
     if (signal.aborted) return;
     const healedNs = this.#healedNs ?? cluster.clock.now();
     const hasCrashed = () => this.#problems.has('crash');
     const recoverySeconds = await awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed);
     if (recoverySeconds !== undefined && !this.#mustStop()) {
-      if (id === calmStep.id) await this.#watcher.baseline();
-      else for (const each of await this.#watcher.check()) this.#note('sweep-leftover', each);
+      if (id === calmStep.id) await this.#leakWatcher.baseline();
+      else for (const each of await this.#leakWatcher.check()) this.#note('sweep-leftover', each);
     }
     if (signal.aborted) return;
     const isDecided = recoverySeconds === undefined || this.#mustStop();
-    // After a fault, a silent service may still have a retry or a repair scheduled.
+    // Only the calm step may end once traffic stops: after a fault, a retry may still be scheduled.
     const { connections } = cluster.links;
     const mayEndEarly = id === calmStep.id && !isVirtual && connections !== undefined;
     const isStill = mayEndEarly ? watchStillness(() => connections.activity()) : undefined;
@@ -206,11 +229,11 @@ export class Sweep {
   #mustStop(): boolean {
     const has = (problem: Problem) => this.#problems.has(problem);
     if (this.#run.signal.aborted || has('mistake') || has('crash')) return true;
-    return has('violation') && !this.#fixed.keepsGoing;
+    return has('violation') && !this.#userSettings.keepsGoing;
   }
 
-  /** Also notices when the time limit shortens the step. */
-  #lengthOf({ seconds, requests, secondsMax }: typeof calm): number {
+  /** The length of a step in seconds. Sets `#isCutOff` if the time limit shortens it. */
+  #lengthOf({ seconds, requests, secondsMax }: typeof calmLength): number {
     const { rateOpsPerSec, latencyMs } = this.#settings;
     const needed = requests / (rateOpsPerSec || 1000 / latencyMs);
     const wanted = Math.max(seconds, Math.min(needed, secondsMax));
@@ -224,7 +247,7 @@ export class Sweep {
   }
 
   #timeoutPlus(extraMs: number): number {
-    return this.#fixed.operationTimeoutMs ?? Math.ceil(this.#settings.timeoutMs + extraMs);
+    return this.#userSettings.operationTimeoutMs ?? Math.ceil(this.#settings.timeoutMs + extraMs);
   }
 
   #note<Name extends keyof SweepMarks>(name: Name, value: SweepMarks[Name]): void {

@@ -1,6 +1,9 @@
 /**
- * Selects the checks that decide a run's verdict. A check that found nothing to judge makes the run
- * unknown: a run in which nothing relevant happened must not pass. There are two exceptions.
+ * Selects the checks that decide a run's verdict. A check that found nothing to judge (it is
+ * vacuous) makes the run unknown, because a run in which nothing relevant happened must not pass.
+ *
+ * There are two exceptions. A replayed schedule that took effect ignores vacuous checks. And once a
+ * check of the workload has judged something, checks that do not apply to the run are ignored.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';

@@ -41,7 +41,7 @@ export function headlineOf(judged: Judged): string {
 }
 
 const reasonsMax = 2;
-/** The quoted line tells these failures apart, so only the terminal and the page move it down. */
+/** These findings quote a log line, which identifies the failure, so their summary stays whole. */
 const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
 
 function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): string {

@@ -63,7 +63,8 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
   'not-converged': ['final-reads', 'done'],
 };
 
-const withSpans = new Set([
+/** The types of findings whose details contain the period in which they happened. */
+const typesWithSpan = new Set([
   'stall',
   'slow-response',
   'too-many-failures',
@@ -74,7 +75,7 @@ const withSpans = new Set([
 
 /** Undefined for a violation that does not depend on time. */
 function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span | undefined {
-  if (withSpans.has(type)) return details as Span;
+  if (typesWithSpan.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;
   const inStep = stepSpans(marks).find(({ id }) => id === step);
@@ -83,7 +84,9 @@ function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span
   return { fromNs: timeOf(phases[0]) ?? 0, toNs: timeOf(phases[1]) ?? Number.POSITIVE_INFINITY };
 }
 
-/** The size of the overload, if it was large enough to matter. For a tight bound, any is. */
+/**
+ * The size of the overload in the span, if it is large enough to matter. With `isTight`, any is.
+ */
 function overloadDuring(
   span: Span | undefined,
   lateness: readonly Lateness[],

@@ -1,6 +1,7 @@
 /**
- * sweep: every step ran, hit something and left nothing behind. It is not a checker of the
- * registry, because a step's outcome depends on the findings of all the others.
+ * Judges a sweep, which injects one fault in each step. It passes if every step ran, its faults hit
+ * something, and the service leaked no connection or transaction. This is not a checker of the
+ * registry, because a step's outcome depends on the findings of all checkers.
  */
 import { counted, shownList } from '../../../checkers/claims/shown.ts';
 import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
@@ -22,7 +23,10 @@ import type { Outline } from '../../judge/outline.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 
-/** The first half of the check, which overload and interruption may weaken; none for other runs. */
+/**
+ * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
+ * and an interrupted run, which may weaken it; `withSweep` completes it afterwards.
+ */
 export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
   const spans = stepSpans(marks);
   if (spans.length === 0) return [];
@@ -61,7 +65,7 @@ export function withSweep(
   const sweep = stepResults(plan, outline, findings);
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
-  const gap = gapIn(steps, isPlanned, isInterrupted(outline.marks));
+  const gap = whyIncomplete(steps, isPlanned, isInterrupted(outline.marks));
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
       ? withCoverage({ ...check, findings: [...check.findings, ...hangs] }, steps, gap)
@@ -70,13 +74,14 @@ export function withSweep(
 }
 
 /** These faults delay nothing, so the service knows of each failure at once. */
-const promptFaults = new Set(['lost-reply', 'error-reply', 'reset']);
+const instantFaults = new Set(['lost-reply', 'error-reply', 'reset']);
 
+/** Warns of timeouts in such steps, unless even the calm step had some. */
 function hangWarnings({ marks, steps }: Outline): Finding[] {
   if (steps[0]!.timedOut > 0) return [];
-  return stepSpans(marks).flatMap(({ id, fault, ended }, at) => {
-    const { timedOut } = steps[at]!;
-    if (timedOut === 0 || !promptFaults.has(fault) || ended?.recoverySeconds === undefined)
+  return stepSpans(marks).flatMap(({ id, fault, ended }, index) => {
+    const { timedOut } = steps[index]!;
+    if (timedOut === 0 || !instantFaults.has(fault) || ended?.recoverySeconds === undefined)
       return [];
     const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
     return {
@@ -92,15 +97,18 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
 }
 
 function withStepNames(check: CheckResult): CheckResult {
-  const named = (finding: Finding, text: string): string => {
+  const withStepName = (finding: Finding, text: string): string => {
     const { step, kind, warning } = finding;
     if (step === undefined || (kind === 'note' && !warning)) return text;
     if (!isCalm({ id: step })) return `in step ${step}, ${text}`;
     return `without any fault, ${text.replace(/^without any fault, | with no fault on their path/, '')}`;
   };
-  const rename = (finding: Finding) => ({ ...finding, summary: named(finding, finding.summary) });
+  const rename = (finding: Finding) => ({
+    ...finding,
+    summary: withStepName(finding, finding.summary),
+  });
   const first = check.findings.find(({ kind }) => kind !== 'note');
-  const summary = first ? named(first, check.summary) : check.summary;
+  const summary = first ? withStepName(first, check.summary) : check.summary;
   return { ...check, summary, findings: check.findings.map(rename) };
 }
 
@@ -119,8 +127,8 @@ function withCoverage(
   };
 }
 
-/** Why the sweep cannot pass, even if its violations are excused. */
-function gapIn(
+/** Why the sweep is incomplete, and so cannot pass even if its violations are excused. */
+function whyIncomplete(
   steps: readonly StepResult[],
   isPlanned: boolean,
   wasInterrupted: boolean,
@@ -131,8 +139,8 @@ function gapIn(
   const cut = all('cut-off');
   const notRun = all('not-run');
   const missed = all('hit-nothing');
-  const open = all('undecided').find(({ why }) => why !== alreadyBroken);
-  if (open) return ['undecided', `after step ${open.id}, ${open.why}`];
+  const undecided = all('undecided').find(({ why }) => why !== alreadyBroken);
+  if (undecided) return ['undecided', `after step ${undecided.id}, ${undecided.why}`];
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
   if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
   if (notRun.length > 0) return ['undecided', `${share(notRun)} did not run`];

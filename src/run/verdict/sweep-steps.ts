@@ -1,4 +1,8 @@
-/** The outcome of each step of a sweep, from the marks and the findings of all checks. */
+/**
+ * Builds the table of a sweep's steps for the verdict. A step is a `violation` if a finding belongs
+ * to it; otherwise it is `undecided` or `cut-off` if it could not be judged, `hit-nothing` if its
+ * fault had no effect, and else it has passed, perhaps with a warning.
+ */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
@@ -20,16 +24,19 @@ export function stepResults(
   findings: readonly Finding[],
 ): StepResult[] {
   // An invariant that breaks under load is not checked again.
-  const dropped = actionMarks(marks, 'invariant').find((each) => each.failure && each.underLoad);
-  const ran = stepSpans(marks).map((span, at): StepResult => {
-    const { requests, failed } = counts[at]!;
-    const own = findings.filter(({ step }) => step === span.id);
-    const outcome: Outcome = own.some(({ kind }) => kind !== 'note')
+  const brokenUnderLoad = actionMarks(marks, 'invariant').find(
+    (each) => each.failure && each.underLoad,
+  );
+  const ran = stepSpans(marks).map((span, index): StepResult => {
+    const { requests, failed } = counts[index]!;
+    const ofStep = findings.filter(({ step }) => step === span.id);
+    const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
+    const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
+    const outcome: Outcome = ofStep.some(({ kind }) => kind !== 'note')
       ? { outcome: 'violation' }
-      : (doubtAbout(span, own, span.from > (dropped?.index ?? Infinity)) ??
-        missOf(span, counts[at]!, counts[0]!) ?? {
-          outcome: own.some(isWarning) ? 'warning' : 'passed',
-        });
+      : (inconclusiveOutcome(span, ofStep, lacksInvariant) ??
+        missedOutcome(span, counts[index]!, counts[0]!) ??
+        passed);
     const seconds = span.ended?.recoverySeconds;
     const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
     return Object.assign(stepIn(span), outcome, { requests, failed }, recovery);
@@ -52,7 +59,7 @@ export function stepResults(
   return [...ran.concat(skipped).map(withCommand), ...notTried];
 }
 
-function doubtAbout(
+function inconclusiveOutcome(
   { ended, marks }: StepSpan,
   findings: readonly Finding[],
   lacksInvariant: boolean,
@@ -62,7 +69,7 @@ function doubtAbout(
     findings.some((finding) => types.includes(finding.type) && !isWarning(finding));
   const invariants = actionMarks(marks, 'invariant');
   const results = [...invariants, ...actionMarks(marks, 'once')];
-  const doubts = [
+  const reasons = [
     ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
     has('pool-shrunk', 'consumer-stopped', 'idle-in-transaction', 'stall', 'unexpected-exit') &&
@@ -71,11 +78,11 @@ function doubtAbout(
       alreadyBroken,
     results.some(({ unfinished }) => unfinished) && 'effects were still pending',
   ];
-  const why = doubts.find((doubt) => doubt !== false);
+  const why = reasons.find((reason) => reason !== false);
   return why === undefined ? undefined : { outcome: 'undecided', why };
 }
 
-function missOf(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
+function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
   if (isCalm(span)) return undefined;
   const outcome = 'hit-nothing';
   if (counts.writes === 0 && calm.writes > 0)

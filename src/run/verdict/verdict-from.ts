@@ -1,4 +1,8 @@
-/** Builds a run's verdict from its checkers' results and its history. */
+/**
+ * Builds a run's verdict from its checkers' results and the marks in its history. Liveness
+ * violations are weakened if the host was overloaded or the run ended early; the worst remaining
+ * result is the verdict.
+ */
 import { redactStored } from '../../core/redaction/records.ts';
 import { lineLengthMax, linesOf } from '../../core/text/sentences.ts';
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
@@ -48,16 +52,19 @@ export function verdictFrom(
   const counts = countsOf(outline);
   const marks = outline.marks.filter(({ process }) => process === phaseProcess);
   const phases = marks.filter(({ f }) => phaseNames.has(f));
-  const late = marks.filter(({ f }) => f === hostLate);
+  const hostLateness = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
-  const waits = marks.filter(({ f }) => f === clientsWaited);
+  const clientWaits = marks.filter(({ f }) => f === clientsWaited);
   // A history with steps is that of a sweep, whether or not its plan says so.
   const { judging } = modeOfRun(plan, { sweep: outline.steps.length > 0 });
   const recorded = judging.recordedChecks?.(marks) ?? [];
   const all = [...withInsideStory(results).map(withShortLines), ...recorded];
-  const onThisHost = withOverload(all, marks, late);
+  const withHostAllowance = withOverload(all, marks, hostLateness);
   const judged = withCompleteness(
-    [...unusedDatabasesCheck(marks), ...withOverload(onThisHost, marks, waits, slowClientProgram)],
+    [
+      ...unusedDatabasesCheck(marks),
+      ...withOverload(withHostAllowance, marks, clientWaits, slowClientProgram),
+    ],
     phases,
     error,
   );

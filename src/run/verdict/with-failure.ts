@@ -23,8 +23,8 @@ export function withFailure<Judged extends RunVerdict>(
   const errorFields = { interrupted, error, errorCode, ...hint } as const;
   if (judged.verdict === 'invalid' && judged.kind === 'safety')
     return { ...judged, ...errorFields };
-  const { kind: _, reason: __, ...rest } = judged;
-  return { ...rest, ...errorFields, verdict: 'error', summary: error } as Judged;
+  const { kind: _, reason: __, ...withoutOutcome } = judged;
+  return { ...withoutOutcome, ...errorFields, verdict: 'error', summary: error } as Judged;
 }
 
 /** The verdict is always `error`: a node whose disk was removed is not to blame for lost data. */
