@@ -86,7 +86,7 @@ describe.each([
 
 type Mop = readonly [f: string, key: number, value: unknown];
 
-/** All requests and answers of two transactions with one or two micro-operations on two keys. */
+/** All requests and responses of two transactions with one or two micro-operations on two keys. */
 function pairsOf(shape: 'list' | 'register'): Mop[][][] {
   const write = shape === 'list' ? 'append' : 'w';
   const one = [0, 1].flatMap((key): Mop[] => [

@@ -1,5 +1,5 @@
 /**
- * Reads that every level above read-uncommitted forbids (Adya 1999, §4.2).
+ * Finds the reads that every level above read-uncommitted forbids (Adya 1999, §4.2).
  *
  *     G1a             T1: write x 1, failed           T2: read x → 1
  *     G1b             T1: write x 1, write x 2        T2: read x → 1
@@ -17,12 +17,12 @@ export function findBadReads(
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
-  badItems(txns, reads, words, anomalies, meter);
-  intermediateReads(txns, reads, later, words, anomalies);
+  findBadItems(txns, reads, words, anomalies, meter);
+  findIntermediateReads(txns, reads, later, words, anomalies);
 }
 
-/** Reads of values without a write, or whose write failed. */
-function badItems(
+/** Reports reads of values that were never written, or whose write failed. */
+function findBadItems(
   txns: Transactions,
   reads: Reads,
   { name, key, value, verb }: Words,
@@ -37,16 +37,26 @@ function badItems(
     if (suspect[txns.mopKey[mop]!] === 0) continue;
     const end = txns.mopAt[mop]! + txns.mopLength[mop]!;
     meter.step(txns.mopLength[mop]);
-    for (let at = txns.mopAt[mop]!; at < end; at++) {
-      const item = txns.found[at]!;
+    for (let i = txns.mopAt[mop]!; i < end; i++) {
+      const item = txns.found[i]!;
       if (!isBad(txns, item)) continue;
       const writer = txns.writer[item]!;
-      const what = `${name(t)} read ${value(item)} of key ${key(txns.mopKey[mop]!)}`;
-      if (writer < 0) anomalies.add('thin-air-read', [t], () => `${what}, which was never written`);
+      const readText = `${name(t)} read ${value(item)} of key ${key(txns.mopKey[mop]!)}`;
+      if (writer < 0)
+        anomalies.add('thin-air-read', [t], () => `${readText}, which was never written`);
       else if (endedBefore(txns, t, writer))
-        anomalies.add('G1a', [t, writer], () => tooEarly(what, name(writer), verb), fromTheFuture);
+        anomalies.add(
+          'G1a',
+          [t, writer],
+          () => tooEarly(readText, name(writer), verb),
+          fromTheFuture,
+        );
       else
-        anomalies.add('G1a', [t, writer], () => `${what}, which ${name(writer)} failed to ${verb}`);
+        anomalies.add(
+          'G1a',
+          [t, writer],
+          () => `${readText}, which ${name(writer)} failed to ${verb}`,
+        );
     }
   }
 }
@@ -73,7 +83,8 @@ function keysWithBadItems(txns: Transactions): Uint8Array {
 const isBad = ({ writer, outcome }: Transactions, item: number): boolean =>
   writer[item]! < 0 || outcome[writer[item]!] === outcomes.fail;
 
-function intermediateReads(
+/** Reports G1b: reads of a version that its writer overwrote later in the same transaction. */
+function findIntermediateReads(
   txns: Transactions,
   reads: Reads,
   later: Int32Array,
@@ -83,10 +94,10 @@ function intermediateReads(
   const report = (t: number, writer: number, item: number): void => {
     const isEarly = endedBefore(txns, t, writer);
     const describe = (): string => {
-      const what = `${name(t)} read key ${key(txns.itemKeys[item]!)} up to ${value(item)}`;
+      const readText = `${name(t)} read key ${key(txns.itemKeys[item]!)} up to ${value(item)}`;
       return isEarly
-        ? tooEarly(what, name(writer), verb)
-        : `${what}, after which ${name(writer)} went on to ${verb} ${value(later[item]!)}`;
+        ? tooEarly(readText, name(writer), verb)
+        : `${readText}, after which ${name(writer)} went on to ${verb} ${value(later[item]!)}`;
     };
     anomalies.add('G1b', [t, writer], describe, isEarly ? fromTheFuture : undefined);
   };
@@ -105,7 +116,9 @@ export interface WritesInTurn {
   readonly earlier: Int32Array;
 }
 
-/** `earlierMop`: for each mop, the previous one of the same transaction and key. */
+/**
+ * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
+ */
 export function writesInTurn(
   { itemCount, mopKind, mopAt }: Transactions,
   earlierMop: Int32Array,

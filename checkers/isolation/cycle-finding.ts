@@ -17,11 +17,12 @@ export interface Evidence {
   readonly description: string;
 }
 
-/** Explains data dependencies; real-time and client order are explained here. */
+/** Explains a data dependency. This file explains real-time and client order itself. */
 export type Explain = (from: number, to: number, kind: number) => Evidence;
 
 /**
- * Moments are left out, because each transaction before one completed before all that follow it.
+ * Leaves out the moments, which are the helper nodes for real time (`cycles/order-edges.ts`). That
+ * is sound because each transaction before a moment completed before all that follow it began.
  */
 export function cycleOf(
   cycle: Cycle,
@@ -29,11 +30,13 @@ export function cycleOf(
   words: Words,
   explain: Explain,
 ): IsolationCycle {
-  const places = [...cycle.nodes.keys()].filter((place) => cycle.nodes[place]! < transactions);
-  const steps = places.map((place, at): IsolationStep => {
-    const from = cycle.nodes[place]!;
-    const to = cycle.nodes[places[(at + 1) % places.length]!]!;
-    const kind = cycle.kinds[place]!;
+  const positions = [...cycle.nodes.keys()].filter(
+    (position) => cycle.nodes[position]! < transactions,
+  );
+  const steps = positions.map((position, i): IsolationStep => {
+    const from = cycle.nodes[position]!;
+    const to = cycle.nodes[positions[(i + 1) % positions.length]!]!;
+    const kind = cycle.kinds[position]!;
     const evidence = evidenceOf(from, to, kind, words, explain);
     const before = words.transaction(from);
     const after = words.transaction(to);

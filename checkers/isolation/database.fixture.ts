@@ -30,7 +30,7 @@ export interface DatabaseOptions {
   readonly readsFirst?: boolean;
   /** After how many writes a key is replaced by a new one; never if absent. */
   readonly writesPerKey?: number;
-  /** Whether a transaction's effects become visible some time before its client has the answer. */
+  /** Whether a transaction's effects become visible before its client has the response. */
   readonly answersLate?: boolean;
 }
 

@@ -3,7 +3,7 @@
  * Malformed entries are refused, because a verdict on them would be meaningless.
  *
  * A micro-operation is a list, as Jepsen and Elle write it: `["append", 5, 1]`, `["r", 5, [1]]`.
- * Values are numbers here (lists.ts).
+ * Here a value is represented by its number in the history's columns (`src/core/history/lists.ts`).
  */
 import { dataError, type DspError } from '../../src/core/errors.ts';
 import {
@@ -33,7 +33,7 @@ export interface PairedTransactions {
   /** -1 without a completion. */
   readonly complete: Int32Array;
   readonly outcome: Uint8Array;
-  /** Numbers of processes, without gaps. */
+  /** Each transaction's client, as an index into `processNames`. */
   readonly process: Int32Array;
   readonly processNames: readonly ProcessId[];
 }
@@ -41,7 +41,7 @@ export interface PairedTransactions {
 /** The clients' transactions. Throws a `data` error for other operations. */
 export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTransactions {
   const { type, process: processOf, processes } = entries;
-  refuseOthers(entries);
+  rejectNonTransactions(entries);
   const { invoked, completed } = pairEntries(entries);
   meter.take(invoked.length * 5);
   meter.step(2 * invoked.length);
@@ -61,34 +61,34 @@ export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTra
   };
 }
 
-/** By the number of a completion's type. */
+/** Maps the number of a completion's type to an outcome. */
 const outcomeOf = entryTypes.map((type) => outcomes[type === 'invoke' ? 'info' : type]);
 
 /** A function of any name is a transaction if it is invoked with a list of lists. */
-function refuseOthers(entries: EntryColumns): void {
+function rejectNonTransactions(entries: EntryColumns): void {
   const { length, process, f, functions, type, value, lists } = entries;
   if (functions.every((name) => name === 'txn')) return;
-  const isOther = (asked: number): boolean =>
-    !isList(asked) || (sizeOfList(lists, asked) > 0 && !isList(itemOfList(lists, asked, 0)));
+  const isOther = (request: number): boolean =>
+    !isList(request) || (sizeOfList(lists, request) > 0 && !isList(itemOfList(lists, request, 0)));
   const isOfClient = clientsIn(entries);
-  for (let at = 0; at < length; at++)
+  for (let position = 0; position < length; position++)
     if (
-      functions[f[at]!] !== 'txn' &&
-      isOfClient[process[at]!] === 1 &&
-      type[at] === typeNumbers.invoke &&
-      isOther(value[at]!)
+      functions[f[position]!] !== 'txn' &&
+      isOfClient[process[position]!] === 1 &&
+      type[position] === typeNumbers.invoke &&
+      isOther(value[position]!)
     )
-      throw wrong(entries, at, `f is ${functions[f[at]!]}, not txn`);
+      throw wrong(entries, position, `f is ${functions[f[position]!]}, not txn`);
 }
 
-export const wrong = (entries: EntryColumns, place: number, problem: string): DspError =>
-  dataError(`entry ${indexAt(entries, place)}: ${problem}`);
+export const wrong = (entries: EntryColumns, position: number, problem: string): DspError =>
+  dataError(`entry ${indexAt(entries, position)}: ${problem}`);
 
 /** The list of micro-operations in an entry. Throws a `data` error for anything else. */
-export function listAt(entries: EntryColumns, place: number): number {
-  const asked = entries.value[place]!;
-  if (!isList(asked)) throw wrong(entries, place, 'its value is not a list of micro-operations');
-  return asked;
+export function listAt(entries: EntryColumns, position: number): number {
+  const list = entries.value[position]!;
+  if (!isList(list)) throw wrong(entries, position, 'its value is not a list of micro-operations');
+  return list;
 }
 
 /**
@@ -97,49 +97,49 @@ export function listAt(entries: EntryColumns, place: number): number {
  */
 export function answersTo(
   entries: EntryColumns,
-  asked: number,
+  request: number,
   invoked: number,
   completed: number,
 ): number {
   const { type, value, lists } = entries;
   if (completed < 0 || type[completed] === typeNumbers.fail) return noValue;
   if (type[completed] === typeNumbers.info && !isList(value[completed]!)) return noValue;
-  const answers = listAt(entries, completed);
-  if (sizeOfList(lists, answers) !== sizeOfList(lists, asked))
-    throw isOfAnother(entries, completed, invoked);
-  return answers;
+  const results = listAt(entries, completed);
+  if (sizeOfList(lists, results) !== sizeOfList(lists, request))
+    throw mismatchError(entries, completed, invoked);
+  return results;
 }
 
-const isOfAnother = (entries: EntryColumns, completed: number, invoked: number): DspError =>
+const mismatchError = (entries: EntryColumns, completed: number, invoked: number): DspError =>
   wrong(
     entries,
     completed,
     `completes another transaction than entry ${indexAt(entries, invoked)} invokes`,
   );
 
-export function refuseMalformed(entries: EntryColumns, mop: number, place: number): void {
+export function refuseMalformed(entries: EntryColumns, mop: number, position: number): void {
   const { lists, values } = entries;
   const size = isList(mop) ? sizeOfList(lists, mop) : 0;
   if (size === 2 || size === 3) return;
   const shown = JSON.stringify(valueOf(values, lists, mop));
-  throw wrong(entries, place, `${shown} is not a micro-operation: expected [f, key, value]`);
+  throw wrong(entries, position, `${shown} is not a micro-operation: expected [f, key, value]`);
 }
 
 /** The part of a micro-operation at this position; `noValue` if it is shorter. */
-export const partOf = ({ lists }: EntryColumns, mop: number, at: number): number =>
-  at < sizeOfList(lists, mop) ? itemOfList(lists, mop, at) : noValue;
+export const partOf = ({ lists }: EntryColumns, mop: number, index: number): number =>
+  index < sizeOfList(lists, mop) ? itemOfList(lists, mop, index) : noValue;
 
-/** The usual case of `refuseMismatch`: the first parts of both have the same numbers. */
+/** The fast path of `refuseMismatch`: whether the first `parts` of both have the same numbers. */
 export function isRepeated(
   { items }: Lists,
-  asked: number,
+  request: number,
   parts: number,
-  answer: number,
+  result: number,
 ): boolean {
-  const a = ~asked;
-  const b = ~answer;
+  const a = ~request;
+  const b = ~result;
   return (
-    isList(answer) &&
+    isList(result) &&
     items[a] === 3 &&
     items[b] === 3 &&
     items[a + 1] === items[b + 1] &&
@@ -154,16 +154,16 @@ export function isRepeated(
  */
 export function refuseMismatch(
   entries: EntryColumns,
-  asked: number,
+  request: number,
   repeated: number,
-  answer: number,
+  result: number,
   invoked: number,
   completed: number,
 ): void {
-  refuseMalformed(entries, answer, completed);
-  for (let at = 0; at < repeated; at++)
-    if (!isSame(entries, partOf(entries, answer, at), partOf(entries, asked, at)))
-      throw isOfAnother(entries, completed, invoked);
+  refuseMalformed(entries, result, completed);
+  for (let i = 0; i < repeated; i++)
+    if (!isSame(entries, partOf(entries, result, i), partOf(entries, request, i)))
+      throw mismatchError(entries, completed, invoked);
 }
 
 const isSame = ({ values, lists }: EntryColumns, a: number, b: number): boolean =>

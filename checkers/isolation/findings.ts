@@ -1,4 +1,4 @@
-/** Collects anomalies, and describes transactions in words. */
+/** Collects the anomalies that are not cycles, and formats transactions for messages. */
 import { withSays } from '../../src/core/model/described.ts';
 import type { IsolationTransaction } from '../../src/core/findings/isolation.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -43,6 +43,7 @@ export function simpleAnomalyList(): SimpleAnomalies {
 
 const keptMax = 3;
 
+/** Formats the numbered transactions, keys, items and micro-operations of a history. */
 export interface Words {
   /** `T12`, by the index of its invocation. */
   readonly name: (transaction: number) => string;
@@ -60,18 +61,21 @@ export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
   const value = (item: number) => describeAtom(txns.itemValue(item));
   const key = (number: number) => describeAtom(txns.keyNames[number]!);
   const found = (mop: number) => {
-    const at = txns.mopAt[mop]!;
+    const start = txns.mopAt[mop]!;
     const length = txns.mopLength[mop]!;
-    if (!isList) return length === 0 ? 'nothing' : value(txns.found[at]!);
-    const shown = Array.from(txns.found.subarray(at, at + length), value);
+    if (!isList) return length === 0 ? 'nothing' : value(txns.found[start]!);
+    const shown = Array.from(txns.found.subarray(start, start + length), value);
     return shown.length <= shownMax
       ? `[${shown.join(', ')}]`
       : `[${shown[0]}, … ${shown.slice(1 - shownMax).join(', ')}]`;
   };
-  const mopSays = (mop: number) => {
-    const of = key(txns.mopKey[mop]!);
-    if (txns.mopKind[mop] === mopKinds.write) return `${verb} ${of} ${value(txns.mopAt[mop]!)}`;
-    return txns.mopKind[mop] === mopKinds.read ? `read ${of} → ${found(mop)}` : `read ${of}`;
+  const describeMop = (mop: number) => {
+    const keyName = key(txns.mopKey[mop]!);
+    if (txns.mopKind[mop] === mopKinds.write)
+      return `${verb} ${keyName} ${value(txns.mopAt[mop]!)}`;
+    return txns.mopKind[mop] === mopKinds.read
+      ? `read ${keyName} → ${found(mop)}`
+      : `read ${keyName}`;
   };
   return {
     name: (t) => `T${invocationOf(txns, t)}`,
@@ -85,8 +89,8 @@ export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
         completeIndex: completionOf(txns, t),
         process: txns.processNames[txns.process[t]!]!,
         outcome: (['ok', 'fail', 'info'] as const)[txns.outcome[t]!]!,
-        description: Array.from({ length: txns.first[t + 1]! - txns.first[t]! }, (_, place) =>
-          mopSays(txns.first[t]! + place),
+        description: Array.from({ length: txns.first[t + 1]! - txns.first[t]! }, (_, i) =>
+          describeMop(txns.first[t]! + i),
         ).join(' · '),
       }),
   };

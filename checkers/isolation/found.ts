@@ -1,5 +1,5 @@
 /**
- * Stores the results of all reads as items, one result after the other.
+ * Stores the results of all reads in one array of items (see `items.ts`), one after the other.
  *
  * Most reads of a list repeat the longest earlier read of its key, a prefix of it, or extend it.
  * A prefix shares that read's position, and only new elements are looked up.
@@ -40,17 +40,17 @@ export function addList(found: ReadItems, key: number, list: number): number {
   }
   const { table, longest, positions } = found;
   const { lists } = table.entries;
-  const known = longest[key]!;
+  const longestList = longest[key]!;
   const from = positions[key]!;
   const length = sizeOfList(lists, list);
-  const shared = known === 0 ? 0 : commonPrefix(lists, known, list);
+  const shared = longestList === 0 ? 0 : commonPrefix(lists, longestList, list);
   if (shared === length) return from;
   const position = reserve(found, length);
   const { items } = found;
-  for (let at = 0; at < shared; at++) items[position + at] = items[from + at]!;
-  for (let at = shared; at < length; at++)
-    items[position + at] = itemOf(table, key, itemOfList(lists, list, at));
-  if (known === 0 || length > sizeOfList(lists, known)) {
+  for (let i = 0; i < shared; i++) items[position + i] = items[from + i]!;
+  for (let i = shared; i < length; i++)
+    items[position + i] = itemOf(table, key, itemOfList(lists, list, i));
+  if (longestList === 0 || length > sizeOfList(lists, longestList)) {
     longest[key] = list;
     positions[key] = position;
   }
@@ -68,8 +68,9 @@ function reserve(found: ReadItems, length: number): number {
 }
 
 function commonPrefix(lists: Lists, a: number, b: number): number {
-  const most = Math.min(sizeOfList(lists, a), sizeOfList(lists, b));
+  const lengthMax = Math.min(sizeOfList(lists, a), sizeOfList(lists, b));
   let length = 0;
-  while (length < most && itemOfList(lists, a, length) === itemOfList(lists, b, length)) length++;
+  while (length < lengthMax && itemOfList(lists, a, length) === itemOfList(lists, b, length))
+    length++;
   return length;
 }

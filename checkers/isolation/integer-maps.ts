@@ -15,17 +15,17 @@ export interface IntegerMaps {
   /** Pairs: an integer, and its number plus one; 0 in a free slot. */
   slots: Int32Array;
   used: number;
-  /** By logarithm, the beginnings of tables that their maps have outgrown. */
+  /** The offsets of outgrown tables, for reuse, by the logarithm of their size. */
   readonly spare: readonly number[][];
 }
 
-/** Without any map, and with room for about that many entries in all. */
-export const integerMaps = (room: number): IntegerMaps => ({
+/** Creates an empty collection with capacity for about that many entries in all. */
+export const integerMaps = (capacity: number): IntegerMaps => ({
   count: 0,
   begins: new Int32Array(64),
   bits: new Int32Array(64),
   sizes: new Int32Array(64),
-  slots: new Int32Array(3 * room),
+  slots: new Int32Array(3 * capacity),
   used: 0,
   spare: Array.from({ length: 32 }, () => []),
 });
@@ -34,10 +34,12 @@ export const integerMaps = (room: number): IntegerMaps => ({
 export function addMap(maps: IntegerMaps): void {
   if (maps.count === maps.begins.length)
     for (const column of ['begins', 'bits', 'sizes'] as const) maps[column] = larger(maps[column]);
-  giveTable(maps, maps.count++, bitsAtFirst);
+  allocateTable(maps, maps.count++, initialBits);
 }
 
-/** The number of the integer in a map. If it has none, it gets `next`, which is not negative. */
+/**
+ * Returns the number stored for `integer`, first storing `next` (not negative) if there is none.
+ */
 export function getOrSet(maps: IntegerMaps, map: number, integer: number, next: number): number {
   const { slots } = maps;
   const bits = maps.bits[map]!;
@@ -55,17 +57,18 @@ export function getOrSet(maps: IntegerMaps, map: number, integer: number, next: 
 function slotOf(slots: Int32Array, begin: number, bits: number, integer: number): number {
   const mask = (1 << bits) - 1;
   // The upper bits of a product depend on all bits of its factors.
-  let at = (Math.imul(integer, 0x9e3779b1) >> (32 - bits)) & mask;
-  while (slots[begin + 2 * at + 1] !== 0 && slots[begin + 2 * at] !== integer) at = (at + 1) & mask;
-  return begin + 2 * at;
+  let index = (Math.imul(integer, 0x9e3779b1) >> (32 - bits)) & mask;
+  while (slots[begin + 2 * index + 1] !== 0 && slots[begin + 2 * index] !== integer)
+    index = (index + 1) & mask;
+  return begin + 2 * index;
 }
 
 function grow(maps: IntegerMaps, map: number): void {
   const old = maps.begins[map]!;
   const oldBits = maps.bits[map]!;
   // Moving entries costs more than the memory of small tables.
-  const bits = oldBits + (oldBits === bitsAtFirst ? 2 : 1);
-  giveTable(maps, map, bits);
+  const bits = oldBits + (oldBits === initialBits ? 2 : 1);
+  allocateTable(maps, map, bits);
   const { slots } = maps;
   for (let from = old; from < old + (2 << oldBits); from += 2) {
     if (slots[from + 1] === 0) continue;
@@ -77,7 +80,7 @@ function grow(maps: IntegerMaps, map: number): void {
   maps.spare[oldBits]!.push(old);
 }
 
-function giveTable(maps: IntegerMaps, map: number, bits: number): void {
+function allocateTable(maps: IntegerMaps, map: number, bits: number): void {
   const spare = maps.spare[bits]!.pop();
   maps.bits[map] = bits;
   maps.begins[map] = spare ?? maps.used;
@@ -86,4 +89,4 @@ function giveTable(maps: IntegerMaps, map: number, bits: number): void {
   if (maps.used > maps.slots.length) maps.slots = larger(maps.slots, maps.used);
 }
 
-const bitsAtFirst = 4;
+const initialBits = 4;

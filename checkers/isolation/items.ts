@@ -1,7 +1,7 @@
 /**
- * Numbers the keys and their values: an *item* is one value of one key, `(k, v)`. So looking up a
- * version is an array access. Plain data and functions, because they are called for each
- * micro-operation.
+ * Numbers the keys and their values, so that looking up a version is an array access. An *item* is
+ * one value of one key, `(k, v)`. This is plain data and functions rather than a class, because it
+ * is called for each micro-operation (mop).
  */
 import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
@@ -11,14 +11,14 @@ import { atom, type Atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
 import { addMap, getOrSet, type IntegerMaps, integerMaps } from './integer-maps.ts';
 
-/** Names and values are identified by their numbers in a history (lists.ts). */
+/** Key names and values are given by their numbers in the history (`src/core/history/lists.ts`). */
 export interface Items {
   readonly entries: EntryColumns;
   readonly meter: Meter;
   readonly keyNumbers: Numbering<Atom>;
-  /** By plain value: the key of that name plus one, or 0. */
+  /** A cache from the number of a key's name to the key plus one; 0 if it is not cached. */
   readonly keyNamed: Int32Array;
-  /** By key, the items of its values: of 32-bit integers, and of all others. */
+  /** For each key, maps its values to items: one map for 32-bit integers, one for the others. */
   readonly ofIntegers: IntegerMaps;
   readonly ofOthers: Map<number, Map<Atom, number>>;
   count: number;
@@ -29,19 +29,19 @@ export interface Items {
   writerMop: Int32Array;
 }
 
-/** Empty, with room for the expected number of items. */
-export const noItems = (entries: EntryColumns, room: number, meter: Meter): Items => ({
+/** Creates an empty table with capacity for the expected number of items. */
+export const noItems = (entries: EntryColumns, capacity: number, meter: Meter): Items => ({
   entries,
   meter,
   keyNumbers: numbering<Atom>(),
   keyNamed: new Int32Array(entries.values.length),
-  ofIntegers: integerMaps(room),
+  ofIntegers: integerMaps(capacity),
   ofOthers: new Map(),
   count: 0,
-  values: new Int32Array(room),
-  keys: new Int32Array(room),
-  writer: new Int32Array(room),
-  writerMop: new Int32Array(room),
+  values: new Int32Array(capacity),
+  keys: new Int32Array(capacity),
+  writer: new Int32Array(capacity),
+  writerMop: new Int32Array(capacity),
 });
 
 export const atomOf = ({ values, lists }: EntryColumns, value: number): Atom =>
@@ -70,7 +70,7 @@ export function itemOf(items: Items, key: number, value: number): number {
     ? getOrSet(items.ofIntegers, key, plain, items.count)
     : itemOfAtom(items, key, atomOf(items.entries, value));
   if (item < items.count) return item;
-  if (item % itemsAtOnce === 0) makeRoom(items);
+  if (item % itemsAtOnce === 0) growItems(items);
   items.values[item] = value;
   items.keys[item] = key;
   items.writer[item] = items.writerMop[item] = -1;
@@ -80,7 +80,7 @@ export function itemOf(items: Items, key: number, value: number): number {
 const isInteger = (value: unknown): value is number =>
   typeof value === 'number' && (value | 0) === value;
 
-/** A known item, or the number of the next one. */
+/** Returns the value's item, which is `count` if the value is new. */
 function itemOfAtom({ ofIntegers, ofOthers, count }: Items, key: number, name: Atom): number {
   // 5n is the same value as 5.
   if (isInteger(name)) return getOrSet(ofIntegers, key, name, count);
@@ -91,16 +91,16 @@ function itemOfAtom({ ofIntegers, ofOthers, count }: Items, key: number, name: A
   return known ?? count;
 }
 
-function makeRoom(items: Items): void {
+function growItems(items: Items): void {
   items.meter.take(itemsAtOnce * bytesPerItem);
-  const room = items.count + itemsAtOnce;
-  if (room <= items.keys.length) return;
+  const capacity = items.count + itemsAtOnce;
+  if (capacity <= items.keys.length) return;
   for (const column of ['values', 'keys', 'writer', 'writerMop'] as const)
-    items[column] = larger(items[column], room);
+    items[column] = larger(items[column], capacity);
 }
 
 const itemsAtOnce = 64;
-/** For its value and number, its key and its writer. */
+/** The estimated memory for an item's value, number, key and writer. */
 const bytesPerItem = 80;
-/** For its name and number, and the numbers of its values. */
+/** The estimated memory for a key's name, number and map of values. */
 const bytesPerKey = 160;

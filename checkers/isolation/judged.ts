@@ -1,4 +1,8 @@
-/** The steps that all isolation checkers share, from entries to a verdict, within a budget. */
+/**
+ * The pipeline that the isolation checkers share: parse the transactions, check single reads, build
+ * the dependency graph, search it for cycles, and check whether unknown version orders leave the
+ * verdict open. If the budget ends, the result has what was found so far.
+ */
 import type { History, HistoryHeader } from '../../src/core/history/entry.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
 import { type CheckResult, unknown } from '../../src/core/findings/verdict.ts';
@@ -28,6 +32,7 @@ export interface Question {
   inspect(tools: Tools): Inspection;
 }
 
+/** What the pipeline passes to `inspect`. */
 export interface Tools {
   /** The level that is searched for. */
   readonly level: string;
@@ -37,41 +42,43 @@ export interface Tools {
   readonly meter: Meter;
 }
 
+/** What `inspect` returns: the dependencies of one kind of transactions. */
 export interface Inspection {
   /** 1 for a transaction that is known to have happened. */
   readonly known: Uint8Array;
   readonly reads: Reads;
   readonly explain: Explain;
   /**
-   * Returns a function that finds keys with two versions of unknown order, as far as that affects
-   * transactions on common cycles.
+   * Adds the ww, wr and rw edges. Returns a function that finds the keys with two versions of
+   * unknown order, as far as that affects transactions on a common cycle.
    */
   addDataEdges(edges: EdgeList): (components: Components) => readonly number[];
   /** Whether versions of unknown order matter only to transactions on a common cycle. */
   readonly isDecidedIfAcyclic?: boolean;
-  /** Undefined unless a serial order that respects real time was found: then there is no cycle. */
+  /** Looks for a serial order that respects real time, which proves that there is no cycle. */
   proveAcyclic?(): { readonly dependencies: number } | undefined;
   /** See `PartialOrders`. */
   hasSerialOrder?(variant: number): boolean;
   /** Some cycles that the level forbids and that exist in every order of versions. */
   forcedCycles?(graph: Graph, variant: number): readonly Cycle[];
   /**
-   * Adds the data edges with versions of unknown order in the order of their writers, plus the
-   * order that the level implies. Without `order`, adds only the latter. Returns a function that
-   * gives the writer of the version that a version of `to` was assumed to follow, for a dependency
-   * of `from`; undefined if versions cannot have that order.
+   * Adds the data edges, assuming that versions of unknown order follow the `order` of their
+   * writers, plus the order that the level implies. Without `order`, it adds only the latter.
+   * Returns undefined if the versions cannot have that order. Otherwise it returns a function that
+   * gives, for a dependency from `from` to `to`, the writer of the version that `to`'s was assumed
+   * to follow.
    */
   addDataEdgesInOrder(edges: EdgeList, order?: Int32Array): EarlierOf | undefined;
 }
 
-/** The usual number over all kinds for small transactions; there may be more. */
+/** A typical number of edges of all kinds for a small transaction; used only as a capacity. */
 const edgesPerTransaction = 8;
 
 /** Throws a `data` error for a history of other operations. */
 export function judge(question: Question, history: History, budget: Budget): CheckResult {
   const meter = meterOf(budget);
   try {
-    return judgeRead(
+    return judgeTransactions(
       question,
       readTransactions(history, question.kind, meter),
       history.header,
@@ -88,7 +95,7 @@ export function judge(question: Question, history: History, budget: Budget): Che
   }
 }
 
-function judgeRead(
+function judgeTransactions(
   question: Question,
   txns: Transactions,
   header: HistoryHeader,
@@ -126,15 +133,16 @@ function judgeRead(
     dependencies = edges.size;
     const graph = graphOf(edges);
     findCycles(graph, txns.count, meter, (cycle) => cycles.push(withShortcuts(cycle, txns)));
-    const names = [...anomalies.counts.keys(), ...cycles.map(({ name }) => name)];
+    const anomalyNames = [...anomalies.counts.keys(), ...cycles.map(({ name }) => name)];
+    // The rest decides whether the level holds under some order of the unordered versions.
     const tried = (order: Int32Array): Trial | undefined => {
       const data = edgeList(meter, dependencies);
       const earlierOf = inspection.addDataEdgesInOrder(data, order);
       if (earlierOf === undefined) return undefined;
-      const then: Cycle[] = [];
-      findCycles(graphOf(data), txns.count, meter, (cycle) => then.push(cycle));
-      const isForbidden = excludedBy(then.map(({ name }) => name)).has(level);
-      return { isForbidden, cycles: then, earlierOf };
+      const cyclesInOrder: Cycle[] = [];
+      findCycles(graphOf(data), txns.count, meter, (cycle) => cyclesInOrder.push(cycle));
+      const isForbidden = excludedBy(cyclesInOrder.map(({ name }) => name)).has(level);
+      return { isForbidden, cycles: cyclesInOrder, earlierOf };
     };
     const implied = (): Graph => {
       const data = edgeList(meter, dependencies);
@@ -146,7 +154,7 @@ function judgeRead(
       return excludedBy(forced.map(({ name }) => name)).has(level);
     };
     const isDecided = cycles.length === 0 && inspection.isDecidedIfAcyclic === true;
-    if (!isDecided && asksForOrder(level) && !excludedBy(names).has(level))
+    if (!isDecided && asksForOrder(level) && !excludedBy(anomalyNames).has(level))
       open = openKeys(
         graph,
         txns,
@@ -161,6 +169,7 @@ function judgeRead(
   return result();
 }
 
+/** Completes the data edges with the order that Elle states, client order and real time. */
 function graphWithOrder(
   data: EdgeList,
   txns: Transactions,

@@ -1,7 +1,7 @@
 /**
- * The latest moment at which a transaction can have committed: its completion, or the completion of
- * a transaction that had read its writes. And the earliest one: its invocation, or that of a
- * transaction whose writes it read.
+ * Bounds when each transaction can have committed. The latest moment is its completion, or that of
+ * a transaction which read its writes. The earliest is its invocation, or that of a transaction
+ * whose writes it read.
  */
 import type { Reads, Transactions } from './transactions.ts';
 
@@ -51,15 +51,15 @@ export function earliestCommitsOf(
 const passesMax = 8;
 const never = 2 ** 31 - 1;
 
-/** The transactions by their latest commits, then by their numbers. */
+/** Sorts the transactions by latest commit, then by number, with a counting sort. */
 export function inCommitOrder(latest: Int32Array): Int32Array {
   let last = 0;
   for (let t = 0; t < latest.length; t++)
     if (latest[t] !== never && latest[t]! > last) last = latest[t]!;
   const offsets = new Int32Array(last + 3);
   for (let t = 0; t < latest.length; t++) offsets[Math.min(latest[t]!, last + 1) + 1]!++;
-  for (let at = 1; at < offsets.length; at++) offsets[at]! += offsets[at - 1]!;
-  const line = new Int32Array(latest.length);
-  for (let t = 0; t < latest.length; t++) line[offsets[Math.min(latest[t]!, last + 1)]!++] = t;
-  return line;
+  for (let i = 1; i < offsets.length; i++) offsets[i]! += offsets[i - 1]!;
+  const sorted = new Int32Array(latest.length);
+  for (let t = 0; t < latest.length; t++) sorted[offsets[Math.min(latest[t]!, last + 1)]!++] = t;
+  return sorted;
 }

@@ -1,12 +1,14 @@
 /**
- * Lost updates (Adya 1999, §4.4.2; Berenson et al., SIGMOD 1995, P4): two transactions read the
- * same version of a key and then both wrote the key. In either order, the second overwrote a
+ * Finds lost updates (Adya 1999, §4.4.2; Berenson et al., SIGMOD 1995, P4): two transactions read
+ * the same version of a key and then both wrote the key. In either order, the second overwrote a
  * version that it had not seen.
  */
 import type { SimpleAnomalies, Words } from './findings.ts';
 import { lastItem, mopKinds, type Transactions } from './transactions.ts';
 
-/** `earlierMop`: for each mop, the previous one of the same transaction and key. */
+/**
+ * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
+ */
 export function findLostUpdates(
   txns: Transactions,
   known: Uint8Array,
@@ -15,14 +17,14 @@ export function findLostUpdates(
   anomalies: SimpleAnomalies,
 ): void {
   const { count, first, mopKind, mopKey, keyNames, itemCount } = txns;
-  // The last transaction that read a version and wrote the key. Initial versions come after the
-  // items.
+  // For each version, the last transaction that read it and then wrote its key. The initial version
+  // of key k has the index `itemCount + k`.
   const updater = new Int32Array(itemCount + keyNames.length).fill(-1);
   // Defined outside the loops: a closure inside them would allocate on every iteration.
   const report = (t: number, other: number, k: number, version: number): void =>
     anomalies.add('lost-update', [t, other], () => {
-      const what = version < 0 ? 'no version' : `version ${value(version)}`;
-      return `${name(other)} and ${name(t)} both read ${what} of key ${key(k)}, and both wrote to it`;
+      const versionText = version < 0 ? 'no version' : `version ${value(version)}`;
+      return `${name(other)} and ${name(t)} both read ${versionText} of key ${key(k)}, and both wrote to it`;
     });
   for (let t = 0; t < count; t++) {
     if (known[t] === 0) continue;
@@ -32,15 +34,15 @@ export function findLostUpdates(
       if (read < 0) continue;
       const version = lastItem(txns, read);
       const k = mopKey[mop]!;
-      const place = version < 0 ? itemCount + k : version;
-      const other = updater[place]!;
-      updater[place] = t;
+      const slot = version < 0 ? itemCount + k : version;
+      const other = updater[slot]!;
+      updater[slot] = t;
       if (other >= 0 && other !== t) report(t, other, k, version);
     }
   }
 }
 
-/** The first read of the key in the transaction, if this is its first write there; else -1. */
+/** Returns the transaction's first read of the key if `write` is its first write to it, else -1. */
 function firstRead({ mopKind }: Transactions, earlierMop: Int32Array, write: number): number {
   let first = -1;
   for (let mop = earlierMop[write]!; mop >= 0; mop = earlierMop[mop]!) {

@@ -6,26 +6,26 @@ import { decidedLevels, levelNamed, levels } from './levels/levels.ts';
 export const defaultLevel = 'strict-serializable';
 
 /**
- * Throws a `usage` error for an option other than `consistency`, and for an unknown
- * level. `more` are the checker's other options, which were already removed.
+ * Throws a `usage` error for an unknown level, or an option other than `consistency`.
+ * `otherOptions` names the checker's remaining options, which the caller has already removed.
  */
 export function levelFrom(
   checker: string,
   options: Readonly<Record<string, unknown>>,
-  more: readonly string[] = [],
+  otherOptions: readonly string[] = [],
 ): string {
   const { consistency = defaultLevel, ...others } = options;
   const [other] = Object.keys(others);
   if (other !== undefined)
     throw usageError(
       `the checker ${checker} has no option ${other}`,
-      nearestHint(other, ['consistency', ...more]),
+      nearestHint(other, ['consistency', ...otherOptions]),
     );
   const level = typeof consistency === 'string' ? levelNamed(consistency) : '';
   return Object.hasOwn(levels, level) ? level : levelOf(checker, consistency);
 }
 
-/** Elle has these names too, and no anomalies for them. */
+/** Elle also accepts these names, but defines no anomalies for them. */
 const singleObjectModels = new Set([
   'linearizable',
   'sequential',

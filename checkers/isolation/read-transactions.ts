@@ -1,4 +1,4 @@
-/** Converts a history to columns: its transactions, then their micro-operations. */
+/** Parses a history of transactions into the columns that `transactions.ts` describes. */
 import { type HistoryEntries, indexAt, typeNumbers } from '../../src/core/history/entry-columns.ts';
 import type { EntryColumns, History } from '../../src/core/history/entry.ts';
 import {
@@ -29,7 +29,7 @@ import { mopKinds, type Transactions } from './transactions.ts';
 
 /** The write function of a kind of transactions, and the shape of its reads. */
 export interface Kind {
-  /** `append`, `w`. */
+  /** The name of the write function: `append` or `w`. */
   readonly write: string;
   /** Whether a read returns a list or a single value; null is the empty list, or no value. */
   readonly isList: boolean;
@@ -82,7 +82,7 @@ export function readTransactions(
   };
 }
 
-/** Does not keep the rest of the table alive. */
+/** Captures only two fields, so that the rest of the table can be garbage collected. */
 const valueReader =
   ({ entries, values }: Items): Transactions['itemValue'] =>
   (item) =>
@@ -117,21 +117,21 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
   const { lists, values } = entries;
   const invoked = paired.invoke[t]!;
   const completed = paired.complete[t]!;
-  const asked = entries.value[invoked]!;
-  const answers = answersTo(entries, asked, invoked, completed);
+  const request = entries.value[invoked]!;
+  const results = answersTo(entries, request, invoked, completed);
   const isOk = completed >= 0 && entries.type[completed] === typeNumbers.ok;
-  const size = sizeOfList(lists, asked);
+  const size = sizeOfList(lists, request);
   for (let i = 0; i < size; i++) {
-    let mopValue = itemOfList(lists, asked, i);
+    let mopValue = itemOfList(lists, request, i);
     refuseMalformed(entries, mopValue, invoked);
     const f = itemOfList(lists, mopValue, 0);
     const name = plainAt(values, f);
-    if (answers !== noValue) {
-      const answer = itemOfList(lists, answers, i);
+    if (results !== noValue) {
+      const result = itemOfList(lists, results, i);
       const repeated = name === 'r' ? 2 : 3;
-      if (!isRepeated(lists, mopValue, repeated, answer))
-        refuseMismatch(entries, mopValue, repeated, answer, invoked, completed);
-      mopValue = answer;
+      if (!isRepeated(lists, mopValue, repeated, result))
+        refuseMismatch(entries, mopValue, repeated, result, invoked, completed);
+      mopValue = result;
     }
     const mop = firstMop + i;
     mops.mopKey[mop] = keyOf(reader.table, itemOfList(lists, mopValue, 1));
@@ -142,8 +142,8 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
       const problem = `${shown} is not a known function: expected ${kind.write} or r`;
       throw wrong(entries, invoked, problem);
     }
-    // Only in an `ok` does null mean that a read found nothing; otherwise the answer never arrived.
-    else if (answers === noValue || (!isOk && isNothing(entries, value)))
+    // Null means that a read found nothing only in an `ok`. Otherwise no result arrived.
+    else if (results === noValue || (!isOk && isNothing(entries, value)))
       mops.mopKind[mop] = mopKinds.silent;
     else setRead(reader, mop, value, completed);
   }
@@ -171,21 +171,21 @@ function writtenTwice({ entries, paired, table }: Reader, item: number): string 
   return `writes ${value} to key ${key}, as entry ${writer} does; values must be unique for a key`;
 }
 
-function setRead(reader: Reader, mop: number, answer: number, completed: number): void {
+function setRead(reader: Reader, mop: number, result: number, completed: number): void {
   const { entries, mops, found } = reader;
   mops.mopKind[mop] = mopKinds.read;
-  if (isNothing(entries, answer)) return;
+  if (isNothing(entries, result)) return;
   const key = mops.mopKey[mop]!;
   if (!reader.kind.isList) {
-    mops.mopAt[mop] = addValue(found, key, answer);
+    mops.mopAt[mop] = addValue(found, key, result);
     mops.mopLength[mop] = 1;
     return;
   }
-  if (!isList(answer)) {
-    const of = describeAtom(reader.table.keyNumbers.values[key]!);
-    const shown = JSON.stringify(entries.values[answer]);
-    throw wrong(entries, completed, `a read of ${of} cannot return ${shown}`);
+  if (!isList(result)) {
+    const keyName = describeAtom(reader.table.keyNumbers.values[key]!);
+    const shown = JSON.stringify(entries.values[result]);
+    throw wrong(entries, completed, `a read of ${keyName} cannot return ${shown}`);
   }
-  mops.mopAt[mop] = addList(found, key, answer);
-  mops.mopLength[mop] = sizeOfList(entries.lists, answer);
+  mops.mopAt[mop] = addList(found, key, result);
+  mops.mopLength[mop] = sizeOfList(entries.lists, result);
 }

@@ -1,5 +1,5 @@
 /**
- * Small histories of a database with answers shuffled among the reads of a key, which violates all
+ * Small histories of a database with results shuffled among the reads of a key, which violates all
  * levels in many ways.
  */
 import type { History } from '../../src/core/history/entry.ts';

@@ -1,33 +1,34 @@
 /**
- * Repairs an assumed order of versions that led to cycles.
- *
- * Without it, one in six correct runs of the workload `write-read` stays undecided.
+ * Repairs an assumed order of versions that led to cycles, by swapping pairs of writers (see
+ * `whole-orders.ts`). Without this, one in six correct runs of the `write-read` workload stays
+ * undecided.
  */
 import type { Graph } from './cycles/graph.ts';
 import type { Cycle } from './cycles/search.ts';
 import type { Meter } from '../meter.ts';
 
 /**
- * The writer of the version that one of `to` was assumed to follow, in a dependency of that kind;
- * -1 for the initial version.
+ * For a dependency of that kind, returns the writer of the version that `to`'s version was assumed
+ * to follow, or -1 for the initial version.
  */
 export type EarlierOf = (from: number, to: number, kind: number) => number;
 
+/** A constraint for the next attempt: `before` must precede `transaction`. */
 export type Swap = readonly [before: number, transaction: number];
 
-/** For each cycle, its assumed dependencies in reverse. */
+/** For each cycle, returns the swaps that reverse its assumed edges, which `observed` lacks. */
 export const swapsOf = (
   cycles: readonly Cycle[],
-  seen: Graph,
+  observed: Graph,
   transactions: number,
   earlierOf: EarlierOf,
 ): Swap[][] =>
   cycles.map(({ nodes, kinds }) =>
-    nodes.flatMap((from, at): Swap[] => {
-      const to = nodes[(at + 1) % nodes.length]!;
+    nodes.flatMap((from, i): Swap[] => {
+      const to = nodes[(i + 1) % nodes.length]!;
       if (from >= transactions || to >= transactions) return [];
-      if (hasEdge(seen, from, to, kinds[at]!)) return [];
-      const earlier = earlierOf(from, to, kinds[at]!);
+      if (hasEdge(observed, from, to, kinds[i]!)) return [];
+      const earlier = earlierOf(from, to, kinds[i]!);
       return earlier < 0 || earlier === to ? [] : [[to, earlier]];
     }),
   );
@@ -41,35 +42,36 @@ function hasEdge(graph: Graph, from: number, to: number, kind: number): boolean 
 export interface Swapper {
   readonly made: readonly Swap[];
   /**
-   * For each cycle, makes the possible swap of the closest transactions in `order`. If there is
-   * none, it reverts earlier swaps nearby, and does not repeat them. False if nothing changed.
+   * For each cycle, makes the possible swap whose transactions are closest in `order`. If none is
+   * possible, it reverts earlier swaps nearby and never repeats them. Returns whether anything
+   * changed.
    */
   mend(swaps: readonly (readonly Swap[])[], graph: Graph, order: Int32Array): boolean;
 }
 
 export function swapper(meter: Meter): Swapper {
   let made: Swap[] = [];
-  const takenBack = new Set<string>();
+  const reverted = new Set<string>();
   return {
     get made() {
       return made;
     },
     mend(swaps, graph, order) {
-      const place = new Int32Array(order.length);
-      for (let at = 0; at < order.length; at++) place[order[at]!] = at;
-      const distance = ([a, b]: Swap) => place[a]! - place[b]!;
+      const position = new Int32Array(order.length);
+      for (let i = 0; i < order.length; i++) position[order[i]!] = i;
+      const distance = ([a, b]: Swap) => position[a]! - position[b]!;
       const isPossible = ([before, transaction]: Swap) =>
-        !takenBack.has(`${before} ${transaction}`) &&
-        !leads(graph, place, transaction, before, meter);
+        !reverted.has(`${before} ${transaction}`) &&
+        !hasPath(graph, position, transaction, before, meter);
       let changed = false;
-      for (const some of swaps) {
-        const sorted = some
+      for (const candidates of swaps) {
+        const sorted = candidates
           .filter((swap) => distance(swap) > 0)
           .toSorted((a, b) => distance(a) - distance(b));
         const possible = sorted.find(isPossible);
-        const around = possible === undefined ? madeAround(made, sorted, place) : [];
+        const around = possible === undefined ? madeAround(made, sorted, position) : [];
         if (possible !== undefined) made.push(possible);
-        for (const swap of around) takenBack.add(swap.join(' '));
+        for (const swap of around) reverted.add(swap.join(' '));
         made = made.filter((swap) => !around.includes(swap));
         changed ||= possible !== undefined || around.length > 0;
       }
@@ -78,24 +80,34 @@ export function swapper(meter: Meter): Swapper {
   };
 }
 
-/** The swaps within the part of the order that these others span. */
-function madeAround(made: readonly Swap[], some: readonly Swap[], place: Int32Array): Swap[] {
-  const places = some.flat().map((t) => place[t]!);
-  const low = Math.min(...places);
-  const high = Math.max(...places);
-  const isInside = (t: number) => place[t]! >= low && place[t]! <= high;
+/** Returns the swaps already made that touch the part of the order which `candidates` span. */
+function madeAround(
+  made: readonly Swap[],
+  candidates: readonly Swap[],
+  position: Int32Array,
+): Swap[] {
+  const positions = candidates.flat().map((t) => position[t]!);
+  const low = Math.min(...positions);
+  const high = Math.max(...positions);
+  const isInside = (t: number) => position[t]! >= low && position[t]! <= high;
   return made.filter((swap) => swap.some(isInside));
 }
 
 /** Whether edges lead from one node to another that comes later in the order. */
-function leads(graph: Graph, place: Int32Array, from: number, to: number, meter: Meter): boolean {
+function hasPath(
+  graph: Graph,
+  position: Int32Array,
+  from: number,
+  to: number,
+  meter: Meter,
+): boolean {
   const seen = new Set([from]);
   for (const node of seen) {
     meter.step(graph.offsets[node + 1]! - graph.offsets[node]!);
     for (let edge = graph.offsets[node]!; edge < graph.offsets[node + 1]!; edge++) {
       const target = graph.targets[edge]!;
       if (target === to) return true;
-      if (place[target]! < place[to]!) seen.add(target);
+      if (position[target]! < position[to]!) seen.add(target);
     }
   }
   return false;

@@ -9,8 +9,8 @@
  *     append x 1    write    x     the item (x, 1)          -
  *     read y        read     y     where its items begin    2
  *
- * A read without an answer, as in a transaction with an unknown outcome, is `silent`. A read of a
- * register has one item, or none where it found nothing. A transaction takes a few hundred bytes.
+ * A read without a result, as in a transaction with an unknown outcome, is `silent`. A read of a
+ * register has one item, or none if it found nothing. A transaction takes a few hundred bytes.
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -21,10 +21,10 @@ import type { Meter } from '../meter.ts';
 export interface Transactions {
   readonly count: number;
   readonly outcome: Uint8Array;
-  /** Numbers of processes, without gaps; `processNames` has their names. */
+  /** Each transaction's client, as an index into `processNames`. */
   readonly process: Int32Array;
   readonly processNames: readonly ProcessId[];
-  /** Places of entries; `complete` is -1 without a completion. */
+  /** The positions of each transaction's entries; `complete` is -1 if there is no completion. */
   readonly invoke: Int32Array;
   readonly complete: Int32Array;
   /** Whether a completion before an invocation means that it came first in real time. */
@@ -38,7 +38,7 @@ export interface Transactions {
   readonly mopAt: Int32Array;
   readonly mopLength: Int32Array;
   /**
-   * The results of reads; several reads may share a position, or start at the same one (found.ts).
+   * The results of reads; several reads may share a position, or start at the same one.
    */
   readonly found: Int32Array;
   readonly keyNames: readonly Atom[];
@@ -53,7 +53,7 @@ export interface Transactions {
 export const outcomes = { ok: 0, fail: 1, info: 2 } as const;
 export const mopKinds = { write: 0, read: 1, silent: 2 } as const;
 
-/** The reads that count, in order, in separate columns. */
+/** The reads of the transactions that are known to have happened, as parallel arrays. */
 export interface Reads {
   readonly count: number;
   readonly mop: Int32Array;

@@ -26,7 +26,7 @@ import { excludedBy, implies, summaryOf } from './levels/levels.ts';
 import type { BudgetEnded } from '../meter.ts';
 import { invocationOf, type Transactions } from './transactions.ts';
 
-/** Everything that was found before the end, or before the budget was spent. */
+/** Everything that the search found before it finished or ran out of budget. */
 export interface IsolationFindings {
   readonly checker: string;
   readonly level: string;
@@ -37,6 +37,7 @@ export interface IsolationFindings {
   readonly anomalies: SimpleAnomalies;
   readonly cycles: readonly Cycle[];
   readonly explain: Explain;
+  /** Set if the budget ended the search. */
   readonly spent: BudgetEnded | undefined;
   /** Keys whose unobserved order of versions leaves the verdict open. */
   readonly open: readonly number[];
@@ -69,13 +70,7 @@ export function resultOf(found: IsolationFindings): CheckResult {
     !(found.isExplanation && counts.size === 0) &&
     implies(found.searched, found.level) &&
     !excludedBy(anomalyTypes).has(found.searched);
-  const verdict: Verdict = violated
-    ? invalid('safety')
-    : found.spent !== undefined
-      ? unknown('budget')
-      : found.open.length > 0 || !isProof
-        ? unknown('undecided')
-        : valid;
+  const verdict = verdictOf(found, violated, isProof);
   const isolation = summaryOf(anomalyTypes);
   return {
     checker: found.checker,
@@ -87,13 +82,24 @@ export function resultOf(found: IsolationFindings): CheckResult {
   };
 }
 
+/** `isProof` says whether a complete search without a violation proves the claimed level. */
+function verdictOf(
+  { spent, open }: IsolationFindings,
+  violated: boolean,
+  isProof: boolean,
+): Verdict {
+  if (violated) return invalid('safety');
+  if (spent !== undefined) return unknown('budget');
+  return open.length > 0 || !isProof ? unknown('undecided') : valid;
+}
+
 function countsOf({ anomalies, cycles }: IsolationFindings): ReadonlyMap<AnomalyName, number> {
   const counts = new Map<AnomalyName, number>(anomalies.counts);
   for (const { name } of cycles) counts.set(name, (counts.get(name) ?? 0) + 1);
   return counts;
 }
 
-/** The first few of each anomaly; those that the level forbids first. */
+/** Returns the first few findings of each anomaly, those that the level forbids first. */
 function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => boolean): Finding[] {
   const { txns, anomalies, cycles, words, explain } = found;
   const kindOf = (name: AnomalyName) => (violates(name) ? 'safety' : 'note');
@@ -136,12 +142,12 @@ const keysListedMax = 6;
 
 function wordingOf(name: AnomalyName, cycle: IsolationCycle): Required<Wording> {
   const base = cycleNames.find((each) => name === each || name.startsWith(`${each}-`))!;
-  const needs = name.endsWith('-process')
-    ? ', given the order of each client'
-    : name.endsWith('-realtime')
-      ? ', given real time'
-      : '';
-  return cycleWording(cycleTitles[base], cycleMeanings[base] + needs, cycle);
+  return cycleWording(cycleTitles[base], cycleMeanings[base] + describeVariant(name), cycle);
+}
+
+function describeVariant(name: AnomalyName): string {
+  if (name.endsWith('-process')) return ', given the order of each client';
+  return name.endsWith('-realtime') ? ', given real time' : '';
 }
 
 function summarySentence(
@@ -149,7 +155,7 @@ function summarySentence(
   verdict: Verdict,
   counts: ReadonlyMap<AnomalyName, number>,
   findings: readonly Finding[],
-  not: readonly string[],
+  weakestExcluded: readonly string[],
 ): string {
   const listed = anomalyOrder
     .filter((name) => counts.has(name))
@@ -161,7 +167,8 @@ function summarySentence(
       `not ${level} (${listed}): ${findings[0]!.summary}${ended}`,
       `not ${level}: ${findings[0]!.summary}; found ${listed}${ended}`,
     );
-  const weaker = not.length === 0 ? '' : `, but not ${not.join(', not ')} (${listed})`;
+  const weaker =
+    weakestExcluded.length === 0 ? '' : `, but not ${weakestExcluded.join(', not ')} (${listed})`;
   if (verdict.verdict === 'valid') return `${txns.count} transactions are ${level}${weaker}`;
   if (spent !== undefined)
     return `${spent.message}; until then, nothing that ${level} forbids was found${weaker}`;

@@ -75,19 +75,21 @@ export function openKeys(
   // Cheap compared with the trials, which prove nothing if all of them fail.
   if (orders.isRefuted()) return [];
   const implied = orders.implied();
+  // Assume that versions follow a topological order of the transactions. If that gives a forbidden
+  // cycle, swap some writers and try again.
   const priority = priorities(inCommitOrder(latestCommitsOf(txns, orders.reads)), graph.nodes);
   let trialsLeft = Math.ceil(edgesMax / (graph.targets.length + 1));
   for (const mask of strictestFirst(variant).map(orderMask)) {
-    const swapping = swapper(meter);
+    const repairs = swapper(meter);
     for (let count = 0; count < trialsMax && trialsLeft-- > 0; count++) {
-      const mended = withEdges(implied, swapping.made, meter);
-      const components = componentsOf(mended, mask, meter);
-      const order = inOrder(mended, mask, components, priority, meter);
+      const constrained = withEdges(implied, repairs.made, meter);
+      const components = componentsOf(constrained, mask, meter);
+      const order = inOrder(constrained, mask, components, priority, meter);
       const trial = orders.tried(order.filter((node) => node < txns.count));
       if (trial === undefined) break;
       if (!trial.isForbidden) return [];
       const swaps = swapsOf(trial.cycles, implied, txns.count, trial.earlierOf);
-      if (!swapping.mend(swaps, mended, order)) break;
+      if (!repairs.mend(swaps, constrained, order)) break;
     }
   }
   return unordered;
@@ -98,16 +100,16 @@ const strictestFirst = (variant: number): readonly number[] => [
   ...new Set([variants.length - 1, variant]),
 ];
 
-/** Each trial repairs the problems of the previous one. */
+/** The limit of attempts. Each one repairs the cycles of the previous one. */
 const trialsMax = 64;
-/** A limit over all trials; the first trial always runs. */
+/** Limits the edges of all attempts together. The first attempt always runs. */
 const edgesMax = 8_000_000;
 
-/** Positions in the order of commits. Moments come as early as possible. */
-function priorities(line: Int32Array, nodes: number): Int32Array {
-  const count = line.length;
+/** Ranks the nodes for the topological sort: moments first, then transactions in commit order. */
+function priorities(commitOrder: Int32Array, nodes: number): Int32Array {
+  const count = commitOrder.length;
   const priority = new Int32Array(nodes);
-  for (let place = 0; place < count; place++) priority[line[place]!] = nodes - count + place;
+  for (let i = 0; i < count; i++) priority[commitOrder[i]!] = nodes - count + i;
   for (let moment = count; moment < nodes; moment++) priority[moment] = moment - count;
   return priority;
 }

@@ -11,6 +11,7 @@ import type { Graph } from './graph.ts';
 
 export interface Components {
   readonly count: number;
+  /** The component of each node. */
   readonly of: Int32Array;
 }
 
@@ -20,9 +21,9 @@ export function componentsOf(graph: Graph, mask: number, meter: Meter): Componen
   meter.room(nodes * 4 * 6);
   const of = new Int32Array(nodes).fill(-1);
   const acyclic = beforeAllCycles(graph, mask, meter);
-  const count = acyclic.length === nodes ? 0 : numberRest(graph, mask, acyclic, of, meter);
+  const count = acyclic.length === nodes ? 0 : numberRemaining(graph, mask, acyclic, of, meter);
   const all = count + acyclic.length;
-  for (let at = 0; at < acyclic.length; at++) of[acyclic[at]!] = all - 1 - at;
+  for (let i = 0; i < acyclic.length; i++) of[acyclic[i]!] = all - 1 - i;
   return { count: all, of };
 }
 
@@ -37,8 +38,8 @@ function beforeAllCycles(graph: Graph, mask: number, meter: Meter): Int32Array {
   const queue = new Int32Array(nodes);
   let size = 0;
   for (let node = 0; node < nodes; node++) if (pending[node] === 0) queue[size++] = node;
-  for (let at = 0; at < size; at++) {
-    const node = queue[at]!;
+  for (let head = 0; head < size; head++) {
+    const node = queue[head]!;
     for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
       if ((kinds[edge]! & mask) === 0) continue;
       if (--pending[targets[edge]!]! === 0) queue[size++] = targets[edge]!;
@@ -54,16 +55,18 @@ function incomingEdges({ nodes, offsets, targets, kinds }: Graph, mask: number):
   return counts;
 }
 
-/** Numbers the components of the other nodes, and returns how many there are. */
-function numberRest(
+/**
+ * Runs Tarjan's algorithm on the nodes that are not `done`, and returns the number of components.
+ */
+function numberRemaining(
   { nodes, offsets, targets, kinds }: Graph,
   mask: number,
   done: Int32Array,
   of: Int32Array,
   meter: Meter,
 ): number {
-  // When it was reached, from 1; 0 if it was not. And the lowest such number reachable from it
-  // while it is open.
+  // `reached` is each node's discovery number, from 1, or 0 if it is unvisited. `low` is Tarjan's
+  // low-link: the lowest discovery number that the node can reach on the stack.
   const reached = new Int32Array(nodes);
   const low = new Int32Array(nodes);
   const stack = new Int32Array(nodes);

@@ -5,7 +5,7 @@
 import { larger } from '../../../src/core/data/larger.ts';
 import type { Meter } from '../../meter.ts';
 
-/** Bits, so that a set of kinds is one number. */
+/** The kinds of edge are bits, so that a set of kinds is one number. */
 export const kinds = { ww: 1, wr: 2, rw: 4, process: 8, realtime: 16 } as const;
 
 /** The kind of an edge that was inferred from a third transaction's read. */
@@ -27,13 +27,13 @@ export interface EdgeList {
   toGraph(nodes: number): Graph;
 }
 
-/** Empty, with room for the expected number. */
+/** Creates an empty list with capacity for the expected number of edges. */
 export function edgeList(meter: Meter, sizeExpected = 1024): EdgeList {
-  const room = Math.max(16, sizeExpected);
-  meter.take(room * bytesPerEdge);
-  const from = new Int32Array(room);
-  const to = new Int32Array(room);
-  const kind = new Int32Array(room);
+  const capacity = Math.max(16, sizeExpected);
+  meter.take(capacity * bytesPerEdge);
+  const from = new Int32Array(capacity);
+  const to = new Int32Array(capacity);
+  const kind = new Int32Array(capacity);
   // All lists share their methods, so that loops which add edges are compiled once.
   const list: GrowingEdges = { from, to, kind, size: 0, meter, add, toGraph };
   return list;
@@ -74,7 +74,7 @@ interface Edges {
   readonly size: number;
 }
 
-/** A counting sort. */
+/** Builds the graph by a counting sort of the edges by source. */
 function sorted({ from, to, kind, size }: Edges, nodes: number): Graph {
   const offsets = runningSums(edgeCounts(from, size, nodes));
   const next = offsets.slice(0, nodes);
@@ -83,14 +83,14 @@ function sorted({ from, to, kind, size }: Edges, nodes: number): Graph {
   // Created before the loop, because V8 deoptimizes at code after a hot loop that has not run yet.
   const graph = { nodes, offsets, targets, kinds: sortedKinds };
   for (let edge = 0; edge < size; edge++) {
-    const place = next[from[edge]!]!++;
-    targets[place] = to[edge]!;
-    sortedKinds[place] = kind[edge]!;
+    const slot = next[from[edge]!]!++;
+    targets[slot] = to[edge]!;
+    sortedKinds[slot] = kind[edge]!;
   }
   return graph;
 }
 
-/** The number of edges of each node, one place after the node's own. */
+/** Counts each node's edges at index `node + 1`, so that running sums give the offsets. */
 function edgeCounts(from: Int32Array, size: number, nodes: number): Int32Array {
   const counts = new Int32Array(nodes + 1);
   for (let edge = 0; edge < size; edge++) counts[from[edge]! + 1]!++;
@@ -98,63 +98,69 @@ function edgeCounts(from: Int32Array, size: number, nodes: number): Int32Array {
 }
 
 function runningSums(counts: Int32Array): Int32Array {
-  for (let at = 1; at < counts.length; at++) counts[at]! += counts[at - 1]!;
+  for (let i = 1; i < counts.length; i++) counts[i]! += counts[i - 1]!;
   return counts;
 }
 
+/** Returns a copy of the graph with an additional ww edge for each pair. */
 export function withEdges(
   graph: Graph,
   pairs: readonly (readonly [from: number, to: number])[],
   meter: Meter,
 ): Graph {
   const size = graph.targets.length;
-  const room = size + pairs.length;
-  meter.room(room * bytesPerEdge);
-  meter.step(room);
-  const from = new Int32Array(room);
-  const to = new Int32Array(room);
-  const kind = new Int32Array(room);
+  const capacity = size + pairs.length;
+  meter.room(capacity * bytesPerEdge);
+  meter.step(capacity);
+  const from = new Int32Array(capacity);
+  const to = new Int32Array(capacity);
+  const kind = new Int32Array(capacity);
   for (let node = 0; node < graph.nodes; node++)
     from.fill(node, graph.offsets[node], graph.offsets[node + 1]);
   to.set(graph.targets);
   kind.set(graph.kinds);
-  for (const [at, pair] of pairs.entries()) {
-    [from[size + at], to[size + at]] = pair;
-    kind[size + at] = kinds.ww;
+  for (const [i, pair] of pairs.entries()) {
+    [from[size + i], to[size + i]] = pair;
+    kind[size + i] = kinds.ww;
   }
-  return sorted({ from, to, kind, size: room }, graph.nodes);
+  return sorted({ from, to, kind, size: capacity }, graph.nodes);
 }
 
-/** A part of a graph with the edges between its nodes; `names` are their numbers in the whole. */
+/** An induced subgraph. `names` maps its nodes to their numbers in the whole graph. */
 export interface Part extends Graph {
   readonly names: Int32Array;
 }
 
 /**
- * The subgraph of these nodes. `place` is as large as the graph and filled with -1, and is
- * restored.
+ * Returns the subgraph induced by `nodes`. `localIndex` is scratch space with one element for each
+ * node of the graph. It must be filled with -1, and is left that way.
  */
-export function partOf(graph: Graph, nodes: Int32Array, place: Int32Array, meter: Meter): Part {
-  for (let i = 0; i < nodes.length; i++) place[nodes[i]!] = i;
+export function partOf(
+  graph: Graph,
+  nodes: Int32Array,
+  localIndex: Int32Array,
+  meter: Meter,
+): Part {
+  for (let i = 0; i < nodes.length; i++) localIndex[nodes[i]!] = i;
   const offsets = new Int32Array(nodes.length + 1);
   let size = 0;
   for (let i = 0; i < nodes.length; i++) {
     for (let e = graph.offsets[nodes[i]!]!; e < graph.offsets[nodes[i]! + 1]!; e++)
-      if (place[graph.targets[e]!]! >= 0) size++;
+      if (localIndex[graph.targets[e]!]! >= 0) size++;
     offsets[i + 1] = size;
   }
   meter.room(size * 5 + nodes.length * 8);
   meter.step(size + nodes.length);
   const targets = new Int32Array(size);
   const partKinds = new Uint8Array(size);
-  let at = 0;
+  let slot = 0;
   for (let i = 0; i < nodes.length; i++)
     for (let e = graph.offsets[nodes[i]!]!; e < graph.offsets[nodes[i]! + 1]!; e++) {
-      const target = place[graph.targets[e]!]!;
+      const target = localIndex[graph.targets[e]!]!;
       if (target < 0) continue;
-      targets[at] = target;
-      partKinds[at++] = graph.kinds[e]!;
+      targets[slot] = target;
+      partKinds[slot++] = graph.kinds[e]!;
     }
-  for (let i = 0; i < nodes.length; i++) place[nodes[i]!] = -1;
+  for (let i = 0; i < nodes.length; i++) localIndex[nodes[i]!] = -1;
   return { nodes: nodes.length, offsets, targets, kinds: partKinds, names: nodes };
 }

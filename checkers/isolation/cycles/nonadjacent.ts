@@ -19,16 +19,16 @@ import { shortestWalk, type Walk } from './walks.ts';
 
 const anyKind = 255;
 
-/** The shortest walk that was found over `others` and rw edges; undefined if there is none. */
+/** Returns a short cycle over rw edges and the kinds in `others`, or undefined if there is none. */
 export function nonadjacentWalk(graph: Graph, others: number, meter: Meter): Walk | undefined {
   const doubled = doubledOf(graph, others, meter);
-  const place = new Int32Array(doubled.nodes).fill(-1);
+  const localIndex = new Int32Array(doubled.nodes).fill(-1);
   let best: Walk | undefined;
   for (const nodes of cyclicOnes(componentsOf(doubled, anyKind, meter))) {
-    const part = partOf(doubled, nodes, place, meter);
+    const part = partOf(doubled, nodes, localIndex, meter);
     const walk = shortestWalk(part, rwStarts(part), anyKind, meter);
     if (walk !== undefined && (best === undefined || walk.nodes.length < best.nodes.length))
-      best = simple({ ...walk, nodes: walk.nodes.map((node) => part.names[node]! >> 1) });
+      best = toSimpleCycle({ ...walk, nodes: walk.nodes.map((node) => part.names[node]! >> 1) });
   }
   return best;
 }
@@ -61,14 +61,14 @@ function rwStarts(part: Part) {
 const startsMax = 256;
 
 /** Removes repeated nodes by cutting the walk at them, until it is a simple cycle. */
-function simple({ nodes, kinds: edgeKinds }: Walk): Walk {
+function toSimpleCycle({ nodes, kinds: edgeKinds }: Walk): Walk {
   for (const [second, node] of nodes.entries()) {
     const first = nodes.indexOf(node);
     if (first === second) continue;
-    const meets = edgeKinds[first] === kinds.rw && edgeKinds[second - 1] === kinds.rw;
-    const inside = (at: number) => at >= first && at < second;
-    const kept = (_: unknown, at: number) => inside(at) !== meets;
-    return simple({ nodes: nodes.filter(kept), kinds: edgeKinds.filter(kept) });
+    const wouldJoinRwEdges = edgeKinds[first] === kinds.rw && edgeKinds[second - 1] === kinds.rw;
+    const inside = (i: number) => i >= first && i < second;
+    const kept = (_: unknown, i: number) => inside(i) !== wouldJoinRwEdges;
+    return toSimpleCycle({ nodes: nodes.filter(kept), kinds: edgeKinds.filter(kept) });
   }
   return { nodes, kinds: edgeKinds };
 }

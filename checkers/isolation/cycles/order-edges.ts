@@ -2,8 +2,8 @@
  * Adds edges for the order of entries: between the transactions of one client, and from each
  * transaction to those that began after it completed.
  *
- * One edge for each pair would make *completed before* quadratic. A chain of moments takes linear
- * space instead:
+ * One edge for each pair would make *completed before* quadratic. A chain of helper nodes, called
+ * moments, takes linear space instead:
  *
  *     T0 ├──┤                T0 → m0 → T1, T2     a moment stands between the completions
  *     T1      ├───────┤      T1, T2 → m1 → T3     before it and the invocations after it
@@ -18,7 +18,7 @@ import type { Meter } from '../../meter.ts';
 import { outcomes, type Transactions } from '../transactions.ts';
 import { type EdgeList, kinds } from './graph.ts';
 
-/** Between transactions that are `known` to have happened. */
+/** Adds an edge between a client's consecutive transactions that are `known` to have happened. */
 export function addProcessEdges(txns: Transactions, known: Uint8Array, edges: EdgeList): void {
   const last = new Int32Array(txns.processNames.length).fill(-1);
   for (let t = 0; t < txns.count; t++) {
@@ -42,14 +42,14 @@ export function addRealtimeEdges(
   // A transaction that begins before any other has completed has no moment before it.
   for (let t = 0; t < txns.count; t++) {
     if (known[t] === 0) continue;
-    let isNew = true;
+    let needsMoment = true;
     for (; entry < txns.invoke[t]!; entry++) {
-      const done = completes[entry]! - 1;
-      if (done < 0) continue;
-      if (isNew) moment++;
-      if (isNew && moment > txns.count) edges.add(moment - 1, moment, kinds.realtime);
-      isNew = false;
-      edges.add(done, moment, kinds.realtime);
+      const completed = completes[entry]! - 1;
+      if (completed < 0) continue;
+      if (needsMoment) moment++;
+      if (needsMoment && moment > txns.count) edges.add(moment - 1, moment, kinds.realtime);
+      needsMoment = false;
+      edges.add(completed, moment, kinds.realtime);
     }
     if (moment >= txns.count) edges.add(moment, t, kinds.realtime);
   }

@@ -1,6 +1,6 @@
 /**
- * Finds cycles of every kind, exactly: in each component the most severe one, without a separate
- * time limit.
+ * Finds the most severe cycle in each strongly connected component of a dependency graph. The
+ * search is exact and has no time limit of its own.
  *
  * The names are in an order of severity: G0 before G1c before G-single-item before
  * G-nonadjacent-item before G2-item. So are their variants: a cycle of data dependencies alone is
@@ -60,25 +60,28 @@ interface Search {
 
 const data = kinds.ww | kinds.wr | kinds.rw;
 /** The non-data edges of each variant, indexed like `variants`. */
-const free = [0, kinds.process, kinds.process | kinds.realtime] as const;
+const orderKinds = [0, kinds.process, kinds.process | kinds.realtime] as const;
 
-/** The highest severity found in the graph, in this variant or one inside it. */
+/**
+ * Searches this variant and those inside it. Returns the most severe cycle found as an index into
+ * `cycleNames`, or the length of that list if there is none.
+ */
 function inComponents(graph: Graph, variant: number, search: Search): number {
   let best: number = cycleNames.length;
   const components = cyclicOnes(componentsOf(graph, orderMask(variant), search.meter));
   if (components.length === 0) return best;
-  const place = new Int32Array(graph.nodes).fill(-1);
+  const localIndex = new Int32Array(graph.nodes).fill(-1);
   for (const nodes of components) {
-    const part = partOf(graph, nodes, place, search.meter);
-    const named = namedAbove(part, search);
-    const inside = variant === 0 ? cycleNames.length : inComponents(part, variant - 1, named);
-    best = Math.min(best, inside, inPart(part, variant, inside, named));
+    const part = partOf(graph, nodes, localIndex, search.meter);
+    const partSearch = inSubgraph(part, search);
+    const inside = variant === 0 ? cycleNames.length : inComponents(part, variant - 1, partSearch);
+    best = Math.min(best, inside, inPart(part, variant, inside, partSearch));
   }
   return best;
 }
 
 /** Translates the nodes of a part's cycles to those of the whole graph. */
-const namedAbove = ({ names }: Part, search: Search): Search => ({
+const inSubgraph = ({ names }: Part, search: Search): Search => ({
   ...search,
   onCycle: ({ nodes, ...cycle }) =>
     search.onCycle({ ...cycle, nodes: nodes.map((node) => names[node]!) }),
@@ -87,7 +90,7 @@ const namedAbove = ({ names }: Part, search: Search): Search => ({
 /** Searches one component for cycles more severe than `known`, and returns the severity found. */
 function inPart(part: Part, variant: number, known: number, search: Search): number {
   for (let severity = 0; severity < known; severity++) {
-    const walk = questions[severity]!(part, free[variant]!, search);
+    const walk = finders[severity]!(part, orderKinds[variant]!, search);
     if (walk === undefined) continue;
     search.onCycle({ ...walk, name: `${cycleNames[severity]!}${variants[variant]!}` });
     return severity;
@@ -96,25 +99,26 @@ function inPart(part: Part, variant: number, known: number, search: Search): num
 }
 
 /** All kinds of edges that order transactions in a variant. */
-export const orderMask = (variant: number): number => data | free[variant]!;
+export const orderMask = (variant: number): number => data | orderKinds[variant]!;
 
-type Question = (part: Part, free: number, search: Search) => Walk | undefined;
+type CycleFinder = (part: Part, orderEdges: number, search: Search) => Walk | undefined;
 
 /** Indexed like `cycleNames`. */
-const questions: readonly Question[] = [
-  (part, free, { meter }) => cycleThrough(part, kinds.ww, kinds.ww | free, meter),
-  (part, free, { meter }) => cycleThrough(part, kinds.wr, kinds.ww | kinds.wr | free, meter),
-  (part, free, { meter, transactions }) => {
-    const mask = kinds.ww | kinds.wr | free;
+const finders: readonly CycleFinder[] = [
+  (part, orderEdges, { meter }) => cycleThrough(part, kinds.ww, kinds.ww | orderEdges, meter),
+  (part, orderEdges, { meter }) =>
+    cycleThrough(part, kinds.wr, kinds.ww | kinds.wr | orderEdges, meter),
+  (part, orderEdges, { meter, transactions }) => {
+    const mask = kinds.ww | kinds.wr | orderEdges;
     const order = componentsOf(part, mask, meter);
     const found =
-      (free & kinds.realtime) === 0
+      (orderEdges & kinds.realtime) === 0
         ? singles(part, mask, order, meter)
         : singlesInRealtime(part, mask, order, transactions, meter);
     return shortestWalk(part, found, mask, meter);
   },
-  (part, free, { meter }) => nonadjacentWalk(part, kinds.ww | kinds.wr | free, meter),
-  (part, free, { meter }) => cycleThrough(part, kinds.rw, data | free, meter),
+  (part, orderEdges, { meter }) => nonadjacentWalk(part, kinds.ww | kinds.wr | orderEdges, meter),
+  (part, orderEdges, { meter }) => cycleThrough(part, kinds.rw, data | orderEdges, meter),
 ];
 
 /** The shortest cycle over edges of `mask` that includes an edge of `kind`, if there is any. */

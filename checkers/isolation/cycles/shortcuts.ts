@@ -1,6 +1,6 @@
 /**
- * Shortens a cycle for people. The graph joins only neighbours in time or in a client's order, so a
- * cycle may pass hundreds of transactions where one step says the same:
+ * Shortens a cycle to make it readable. The graph joins only neighbours in time or in a client's
+ * order, so a cycle may pass through hundreds of transactions where one step says the same:
  *
  *     T6 → T9 → … → T3944 ─rw→ T6        T6 had completed before T3944 began ─rw→ T6
  *
@@ -18,23 +18,29 @@ export function withShortcuts(cycle: Cycle, txns: Transactions): Cycle {
     (order === 'realtime'
       ? txns.complete[from]! < txns.invoke[to]!
       : txns.process[from] === txns.process[to] && from < to);
-  const places = [...cycle.nodes.keys()].filter((place) => cycle.nodes[place]! < txns.count);
-  const nodeAt = (at: number): number => cycle.nodes[places[at % places.length]!]!;
-  const kindAt = (at: number): number => cycle.kinds[places[at]!]!;
+  const positions = [...cycle.nodes.keys()].filter(
+    (position) => cycle.nodes[position]! < txns.count,
+  );
+  const nodeAt = (step: number): number => cycle.nodes[positions[step % positions.length]!]!;
+  const kindAt = (step: number): number => cycle.kinds[positions[step]!]!;
   const short = { nodes: [] as number[], kinds: [] as number[] };
   let work = 0;
-  for (let at = 0; at < places.length;) {
-    let next = at + 1;
+  for (let step = 0; step < positions.length;) {
+    let next = step + 1;
     // The first edge is the one that the search began with, and gives the name.
-    const end = at === 0 || work > workMax ? 0 : places.length;
-    for (let over = at; over < end && kindAt(over) !== kinds.rw; over++, work++)
-      if (precedes(nodeAt(at), nodeAt(over + 1))) next = over + 1;
-    short.nodes.push(nodeAt(at));
-    short.kinds.push(next === at + 1 ? kindAt(at) : kinds[order]);
-    at = next;
+    const end = step === 0 || work > workMax ? 0 : positions.length;
+    for (
+      let candidate = step;
+      candidate < end && kindAt(candidate) !== kinds.rw;
+      candidate++, work++
+    )
+      if (precedes(nodeAt(step), nodeAt(candidate + 1))) next = candidate + 1;
+    short.nodes.push(nodeAt(step));
+    short.kinds.push(next === step + 1 ? kindAt(step) : kinds[order]);
+    step = next;
   }
   return { ...cycle, ...short };
 }
 
-/** A cycle without shortcuts would take quadratic time. */
+/** Limits the search, which would take quadratic time on a cycle without shortcuts. */
 const workMax = 5_000_000;

@@ -8,14 +8,17 @@
  *
  * Real time allows a shortcut, because moments form a chain: b reaches a through a moment exactly
  * if the earliest moment reachable from b is no later than the latest one that reaches a. Two
- * sweeps answer this for all edges.
+ * sweeps decide this for all edges.
  */
 import type { Meter } from '../../meter.ts';
 import type { Components } from './components.ts';
 import { kinds, type Part } from './graph.ts';
 import type { Start } from './walks.ts';
 
-/** Some of the rw edges with a path back over `mask` edges. `order` is that of the mask's edges. */
+/**
+ * Returns some of the rw edges that have a path back over `mask` edges. `order` holds the
+ * components over the `mask` edges.
+ */
 export function singles(part: Part, mask: number, order: Components, meter: Meter): Start[] {
   // A path back leads forward in that order, so the edge itself must lead backward.
   const leadsBack = ({ from, to }: Start) => order.of[to]! > order.of[from]!;
@@ -39,7 +42,7 @@ export function singles(part: Part, mask: number, order: Components, meter: Mete
   return [];
 }
 
-/** The same for paths back through a moment; moments are numbered from `transactions`. */
+/** Like `singles`, for paths back through a moment. Nodes from `transactions` up are moments. */
 export function singlesInRealtime(
   part: Part,
   mask: number,
@@ -79,7 +82,7 @@ function sweepOrder({ count, of }: Components): Int32Array {
   return order;
 }
 
-/** Transactions are numbered in the order of their invocations. */
+/** Returns the rw edges, those that lead furthest back in invocation order first. */
 function rwEdges(part: Part, meter: Meter): Start[] {
   const edges: Start[] = [];
   for (let from = 0; from < part.nodes; from++)

@@ -8,8 +8,8 @@ import type { Components } from './components.ts';
 import type { Graph } from './graph.ts';
 
 /**
- * `priority` has a unique number for each node. Only edges of the kinds in `mask` count;
- * `components` are those over them.
+ * Returns the nodes in topological order. `priority` has a unique number for each node. Only edges
+ * of the kinds in `mask` count, and the components must be those over the same edges.
  */
 export function inOrder(
   graph: Graph,
@@ -22,6 +22,7 @@ export function inOrder(
   meter.room(nodes * 4 * 7);
   const byPriority = new Int32Array(nodes);
   for (let node = 0; node < nodes; node++) byPriority[priority[node]!] = node;
+  // Group the nodes by component: `members[first[c]]` is the first node of component c.
   const first = new Int32Array(count + 1);
   for (let node = 0; node < nodes; node++) first[of[node]! + 1]!++;
   for (let component = 0; component < count; component++)
@@ -29,26 +30,27 @@ export function inOrder(
   const next = first.slice(0, count);
   const members = new Int32Array(nodes);
   for (const node of byPriority) members[next[of[node]!]!++] = node;
-  const earlier = new Int32Array(count);
+  const inDegree = new Int32Array(count);
   const forward = (node: number, onForward: (component: number) => void) => {
     for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
       const component = of[targets[edge]!]!;
       if ((kinds[edge]! & mask) !== 0 && component !== of[node]) onForward(component);
     }
   };
-  for (let node = 0; node < nodes; node++) forward(node, (component) => void earlier[component]!++);
+  for (let node = 0; node < nodes; node++)
+    forward(node, (component) => void inDegree[component]!++);
   const ready = heap(count);
   const priorityOf = (component: number) => priority[members[first[component]!]!]!;
   for (let component = 0; component < count; component++)
-    if (earlier[component] === 0) ready.push(priorityOf(component));
+    if (inDegree[component] === 0) ready.push(priorityOf(component));
   const order = new Int32Array(nodes);
   let size = 0;
   while (ready.size > 0) {
     const component = of[byPriority[ready.pop()]!]!;
-    for (let at = first[component]!; at < first[component + 1]!; at++) {
-      order[size++] = members[at]!;
-      forward(members[at]!, (later) => {
-        if (--earlier[later]! === 0) ready.push(priorityOf(later));
+    for (let i = first[component]!; i < first[component + 1]!; i++) {
+      order[size++] = members[i]!;
+      forward(members[i]!, (later) => {
+        if (--inDegree[later]! === 0) ready.push(priorityOf(later));
       });
     }
     meter.step(first[component + 1]! - first[component]!);
@@ -57,31 +59,31 @@ export function inOrder(
 }
 
 /** A heap that returns the smallest number first. */
-function heap(room: number) {
-  const items = new Int32Array(room + 1);
+function heap(capacity: number) {
+  const items = new Int32Array(capacity + 1);
   let size = 0;
   return {
     get size() {
       return size;
     },
     push(item: number) {
-      let at = ++size;
-      for (; at > 1 && items[at >> 1]! > item; at >>= 1) items[at] = items[at >> 1]!;
-      items[at] = item;
+      let slot = ++size;
+      for (; slot > 1 && items[slot >> 1]! > item; slot >>= 1) items[slot] = items[slot >> 1]!;
+      items[slot] = item;
     },
     pop(): number {
       const top = items[1]!;
       const item = items[size--]!;
-      let at = 1;
+      let slot = 1;
       for (;;) {
-        let child = 2 * at;
+        let child = 2 * slot;
         if (child > size) break;
         if (child < size && items[child + 1]! < items[child]!) child++;
         if (items[child]! >= item) break;
-        items[at] = items[child]!;
-        at = child;
+        items[slot] = items[child]!;
+        slot = child;
       }
-      items[at] = item;
+      items[slot] = item;
       return top;
     },
   };

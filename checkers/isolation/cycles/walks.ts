@@ -1,6 +1,6 @@
 /**
- * The shortest closed walk through a graph, over edges of some kinds, by breadth-first search: the
- * shortest proof of a cycle for a person to follow.
+ * Finds a short closed walk over edges of some kinds by breadth-first search, so that the proof of
+ * a cycle is easy to follow.
  *
  * All starts are tried as long as that is cheap. So the walk is the shortest of all in components
  * of a readable size, and a short one in larger ones.
@@ -58,7 +58,7 @@ interface Search {
   readonly graph: Graph;
   readonly mask: number;
   readonly meter: Meter;
-  /** The start that reached the node last. */
+  /** The stamp of the last search that reached each node, so the array is never cleared. */
   readonly seen: Int32Array;
   readonly edgeTo: Int32Array;
   readonly cameFrom: Int32Array;
@@ -75,13 +75,13 @@ function walkFrom(search: Search, start: Start, shorterThan: number): Walk | und
   let end = 1;
   let depthEnd = 1;
   let length = 1;
-  for (let at = 0; at < end; at++) {
-    if (at === depthEnd) {
+  for (let head = 0; head < end; head++) {
+    if (head === depthEnd) {
       depthEnd = end;
       length++;
     }
     if (length >= shorterThan) return undefined;
-    const node = queue[at]!;
+    const node = queue[head]!;
     if (node === start.from) return walkBack(search, start);
     meter.step(graph.offsets[node + 1]! - graph.offsets[node]! + 1);
     for (let edge = graph.offsets[node]!; edge < graph.offsets[node + 1]!; edge++) {

@@ -71,14 +71,14 @@ const implied: Readonly<Record<string, readonly string[]>> = {
 /** The anomalies with everything that they imply, directly or not, in every variant. */
 export function closureOf(anomalies: Iterable<string>): ReadonlySet<string> {
   const all = new Set<string>();
-  const due = [...anomalies];
-  for (let name = due.pop(); name !== undefined; name = due.pop()) {
+  const pending = [...anomalies];
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
     if (all.has(name)) continue;
     all.add(name);
     const [base, suffix] = splitVariant(name);
-    due.push(...(implied[base] ?? []).map((each) => each + suffix));
-    if (suffix === '') due.push(`${base}-process`);
-    if (suffix === '-process') due.push(`${base}-realtime`);
+    pending.push(...(implied[base] ?? []).map((each) => each + suffix));
+    if (suffix === '') pending.push(`${base}-process`);
+    if (suffix === '-process') pending.push(`${base}-realtime`);
   }
   return all;
 }

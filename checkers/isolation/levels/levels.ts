@@ -137,7 +137,7 @@ const aliases: Readonly<Record<string, string>> = {
 /** The levels that a history can be proved to satisfy. */
 export const decidedLevels = Object.keys(levels).filter((name) => levels[name]!.decided === true);
 
-/** In any letter case, and with the colon of a Clojure keyword. */
+/** Resolves aliases. It accepts any letter case, and the leading colon of a Clojure keyword. */
 export function levelNamed(name: string): string {
   const plain = name.replace(/^:/, '').toLowerCase();
   return Object.entries(aliases).find(([alias]) => alias.toLowerCase() === plain)?.[1] ?? plain;
@@ -146,6 +146,7 @@ export function levelNamed(name: string): string {
 export const implies = (level: string, other: string): boolean =>
   level === other || weakerThan(level).includes(other);
 
+/** Returns the levels that these anomalies rule out. */
 export function excludedBy(anomalies: Iterable<string>): ReadonlySet<string> {
   const present = closureOf(anomalies);
   const excluded = new Set<string>();
@@ -174,7 +175,7 @@ export const variantOf = (name: string): number =>
     ),
   );
 
-/** The weakest excluded levels, and the other levels. */
+/** Splits the excluded levels into the weakest ones (`not`) and the rest (`alsoNot`). */
 export function summaryOf(anomalyTypes: readonly string[]): IsolationSummary {
   const excluded = excludedBy(anomalyTypes);
   const isWeakest = (name: string) => !weakerThan(name).some((each) => excluded.has(each));

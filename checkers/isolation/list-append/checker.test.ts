@@ -245,7 +245,7 @@ describe('a history that cannot be judged', () => {
     });
   });
 
-  test('is refused where an answer is that of another transaction', async () => {
+  test('is rejected if a completion belongs to another transaction', async () => {
     const history = txns('ok: append x 1, r y []');
     const [invocation, completion] = history.entries;
     const other = {

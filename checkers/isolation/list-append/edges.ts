@@ -17,7 +17,7 @@ import type { Transactions } from '../transactions.ts';
 import { unreadAppends, type UnreadAppends } from './unread.ts';
 import type { VersionOrders } from './version-orders.ts';
 
-/** Returns the appends that no read shows; there are no dependencies between those. */
+/** Adds the edges. Returns the appends that no read shows, which have no edges between them. */
 export function addDataEdges(
   txns: Transactions,
   orders: VersionOrders,
@@ -48,7 +48,7 @@ export function addDataEdges(
       if (other !== reader && other !== writer) edges.add(reader, other, kinds.rw);
     }
   }
-  addLastOnes(txns, orders, unread, edges);
+  addEdgesToUnread(txns, orders, unread, edges);
   return unread;
 }
 
@@ -85,14 +85,14 @@ function successors(
     // The version after the current one, and the next one after it by another writer.
     let later = noNext;
     let afterLater = noNext;
-    for (let at = txns.mopAt[mop]! + txns.mopLength[mop]! - 1; at >= txns.mopAt[mop]!; at--) {
-      const item = txns.found[at]!;
+    for (let i = txns.mopAt[mop]! + txns.mopLength[mop]! - 1; i >= txns.mopAt[mop]!; i--) {
+      const item = txns.found[i]!;
       const writer = txns.writer[item]!;
       const happened = writer >= 0 && known[writer] === 1;
-      const same = later >= 0 && txns.writer[later] === writer;
-      next[item] = same ? afterLater : later;
+      const isSameWriter = later >= 0 && txns.writer[later] === writer;
+      next[item] = isSameWriter ? afterLater : later;
       if (!happened) continue;
-      if (!same) {
+      if (!isSameWriter) {
         if (later >= 0) edges.add(writer, txns.writer[later]!, kinds.ww);
         afterLater = later;
       }
@@ -105,7 +105,7 @@ function successors(
 }
 
 /** Adds ww edges from the writer of a key's last read version to those of its unread appends. */
-function addLastOnes(
+function addEdgesToUnread(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
   { offsets, writers }: UnreadAppends,
@@ -114,11 +114,12 @@ function addLastOnes(
   for (let key = 0; key < longest.length; key++) {
     const mop = longest[key]!;
     if (mop < 0 || broken[key] === 1) continue;
-    let at = txns.mopAt[mop]! + txns.mopLength[mop]! - 1;
+    let position = txns.mopAt[mop]! + txns.mopLength[mop]! - 1;
     const happened = (writer: number) => writer >= 0 && known[writer] === 1;
-    while (at >= txns.mopAt[mop]! && !happened(txns.writer[txns.found[at]!]!)) at--;
-    if (at < txns.mopAt[mop]!) continue;
-    const last = txns.writer[txns.found[at]!]!;
+    while (position >= txns.mopAt[mop]! && !happened(txns.writer[txns.found[position]!]!))
+      position--;
+    if (position < txns.mopAt[mop]!) continue;
+    const last = txns.writer[txns.found[position]!]!;
     for (let i = offsets[key]!; i < offsets[key + 1]!; i++)
       if (writers[i] !== last) edges.add(last, writers[i]!, kinds.ww);
   }

@@ -10,23 +10,23 @@ export function dependencyEvidence(
   orders: VersionOrders,
   words: Words,
 ): (from: number, to: number, kind: number) => Evidence {
-  const place = placeIn(txns, orders);
+  const positionOf = versionPositions(txns, orders);
   return (from, to, kind) => {
     if (kind === kinds.wr) return readFrom(txns, words, from, to);
     return kind === kinds.ww
-      ? overwritten(txns, words, place, from, to)
-      : missed(txns, words, place, from, to);
+      ? overwritten(txns, words, positionOf, from, to)
+      : missed(txns, words, positionOf, from, to);
   };
 }
 
 /** The position of an item in the order of its key, from 0; infinite if no read shows it. */
-const placeIn =
+const versionPositions =
   ({ itemKeys, mopAt, mopLength, found }: Transactions, { longest }: VersionOrders) =>
   (item: number): number => {
     const mop = longest[itemKeys[item]!]!;
     if (mop < 0) return Number.POSITIVE_INFINITY;
-    const at = found.subarray(mopAt[mop], mopAt[mop]! + mopLength[mop]!).indexOf(item);
-    return at < 0 ? Number.POSITIVE_INFINITY : at;
+    const position = found.subarray(mopAt[mop], mopAt[mop]! + mopLength[mop]!).indexOf(item);
+    return position < 0 ? Number.POSITIVE_INFINITY : position;
   };
 
 function mopsOf(txns: Transactions, transaction: number, kind: number): number[] {
@@ -51,17 +51,23 @@ function readFrom(txns: Transactions, words: Words, from: number, to: number): E
   };
 }
 
-type Place = (item: number) => number;
+type PositionOf = (item: number) => number;
 
-/** Of all appends of the two to one key, the closest pair. */
-function overwritten(txns: Transactions, words: Words, place: Place, from: number, to: number) {
+/** Explains a ww edge by the closest pair of appends that the two transactions made to one key. */
+function overwritten(
+  txns: Transactions,
+  words: Words,
+  positionOf: PositionOf,
+  from: number,
+  to: number,
+) {
   let best: { earlier: number; later: number; distance: number } | undefined;
   for (const a of mopsOf(txns, from, mopKinds.write))
     for (const b of mopsOf(txns, to, mopKinds.write)) {
       if (txns.mopKey[a] !== txns.mopKey[b]) continue;
       const earlier = txns.mopAt[a]!;
       const later = txns.mopAt[b]!;
-      const distance = place(later) - place(earlier);
+      const distance = positionOf(later) - positionOf(earlier);
       if (distance > 0 && (best === undefined || distance < best.distance))
         best = { earlier, later, distance };
     }
@@ -74,13 +80,20 @@ function overwritten(txns: Transactions, words: Words, place: Place, from: numbe
   };
 }
 
-function missed(txns: Transactions, words: Words, place: Place, from: number, to: number) {
+/** Explains an rw edge by a read of `from` and the nearest append of `to` that it lacks. */
+function missed(
+  txns: Transactions,
+  words: Words,
+  positionOf: PositionOf,
+  from: number,
+  to: number,
+) {
   let best: { read: number; later: number; distance: number } | undefined;
   for (const read of mopsOf(txns, from, mopKinds.read))
     for (const b of mopsOf(txns, to, mopKinds.write)) {
       if (txns.mopKey[read] !== txns.mopKey[b]) continue;
       const later = txns.mopAt[b]!;
-      const distance = place(later) - txns.mopLength[read]!;
+      const distance = positionOf(later) - txns.mopLength[read]!;
       if (distance >= 0 && (best === undefined || distance < best.distance))
         best = { read, later, distance };
     }
@@ -89,7 +102,7 @@ function missed(txns: Transactions, words: Words, place: Place, from: number, to
   return {
     key,
     values: [words.found(read), words.value(later)],
-    ...(place(later) === Number.POSITIVE_INFINITY && { neverRead: true as const }),
+    ...(positionOf(later) === Number.POSITIVE_INFINITY && { neverRead: true as const }),
     description: `${words.name(from)} read ${words.found(read)} of key ${key}, without ${words.value(later)}, which ${words.name(to)} appended`,
   };
 }

@@ -13,7 +13,9 @@ import type { SimpleAnomalies, Words } from '../findings.ts';
 import type { Meter } from '../../meter.ts';
 import { mopKinds, type Transactions } from '../transactions.ts';
 
-/** `earlierMop`: for each mop, the previous one of the same transaction and key. */
+/**
+ * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
+ */
 export function findInternal(
   txns: Transactions,
   known: Uint8Array,
@@ -44,27 +46,32 @@ export function findInternal(
       if (mopKind[mop] === mopKinds.write)
         for (let read = before; read >= 0; read = earlierMop[read]!) {
           if (mopKind[read] === mopKinds.write) break;
-          const future = mopKind[read] === mopKinds.read ? ownLater(txns, t, read) : -1;
+          const future = mopKind[read] === mopKinds.read ? futureItemIn(txns, t, read) : -1;
           if (future >= 0) reportFuture(t, mop, future);
         }
-      if (mopKind[mop] === mopKinds.read && !fits(txns, earlierMop, mop, meter))
+      if (mopKind[mop] === mopKinds.read && !matchesOwnOperations(txns, earlierMop, mop, meter))
         reportInternal(t, mop);
     }
   }
 }
 
-/** An item of a read that the same transaction appends later, or -1. */
-function ownLater(txns: Transactions, transaction: number, mop: number): number {
+/** Returns an item of the read that the same transaction appends only later, or -1. */
+function futureItemIn(txns: Transactions, transaction: number, mop: number): number {
   const { mopAt, mopLength, found, writer, writerMop } = txns;
-  for (let at = mopAt[mop]! + mopLength[mop]! - 1; at >= mopAt[mop]!; at--) {
-    const item = found[at]!;
+  for (let i = mopAt[mop]! + mopLength[mop]! - 1; i >= mopAt[mop]!; i--) {
+    const item = found[i]!;
     if (writer[item] === transaction && writerMop[item]! > mop) return item;
   }
   return -1;
 }
 
 /** Compares a read, from its end, with the transaction's earlier operations on the key. */
-function fits(txns: Transactions, earlierMop: Int32Array, read: number, meter: Meter): boolean {
+function matchesOwnOperations(
+  txns: Transactions,
+  earlierMop: Int32Array,
+  read: number,
+  meter: Meter,
+): boolean {
   const { mopKind, mopAt, mopLength, found } = txns;
   const begin = mopAt[read]!;
   let end = begin + mopLength[read]!;

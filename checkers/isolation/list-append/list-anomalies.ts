@@ -13,7 +13,9 @@ import { outcomes, transactionOf, type Transactions } from '../transactions.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
 import type { VersionOrders } from './version-orders.ts';
 
-/** `earlierMop`: for each mop, the previous one of the same transaction and key. */
+/**
+ * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
+ */
 export function findListAnomalies(
   txns: Transactions,
   orders: VersionOrders,
@@ -30,37 +32,46 @@ export function findListAnomalies(
     anomalies.add('duplicate-elements', [t], () => `${name(t)} ${read(mop)}: an element twice`);
   }
   for (const mop of orders.incompatible) {
-    const whole = orders.longest[txns.mopKey[mop]!]!;
+    const longestRead = orders.longest[txns.mopKey[mop]!]!;
     const t = transactionOf(txns, mop);
-    const other = transactionOf(txns, whole);
-    anomalies.add('incompatible-order', [t, other], () => fork(txns, words, mop, whole));
+    const other = transactionOf(txns, longestRead);
+    anomalies.add('incompatible-order', [t, other], () =>
+      describeFork(txns, words, mop, longestRead),
+    );
   }
   findBadReads(txns, orders.reads, later, words, anomalies, meter);
-  againstOwnOrder(txns, orders, earlier, words, anomalies, meter);
-  dirtyUpdates(txns, orders, words, anomalies);
+  findReorderedAppends(txns, orders, earlier, words, anomalies, meter);
+  findDirtyUpdates(txns, orders, words, anomalies);
 }
 
-/** Where two reads of a list part, and which transactions appended the two elements there. */
-function fork(txns: Transactions, { name, key, value }: Words, one: number, other: number): string {
-  const itemOf = (mop: number, at: number) => txns.found[txns.mopAt[mop]! + at]!;
-  let at = 0;
-  while (at < txns.mopLength[one]! - 1 && itemOf(one, at) === itemOf(other, at)) at++;
-  const a = txns.writer[itemOf(one, at)]!;
-  const b = txns.writer[itemOf(other, at)]!;
+/**
+ * Describes where two reads of a list diverge, and which transactions appended the elements there.
+ */
+function describeFork(
+  txns: Transactions,
+  { name, key, value }: Words,
+  one: number,
+  other: number,
+): string {
+  const itemOf = (mop: number, index: number) => txns.found[txns.mopAt[mop]! + index]!;
+  let index = 0;
+  while (index < txns.mopLength[one]! - 1 && itemOf(one, index) === itemOf(other, index)) index++;
+  const a = txns.writer[itemOf(one, index)]!;
+  const b = txns.writer[itemOf(other, index)]!;
   const branch = (mop: number, writer: number) =>
-    `${name(transactionOf(txns, mop))} read ${value(itemOf(mop, at))}${writer < 0 ? '' : ` (appended by ${name(writer)})`}`;
+    `${name(transactionOf(txns, mop))} read ${value(itemOf(mop, index))}${writer < 0 ? '' : ` (appended by ${name(writer)})`}`;
   const overlap =
     a >= 0 &&
     b >= 0 &&
     a !== b &&
     txns.invoke[a]! < txns.complete[b]! &&
     txns.invoke[b]! < txns.complete[a]!;
-  const where = at === 0 ? 'at its first element' : `after ${value(itemOf(one, at - 1))}`;
+  const where = index === 0 ? 'at its first element' : `after ${value(itemOf(one, index - 1))}`;
   return `key ${key(txns.mopKey[one]!)} forks ${where}, where ${branch(one, a)} and ${branch(other, b)}${overlap ? '; the two appends were concurrent' : ''}`;
 }
 
-/** Elements in a read without, or before, one that the same transaction had appended earlier. */
-function againstOwnOrder(
+/** Reports reads that show an element without, or before, an earlier append of the same writer. */
+function findReorderedAppends(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
   earlier: Int32Array,
@@ -83,8 +94,8 @@ function againstOwnOrder(
     const mop = longest[k]!;
     if (mop < 0 || broken[k] === 1) continue;
     meter.step(txns.mopLength[mop]);
-    for (let at = txns.mopAt[mop]!; at < txns.mopAt[mop]! + txns.mopLength[mop]!; at++) {
-      const item = txns.found[at]!;
+    for (let i = txns.mopAt[mop]!; i < txns.mopAt[mop]! + txns.mopLength[mop]!; i++) {
+      const item = txns.found[i]!;
       shown[item] = 1;
       const before = earlier[item]!;
       if (before < 0 || shown[before] === 1) continue;
@@ -93,7 +104,7 @@ function againstOwnOrder(
   }
 }
 
-function dirtyUpdates(
+function findDirtyUpdates(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
   { name, key, value }: Words,
@@ -104,8 +115,8 @@ function dirtyUpdates(
     const mop = longest[k]!;
     if (mop < 0 || broken[k] === 1) continue;
     let dirty = -1;
-    for (let at = txns.mopAt[mop]!; at < txns.mopAt[mop]! + txns.mopLength[mop]!; at++) {
-      const item = txns.found[at]!;
+    for (let i = txns.mopAt[mop]!; i < txns.mopAt[mop]! + txns.mopLength[mop]!; i++) {
+      const item = txns.found[i]!;
       const writer = txns.writer[item]!;
       if (writer >= 0 && txns.outcome[writer] === outcomes.fail) dirty = item;
       else if (dirty >= 0 && writer >= 0 && known[writer] === 1) {

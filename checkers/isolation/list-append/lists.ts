@@ -1,6 +1,6 @@
 /**
- * Transactions that append to lists and read them: `["append", key, value]`, `["r", key, [value,
- * …]]`; null is the empty list.
+ * The kind of transaction that appends to lists and reads them. Its micro-operations are
+ * `["append", key, value]` and `["r", key, list]`, where null is the empty list.
  */
 import type { Kind } from '../read-transactions.ts';
 

@@ -30,7 +30,7 @@ test('an append that some read shows is missed, not lost', async () => {
   expect(summary).toMatch(/^missed append: T42/);
 });
 
-test('two lists that do not fit are told by where they part', async () => {
+test('incompatible lists are reported by where they diverge', async () => {
   const forked = ['append x 1', 'append x 2', 'append x 3', 'r x [1,2]', 'r x [1,3]'];
   expect((await judged('list-append', inTurn(forked))).summary).toContain(
     'key "x" forks after 1, where T8 read 3 (appended by T4) and T6 read 2 (appended by T2)',

@@ -12,7 +12,7 @@ import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/i
 import type { CheckResult, Finding } from '../../../src/core/findings/verdict.ts';
 import { excludedBy } from '../levels/levels.ts';
 
-/** Such a cycle is easy to follow as it is. */
+/** A cycle of at most this many steps is easy to follow, and is not shortened. */
 const readableStepsMax = 3;
 
 export function withLostAppends(result: CheckResult, history: History, level: string): CheckResult {
@@ -46,15 +46,15 @@ function asLostAppend(finding: Finding, history: History, hasRealTime: boolean):
   };
   const isShortened = hasRealTime && steps.length > readableStepsMax;
   if (!neverRead && !isShortened) return finding;
-  const rest = steps.find(
+  const visiblePart = steps.find(
     ({ from, because }) => from.invokeIndex === write.invokeIndex && because === 'wr',
   );
-  const ago = between(history, write.completeIndex!, read.invokeIndex);
+  const ago = timeBetween(history, write.completeIndex!, read.invokeIndex);
   return {
     ...finding,
     summary: `${neverRead ? 'lost' : 'missed'} append: ${reader} read key ${key} without ${values![1]}, which ${writer} had appended ${ago}before`,
     story: [
-      `${neverRead ? 'No read ever' : 'Another read'} shows ${values![1]}${rest ? `; another part of ${writer} took effect: ${rest.description}` : ''}.`,
+      `${neverRead ? 'No read ever' : 'Another read'} shows ${values![1]}${visiblePart ? `; another part of ${writer} took effect: ${visiblePart.description}` : ''}.`,
     ],
     entries: [
       ...new Set([read.invokeIndex, write.invokeIndex, ...(isShortened ? [] : finding.entries)]),
@@ -64,7 +64,7 @@ function asLostAppend(finding: Finding, history: History, hasRealTime: boolean):
 }
 
 /** `31 s `; empty for a history without times, whose entries are a nanosecond apart at most. */
-function between(history: History, from: number, to: number): string {
+function timeBetween(history: History, from: number, to: number): string {
   const [first, last] = [from, to].map((index) => eachEntry(history, index).next().value);
   if (first?.index !== from || last?.index !== to) return '';
   const timeNs = last.timeNs - first.timeNs;

@@ -9,7 +9,7 @@ import type { Transactions } from '../transactions.ts';
 import type { VersionOrders } from './version-orders.ts';
 
 export interface UnreadAppends {
-  /** Indexed by key. */
+  /** The writers of key k are `writers[offsets[k]]` up to `writers[offsets[k + 1]]`, exclusive. */
   readonly offsets: Int32Array;
   /** Transactions, each once per key. */
   readonly writers: Int32Array;
@@ -30,10 +30,10 @@ export function unreadAppends(
   unread.sort((a, b) => itemKeys[a]! - itemKeys[b]! || writer[a]! - writer[b]!);
   const offsets = new Int32Array(keyNames.length + 1);
   const writers: number[] = [];
-  for (const [at, item] of unread.entries()) {
-    const before = at === 0 ? item : unread[at - 1]!;
+  for (const [i, item] of unread.entries()) {
+    const before = i === 0 ? item : unread[i - 1]!;
     const isSame = itemKeys[before] === itemKeys[item] && writer[before] === writer[item];
-    if (at > 0 && isSame) continue;
+    if (i > 0 && isSame) continue;
     writers.push(writer[item]!);
     offsets[itemKeys[item]! + 1]!++;
   }
@@ -41,18 +41,18 @@ export function unreadAppends(
   return { offsets, writers: Int32Array.from(writers) };
 }
 
-/** Keys with such appends by two transactions of one component. */
+/** Returns the keys that have unread appends by two transactions of the same component. */
 export function unorderedKeys(
   { offsets, writers }: UnreadAppends,
   { count, of }: Components,
 ): number[] {
-  const keyOf = new Int32Array(count).fill(-1);
+  const lastKey = new Int32Array(count).fill(-1);
   const unordered: number[] = [];
   for (let key = 0; key + 1 < offsets.length; key++)
     for (let i = offsets[key]!; i < offsets[key + 1]!; i++) {
       const component = of[writers[i]!]!;
-      if (keyOf[component] === key && unordered.at(-1) !== key) unordered.push(key);
-      keyOf[component] = key;
+      if (lastKey[component] === key && unordered.at(-1) !== key) unordered.push(key);
+      lastKey[component] = key;
     }
   return unordered;
 }
@@ -63,12 +63,12 @@ export function addUnreadInOrder(
   order: Int32Array,
   edges: EdgeList,
 ): void {
-  const place = new Int32Array(order.length);
-  for (const [at, t] of order.entries()) place[t] = at;
+  const position = new Int32Array(order.length);
+  for (const [index, t] of order.entries()) position[t] = index;
   for (let key = 0; key + 1 < offsets.length; key++) {
     const sorted = writers
       .subarray(offsets[key], offsets[key + 1])
-      .toSorted((a, b) => place[a]! - place[b]!);
+      .toSorted((a, b) => position[a]! - position[b]!);
     for (let i = 1; i < sorted.length; i++) edges.add(sorted[i - 1]!, sorted[i]!, kinds.ww);
   }
 }

@@ -4,8 +4,8 @@
  * be a prefix of it (Kingsbury & Alvaro, *Elle*, VLDB 2020, §4.2.3: traceability).
  *
  *     read x → [1, 2, 3]     order of x: 1, 2, 3
- *     read x → [1, 2]        a beginning: it saw version 2, which 3 overwrote
- *     read x → [1, 3]        not a beginning: incompatible-order; the order of x is not used
+ *     read x → [1, 2]        a prefix: it saw version 2, which 3 overwrote
+ *     read x → [1, 3]        not a prefix: incompatible-order; the order of x is not used
  *     append x 4             was not read: it comes after 3
  *
  * Reads count only if their transaction happened: it was `ok`, or a read that counts shows one of
@@ -37,7 +37,7 @@ export function versionOrders(txns: Transactions, meter: Meter): VersionOrders {
 function ordersFrom(txns: Transactions, known: Uint8Array, meter: Meter): VersionOrders {
   let reads = readsOf(txns, known, meter);
   let longest = longestReads(txns, reads);
-  while (learnFrom(txns, longest, known)) {
+  while (markWritersKnown(txns, longest, known)) {
     reads = readsOf(txns, known, meter);
     longest = longestReads(txns, reads);
   }
@@ -45,23 +45,23 @@ function ordersFrom(txns: Transactions, known: Uint8Array, meter: Meter): Versio
   const incompatible: number[] = [];
   const duplicated: number[] = [];
   const seen = new Int32Array(txns.itemCount).fill(-1);
-  const look = (mop: number) => {
-    if (!showsTwice(txns, mop, seen)) return;
+  const checkDuplicates = (mop: number) => {
+    if (!hasDuplicate(txns, mop, seen)) return;
     duplicated.push(mop);
     broken[txns.mopKey[mop]!] = 1;
   };
-  for (const mop of longest) if (mop >= 0) look(mop);
+  for (const mop of longest) if (mop >= 0) checkDuplicates(mop);
   for (let read = 0; read < reads.count; read++) {
     const mop = reads.mop[read]!;
-    const whole = longest[txns.mopKey[mop]!]!;
+    const longestRead = longest[txns.mopKey[mop]!]!;
     meter.step(txns.mopLength[mop]);
-    if (mop === whole || isBeginning(txns, mop, whole)) continue;
+    if (mop === longestRead || isPrefix(txns, mop, longestRead)) continue;
     incompatible.push(mop);
     broken[txns.mopKey[mop]!] = 1;
-    look(mop);
+    checkDuplicates(mop);
   }
   // Incompatible reads still prove that their values were written.
-  if (learnFrom(txns, incompatible, known)) return ordersFrom(txns, known, meter);
+  if (markWritersKnown(txns, incompatible, known)) return ordersFrom(txns, known, meter);
   return { known, reads, longest, broken, incompatible, duplicated };
 }
 
@@ -76,41 +76,41 @@ function longestReads({ mopKey, mopLength, keyNames }: Transactions, reads: Read
 }
 
 /**
- * Whether these reads prove that a transaction of unknown end happened, and that transaction had
- * reads itself.
+ * Marks the writers that these reads show as `known`. Returns whether a newly known transaction has
+ * reads of its own, which then count too.
  */
-function learnFrom(txns: Transactions, mops: Iterable<number>, known: Uint8Array): boolean {
-  let reads = false;
+function markWritersKnown(txns: Transactions, mops: Iterable<number>, known: Uint8Array): boolean {
+  let hasNewReads = false;
   for (const mop of mops) {
     const length = mop < 0 ? 0 : txns.mopLength[mop]!;
     for (let i = 0; i < length; i++) {
       const writer = txns.writer[txns.found[txns.mopAt[mop]! + i]!]!;
       if (writer < 0 || known[writer] === 1 || txns.outcome[writer] !== outcomes.info) continue;
       known[writer] = 1;
-      reads ||= txns.mopKind
+      hasNewReads ||= txns.mopKind
         .subarray(txns.first[writer], txns.first[writer + 1])
         .includes(mopKinds.read);
     }
   }
-  return reads;
+  return hasNewReads;
 }
 
 /** Compares from the end, where differences are most likely. */
-function isBeginning({ mopAt, mopLength, found }: Transactions, mop: number, whole: number) {
-  const at = mopAt[mop]!;
-  const wholeAt = mopAt[whole]!;
-  if (at === wholeAt) return true;
+function isPrefix({ mopAt, mopLength, found }: Transactions, mop: number, whole: number) {
+  const start = mopAt[mop]!;
+  const wholeStart = mopAt[whole]!;
+  if (start === wholeStart) return true;
   for (let i = mopLength[mop]! - 1; i >= 0; i--)
-    if (found[at + i] !== found[wholeAt + i]) return false;
+    if (found[start + i] !== found[wholeStart + i]) return false;
   return true;
 }
 
 /** `seen`: the last read that contained each item. */
-function showsTwice({ mopAt, mopLength, found }: Transactions, mop: number, seen: Int32Array) {
+function hasDuplicate({ mopAt, mopLength, found }: Transactions, mop: number, seen: Int32Array) {
   let twice = false;
-  for (let at = mopAt[mop]!; at < mopAt[mop]! + mopLength[mop]!; at++) {
-    twice ||= seen[found[at]!] === mop;
-    seen[found[at]!] = mop;
+  for (let i = mopAt[mop]!; i < mopAt[mop]! + mopLength[mop]!; i++) {
+    twice ||= seen[found[i]!] === mop;
+    seen[found[i]!] = mop;
   }
   return twice;
 }

@@ -38,7 +38,7 @@ import { type Claim, claims, type Claims } from './version-order.ts';
 const checker = 'rw-register';
 const realtime = variants.indexOf('-realtime');
 
-/** `consistency`, `keys` and `transactionOrder`; throws a `usage` error for anything else. */
+/** Takes the options `consistency`, `keys` and `transactionOrder`. Others are `usage` errors. */
 export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): NamedChecker {
   const { keys, transactionOrder, ...others } = options;
   const level = levelFrom(checker, others, ['keys', 'transactionOrder']);
@@ -65,8 +65,11 @@ export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): Name
 /** The claims about the order of a key's versions that such a level implies. */
 const impliedBy = (level: string): readonly Claim[] => claims.slice(0, variantOf(level) + 1);
 
-/** Whether the versions of every serial order of the variant are ordered as claimed. */
-const isKeptInOrder = ({ keys, transactionOrder }: Claims, variant: number): boolean =>
+/** Whether every serial order of the variant also orders the versions as claimed. */
+const claimsFollowFromSerialOrder = (
+  { keys, transactionOrder }: Claims,
+  variant: number,
+): boolean =>
   transactionOrder === undefined && keys.every((claim) => claims.indexOf(claim) <= variant);
 
 const inspectBy =
@@ -87,7 +90,7 @@ const inspectBy =
     const searched: (boolean | undefined)[] = [];
     const isSerial = (variant: number): boolean =>
       (searched[variant] ??=
-        isKeptInOrder(claimed, variant) &&
+        claimsFollowFromSerialOrder(claimed, variant) &&
         hasSerialOrder({ txns, known, reads, isVersion }, variant, meter));
     return {
       known,
@@ -113,16 +116,20 @@ const inspectBy =
         return forced.cycles;
       },
       addDataEdgesInOrder(edges, order) {
-        const circles = simpleAnomalyList();
-        const given = { ...claimed, keys: claimed.keys.concat(impliedBy(level)), writers: order };
-        const whole = versionGraph(txns, touches!, given, { words, anomalies: circles, meter });
-        addDataEdges(txns, known, reads, whole, edges, meter);
-        return circles.counts.size === 0 ? earlierWriters(txns, whole) : undefined;
+        const versionCycles = simpleAnomalyList();
+        const assumed = { ...claimed, keys: claimed.keys.concat(impliedBy(level)), writers: order };
+        const completed = versionGraph(txns, touches!, assumed, {
+          words,
+          anomalies: versionCycles,
+          meter,
+        });
+        addDataEdges(txns, known, reads, completed, edges, meter);
+        return versionCycles.counts.size === 0 ? earlierWriters(txns, completed) : undefined;
       },
     };
   };
 
-/** A list, or a string with commas. */
+/** Parses the option `keys`, which is a list or a comma-separated string. */
 function claimsFrom(keys: unknown): readonly Claim[] {
   if (keys === undefined) return [];
   const named: readonly unknown[] = typeof keys === 'string' ? keys.split(',') : [keys].flat();

@@ -14,7 +14,7 @@ import { mopKinds, type Reads, type Transactions } from '../transactions.ts';
 import type { Touches } from './touches.ts';
 import { addVersionEdges, type Claims, reasons } from './version-order.ts';
 
-/** The versions of all keys with their successors; the kinds of its edges are reasons. */
+/** Builds the graph from each version to its successors. An edge's kind is one of `reasons`. */
 export function versionGraph(
   txns: Transactions,
   touches: Touches,
@@ -26,15 +26,15 @@ export function versionGraph(
   const claimed = edgeList(meter);
   addVersionEdges(txns, touches, claims, claimed, meter);
   const graph = claimed.toGraph(nodes);
-  const whole = edgeList(meter, graph.targets.length + nodes);
+  const allEdges = edgeList(meter, graph.targets.length + nodes);
   const hasEarlier = new Uint8Array(nodes);
   forEdges(graph, (_, to) => (hasEarlier[to] = 1));
-  forEdges(graph, (from, to, reason) => whole.add(from, to, reason));
+  forEdges(graph, (from, to, reason) => allEdges.add(from, to, reason));
   for (let item = 0; item < txns.itemCount; item++)
     if (touches.isVersion[item] === 1 && hasEarlier[item] === 0)
-      whole.add(txns.itemCount + txns.itemKeys[item]!, item, reasons.initial);
-  const versions = whole.toGraph(nodes);
-  return graph.targets.length === 0 ? versions : withoutCircles(txns, versions, tools);
+      allEdges.add(txns.itemCount + txns.itemKeys[item]!, item, reasons.initial);
+  const versions = allEdges.toGraph(nodes);
+  return graph.targets.length === 0 ? versions : withoutCyclicKeys(txns, versions, tools);
 }
 
 function forEdges(
@@ -46,17 +46,18 @@ function forEdges(
       onEdge(from, targets[edge]!, kinds[edge]!);
 }
 
-function withoutCircles(
+/** Reports the keys whose versions form a cycle, and removes all edges of those keys. */
+function withoutCyclicKeys(
   txns: Transactions,
   graph: Graph,
   { words, anomalies, meter }: { words: Words; anomalies: SimpleAnomalies; meter: Meter },
 ): Graph {
-  const circles = cyclicOnes(componentsOf(graph, anyReason, meter));
-  if (circles.length === 0) return graph;
+  const cycles = cyclicOnes(componentsOf(graph, anyReason, meter));
+  if (cycles.length === 0) return graph;
   const keyOf = (version: number) =>
     version < txns.itemCount ? txns.itemKeys[version]! : version - txns.itemCount;
   const broken = new Uint8Array(txns.keyNames.length);
-  for (const versions of circles) {
+  for (const versions of cycles) {
     const key = keyOf(versions[0]!);
     broken[key] = 1;
     const writers = [...versions].flatMap((v) => (v < txns.itemCount ? [txns.writer[v]!] : []));
@@ -90,8 +91,8 @@ export function unorderedKeys(
     sorted[count - 1 - of[version]!] = version + 1;
   const last = new Int32Array(keyNames.length).fill(-1);
   const unordered = new Set<number>();
-  for (const place of sorted) {
-    const version = place - 1;
+  for (const versionPlusOne of sorted) {
+    const version = versionPlusOne - 1;
     if (version < 0 || isVersion[version] === 0) continue;
     const key = itemKeys[version]!;
     const before = last[key]!;
@@ -104,7 +105,7 @@ export function unorderedKeys(
   return [...unordered];
 }
 
-/** All kinds of data dependencies between transactions that happened; `versions` has no cycle. */
+/** Adds the ww, wr and rw edges between transactions that happened. `versions` has no cycle. */
 export function addDataEdges(
   txns: Transactions,
   known: Uint8Array,

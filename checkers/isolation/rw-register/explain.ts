@@ -14,13 +14,13 @@ export function dependencyEvidence(
     if (kind === kinds.wr) return readFrom(txns, words, from, to);
     const { mop, version, next, because } = overwriting(txns, versions(), from, to, kind);
     const key = words.key(txns.mopKey[mop]!);
-    const did =
+    const earlierAccess =
       kind === kinds.ww
         ? `${words.name(from)} wrote ${words.value(version)} to key ${key}`
         : `${words.name(from)} read ${words.found(mop)} of key ${key}`;
-    const then = `before ${words.name(to)} wrote ${words.value(next)}`;
+    const laterWrite = `before ${words.name(to)} wrote ${words.value(next)}`;
     const before = kind === kinds.ww ? words.value(version) : words.found(mop);
-    const description = `${did} ${then} (${reasonWords.get(because)!})`;
+    const description = `${earlierAccess} ${laterWrite} (${reasonDescriptions.get(because)!})`;
     return { key, values: [before, words.value(next)], description };
   };
 }
@@ -72,7 +72,7 @@ function readFrom(txns: Transactions, words: Words, from: number, to: number): E
   throw new Error('an edge of the graph has no evidence');
 }
 
-const reasonWords = new Map<number, string>([
+const reasonDescriptions = new Map<number, string>([
   [reasons.wfr, 'writes follow reads'],
   [reasons.sequential, 'one client ran one after the other'],
   [reasons.linearizable, 'keys are linearizable'],

@@ -1,5 +1,5 @@
 /**
- * Cycles that exist in every possible order of versions, even though the order is not observed.
+ * Finds cycles that exist in every possible order of versions, even though the order is unobserved.
  *
  *     t3 read x from t1, t2 writes x too,      t2 wrote x before t1 did: otherwise t3 would have
  *     and t2 came before t3                    missed what t2 wrote, which is read skew (G-single)
@@ -34,11 +34,11 @@ export function forcedCycles(
   meter: Meter,
 ): ForcedCycles {
   meter.stage('looking for an order of versions that reads demand');
-  const all = sessionsFor(variant, sessionsOf(txns, known, meter));
+  const sessions = sessionsFor(variant, sessionsOf(txns, known, meter));
   // The causal axiom needs a number for each pair of transaction and session.
-  const axiom = all.count * all.sessions.length <= clocksMax ? 'causal' : 'read-atomic';
+  const axiom = sessions.count * sessions.sessions.length <= clocksMax ? 'causal' : 'read-atomic';
   const infer = (onInference: Infer) =>
-    inferBy(axiom, all, txns.keyNames.length, onInference, meter);
+    inferBy(axiom, sessions, txns.keyNames.length, onInference, meter);
   const edges = edgeList(meter, 2 * graph.targets.length);
   for (let from = 0; from < graph.nodes; from++)
     for (let edge = graph.offsets[from]!; edge < graph.offsets[from + 1]!; edge++)
@@ -48,25 +48,25 @@ export function forcedCycles(
   });
   const cycles: Cycle[] = [];
   findCycles(edges.toGraph(graph.nodes), txns.count, meter, (cycle) => {
-    const marked = cycle.kinds.map((kind, at) =>
-      kind === kinds.ww && !overwrites(graph, ...edgeOf(cycle, at)) ? inferred : kind,
+    const marked = cycle.kinds.map((kind, step) =>
+      kind === kinds.ww && !overwrites(graph, ...edgeOf(cycle, step)) ? inferred : kind,
     );
     if (marked.includes(inferred))
       cycles.push({ ...cycle, kinds: marked, name: weakened(cycle.name, variant) });
   });
-  return explained(cycles, infer);
+  return withInferences(cycles, infer);
 }
 
-/** 256 MB. */
+/** Limits the vector clocks to 256 MB. */
 const clocksMax = 2 ** 26;
 
 /** For levels that ignore the order of a client, each transaction is a separate session. */
 const sessionsFor = (variant: number, all: Sessions): Sessions =>
   variant === 0 ? { ...all, sessions: all.sessions.flat().map((t) => [t]) } : all;
 
-const edgeOf = ({ nodes }: Cycle, at: number): [from: number, to: number] => [
-  nodes[at]!,
-  nodes[(at + 1) % nodes.length]!,
+const edgeOf = ({ nodes }: Cycle, step: number): [from: number, to: number] => [
+  nodes[step]!,
+  nodes[(step + 1) % nodes.length]!,
 ];
 
 function overwrites({ offsets, targets, kinds: kindOf }: Graph, from: number, to: number): boolean {
@@ -86,12 +86,15 @@ function weakened(name: CycleName, variant: number): CycleName {
 const sessionVariant = variants.indexOf('-process');
 
 /** Repeats the inference to record the reasons of these few cycles only, which saves memory. */
-function explained(cycles: readonly Cycle[], infer: (onInference: Infer) => void): ForcedCycles {
+function withInferences(
+  cycles: readonly Cycle[],
+  infer: (onInference: Infer) => void,
+): ForcedCycles {
   const found = new Map<string, Inference | undefined>();
   const edgesOf = (cycle: Cycle) =>
     [...cycle.nodes.keys()]
-      .filter((at) => cycle.kinds[at] === inferred)
-      .map((at) => edgeOf(cycle, at).join(' '));
+      .filter((step) => cycle.kinds[step] === inferred)
+      .map((step) => edgeOf(cycle, step).join(' '));
   for (const edge of cycles.flatMap(edgesOf)) found.set(edge, undefined);
   if (cycles.length > 0)
     infer((earlier, later, reader, key) => {

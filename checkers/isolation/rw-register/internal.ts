@@ -11,9 +11,9 @@ import type { SimpleAnomalyName } from '../levels/anomalies.ts';
 import { lastItem, mopKinds, type Reads, type Transactions } from '../transactions.ts';
 
 /**
- * `earlierMop`: for each mop, the previous one of the same transaction and key. `ownWriteUnseen`:
- * the anomaly to report if a transaction misses its own write. Levels that require nothing more
- * than seeing one's own writes have a separate name for it.
+ * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
+ * `ownWriteUnseen` is the anomaly to report if a transaction misses its own write: levels that
+ * require only that one sees one's own writes have a separate name for it.
  */
 export function findInternal(
   txns: Transactions,

@@ -59,7 +59,7 @@ describe('of rw-register', () => {
     }
   });
 
-  test('of the same transactions, begun together, none is a cycle', async () => {
+  test('of the same transactions, started together, none is a cycle', async () => {
     for (const [, { entries }] of ordered(0, 1)) {
       const isInvoke = ({ type }: Entry) => type === 'invoke';
       const sorted = [...entries.filter(isInvoke), ...entries.filter((each) => !isInvoke(each))];

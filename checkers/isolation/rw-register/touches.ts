@@ -1,6 +1,6 @@
 /**
- * What each transaction shows of a key to others: the version that it found first and the one
- * that it left (Elle §4.3).
+ * A touch summarises one transaction's accesses to one key: the version that it `met` first and the
+ * version that it `left` (Elle §4.3).
  *
  *     read x → 1, write x 2, write x 3      met 1, left 3; 2 was never there for others
  *     write x 2, write x 3                  met 3, left 3: what was there before is not known
@@ -24,7 +24,7 @@ export interface Touches {
   readonly left: Int32Array;
 }
 
-/** 1 for an item that is a version. `later`: see `WritesInTurn`. */
+/** Returns 1 for each item that is a version. `later` comes from `WritesInTurn`. */
 export function versionsAmong(
   { itemCount, writer }: Transactions,
   known: Uint8Array,
@@ -36,7 +36,7 @@ export function versionsAmong(
   return isVersion;
 }
 
-/** In the order of the transactions, one touch per key. */
+/** Returns one touch for each transaction and key, in the order of the transactions. */
 export function touchesOf(
   txns: Transactions,
   known: Uint8Array,
@@ -44,12 +44,12 @@ export function touchesOf(
   meter: Meter,
 ): Touches {
   const { count, first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
-  const room = mopKind.length;
-  meter.take(room * 16);
-  const transaction = new Int32Array(room);
-  const key = new Int32Array(room);
-  const met = new Int32Array(room);
-  const left = new Int32Array(room);
+  const capacity = mopKind.length;
+  meter.take(capacity * 16);
+  const transaction = new Int32Array(capacity);
+  const key = new Int32Array(capacity);
+  const met = new Int32Array(capacity);
+  const left = new Int32Array(capacity);
   let size = 0;
   const touched = new Int32Array(keyNames.length).fill(-1);
   const stateOf = (mop: number) => {

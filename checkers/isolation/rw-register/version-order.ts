@@ -52,28 +52,32 @@ export function addVersionEdges(
     const last = new Map<number, number>();
     for (let i = 0; i < touches.key.length; i++) {
       const t = touches.transaction[i]!;
-      const place = txns.process[t]! * txns.keyNames.length + touches.key[i]!;
-      const before = last.get(place);
+      const clientAndKey = txns.process[t]! * txns.keyNames.length + touches.key[i]!;
+      const before = last.get(clientAndKey);
       if (before !== undefined) add(touches.left[before]!, touches.met[i]!, reasons.sequential);
-      if (txns.outcome[t] === outcomes.ok) last.set(place, i);
+      if (txns.outcome[t] === outcomes.ok) last.set(clientAndKey, i);
       meter.step(8);
     }
   }
   if (keys.includes('linearizable')) addFrontiers(txns, touches, add, meter);
-  if (transactionOrder !== undefined) addGiven(txns, touches, transactionOrder, add);
+  if (transactionOrder !== undefined) addTransactionOrder(txns, touches, transactionOrder, add);
   if (writers !== undefined) addWritersInOrder(txns, touches, writers, add);
 }
 
 type Add = (earlier: number, later: number, reason: number) => void;
 
 function versionAdder({ itemCount }: Transactions, { isVersion }: Touches, edges: EdgeList): Add {
-  const counts = (version: number) => version >= itemCount || isVersion[version] === 1;
+  const isInOrder = (version: number) => version >= itemCount || isVersion[version] === 1;
   return (earlier, later, reason) => {
-    if (earlier !== later && counts(earlier) && counts(later)) edges.add(earlier, later, reason);
+    if (earlier !== later && isInOrder(earlier) && isInOrder(later))
+      edges.add(earlier, later, reason);
   };
 }
 
-/** For each key, the completed touches that no later touch separates from the next. */
+/**
+ * Adds the edges of `linearizable`. Each key's frontier holds the completed touches that no later
+ * completed touch has superseded; a new touch follows all of them.
+ */
 function addFrontiers(txns: Transactions, touches: Touches, add: Add, meter: Meter): void {
   const { invoke, complete, outcome, keyNames } = txns;
   const open: number[][] = Array.from(keyNames, () => []);
@@ -99,22 +103,22 @@ function addFrontiers(txns: Transactions, touches: Touches, add: Add, meter: Met
   }
 }
 
-function addGiven(
+function addTransactionOrder(
   txns: Transactions,
   touches: Touches,
   transactionOrder: readonly number[],
   add: Add,
 ): void {
-  const rank = new Map(transactionOrder.map((invocation, place) => [invocation, place]));
-  const invoked = new Set(Array.from(txns.invoke, (place) => indexAt(txns, place)));
+  const rank = new Map(transactionOrder.map((invocation, i) => [invocation, i]));
+  const invoked = new Set(Array.from(txns.invoke, (position) => indexAt(txns, position)));
   const other = transactionOrder.find((index) => !invoked.has(index));
   if (other !== undefined)
     throw dataError(`transactionOrder: entry ${other} does not invoke a transaction`);
   const rankOf = (touch: number) =>
     rank.get(indexAt(txns, txns.invoke[touches.transaction[touch]!]!));
-  const given = [...touches.key.keys()].filter((touch) => rankOf(touch) !== undefined);
+  const ranked = [...touches.key.keys()].filter((touch) => rankOf(touch) !== undefined);
   const last = new Map<number, number>();
-  for (const touch of given.toSorted((a, b) => rankOf(a)! - rankOf(b)!)) {
+  for (const touch of ranked.toSorted((a, b) => rankOf(a)! - rankOf(b)!)) {
     const before = last.get(touches.key[touch]!);
     if (before !== undefined) add(touches.left[before]!, touches.met[touch]!, reasons.order);
     last.set(touches.key[touch]!, touch);

@@ -125,7 +125,7 @@ describe('planted', () => {
     expect(await anomaliesOf('weak-isolation', history)).toContain(anomaly);
   });
 
-  test('a circle comes with the reads that imply it', async () => {
+  test('a cycle comes with the reads that imply it', async () => {
     const history = session(
       '0 ok: w x 1',
       '0',

@@ -1,7 +1,8 @@
 /**
- * Causal consistency, by the axiom of Biswas & Enea (OOPSLA 2019) and the algorithm of AWDIT (PLDI
- * 2025, §4): for every transaction that precedes t3 over sessions and reads, in any number of
- * steps, t3 must see all its writes or later ones.
+ * Infers the commit order that causal consistency requires, by the axiom of Biswas & Enea (OOPSLA
+ * 2019) and the algorithm of AWDIT (PLDI 2025, §4). If a transaction t2 precedes t3 through any
+ * chain of sessions and reads, t3 must see t2's writes or later ones. So if t3 reads x from t1, and
+ * t2 also writes x, t2 was committed before t1.
  *
  * The predecessors of t3 are a prefix of each session, so a vector clock describes them: one number
  * per session. In each session only the last writer of x in that prefix matters, and only if it
@@ -13,9 +14,7 @@ import type { Components } from '../cycles/components.ts';
 import type { Meter } from '../../meter.ts';
 import type { Infer, Sessions } from './sessions.ts';
 
-/**
- * `before` are the components of sessions and reads, each of which must be a single transaction.
- */
+/** `before` holds the components of the graph of sessions and reads, which must be acyclic. */
 export function inferCausal(
   all: Sessions,
   keys: number,
@@ -27,12 +26,12 @@ export function inferCausal(
   const width = sessions.length;
   meter.take(count * (width + 2) * 4);
   const clocks = new Int32Array(count * width);
-  const place = new Int32Array(count);
+  const position = new Int32Array(count);
   const sessionOf = new Int32Array(count).fill(-1);
   for (const [number, session] of sessions.entries())
-    for (const [at, t] of session.entries()) {
+    for (const [index, t] of session.entries()) {
       sessionOf[t] = number;
-      place[t] = at;
+      position[t] = index;
     }
   const writers = writersByKey(all, keys, meter);
   const order = new Int32Array(before.count);
@@ -40,30 +39,31 @@ export function inferCausal(
   for (const t3 of order) {
     if (t3 === count || sessionOf[t3]! < 0) continue;
     const session = sessionOf[t3]!;
-    const own = t3 * width;
-    if (place[t3]! > 0) join(clocks, own, sessions[session]![place[t3]! - 1]! * width, width);
+    const clockStart = t3 * width;
+    if (position[t3]! > 0)
+      mergeClocks(clocks, clockStart, sessions[session]![position[t3]! - 1]! * width, width);
     for (let read = readFirst[t3]!; read < readFirst[t3 + 1]!; read++)
-      if (readFrom[read] !== count) join(clocks, own, readFrom[read]! * width, width);
+      if (readFrom[read] !== count) mergeClocks(clocks, clockStart, readFrom[read]! * width, width);
     for (let read = readFirst[t3]!; read < readFirst[t3 + 1]!; read++) {
       const key = readKey[read]!;
       const t1 = readFrom[read]!;
       const end = writers.keyFirst[key + 1]!;
       for (let run = writers.keyFirst[key]!; run < end; run++) {
         const s = writers.session[run]!;
-        const t2 = lastBefore(writers, run, place, clocks[own + s]!);
+        const t2 = lastBefore(writers, run, position, clocks[clockStart + s]!);
         if (t2 < 0 || t2 === t1) continue;
-        if (t1 === count || place[t2]! >= clocks[t1 * width + s]!) infer(t2, t1, t3, key);
+        if (t1 === count || position[t2]! >= clocks[t1 * width + s]!) infer(t2, t1, t3, key);
       }
       meter.step(width + end - writers.keyFirst[key]!);
     }
-    clocks[own + session] = place[t3]! + 1;
+    clocks[clockStart + session] = position[t3]! + 1;
   }
 }
 
-function join(clocks: Int32Array, own: number, other: number, width: number): void {
+function mergeClocks(clocks: Int32Array, target: number, other: number, width: number): void {
   for (let s = 0; s < width; s++) {
     const seen = clocks[other + s]!;
-    if (seen > clocks[own + s]!) clocks[own + s] = seen;
+    if (seen > clocks[target + s]!) clocks[target + s] = seen;
   }
 }
 
@@ -89,8 +89,7 @@ function writersByKey(
   const visit = (onWrite: (key: number, t: number, session: number) => void): void => {
     for (const [number, session] of sessions.entries())
       for (const t of session)
-        for (let at = writeFirst[t]!; at < writeFirst[t + 1]!; at++)
-          onWrite(writeKey[at]!, t, number);
+        for (let i = writeFirst[t]!; i < writeFirst[t + 1]!; i++) onWrite(writeKey[i]!, t, number);
   };
   visit((key, _, session) => {
     counts[key + 1]!++;
@@ -126,10 +125,10 @@ function writersByKey(
 function lastBefore(
   { first, transaction }: Writers,
   run: number,
-  place: Int32Array,
+  position: Int32Array,
   seen: number,
 ): number {
-  const isLater = (at: number) => place[transaction[at]!]! >= seen;
+  const isLater = (i: number) => position[transaction[i]!]! >= seen;
   const after = firstWhere(first[run]!, first[run + 1]!, isLater);
   return after === first[run] ? -1 : transaction[after - 1]!;
 }

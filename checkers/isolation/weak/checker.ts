@@ -6,7 +6,7 @@
  * Each level is one axiom: a read of key x from t1 proves that another writer of x, t2, was
  * committed before t1, if t2 precedes the reader in a way that the level respects. If these edges,
  * together with sessions and reads, have no cycle, they can be extended to an order of commits, and
- * the level holds. So the answer is exact.
+ * the level holds. So the result is exact.
  */
 import { usageError } from '../../../src/core/errors.ts';
 import type { History } from '../../../src/core/history/entry.ts';
@@ -76,12 +76,12 @@ function withoutSessions(level: WeakLevel, result: CheckResult): CheckResult {
 function judge(level: WeakLevel, history: History, budget: Budget): CheckResult {
   const meter = meterOf(budget);
   const anomalies = simpleAnomalyList();
-  const circles = new Map<WeakLevel, readonly Circle[]>();
+  const cyclesByLevel = new Map<WeakLevel, readonly Circle[]>();
   try {
     const txns = readTransactions(history, registers, meter);
     if (!somethingWasRead(txns)) return vacuous(checker, txns.count);
     const words = wordsOf(txns, registers);
-    const found = { checker, level, txns, words, anomalies, circles };
+    const found = { checker, level, txns, words, anomalies, circles: cyclesByLevel };
     try {
       meter.stage('looking at reads');
       const known = knownOf(txns);
@@ -93,9 +93,9 @@ function judge(level: WeakLevel, history: History, budget: Budget): CheckResult 
       const sessions = sessionsOf(txns, known, meter);
       for (const each of weakLevels) {
         meter.stage(`looking for the order of commits that ${each} demands`);
-        const some = circlesOf(each, sessions, txns.keyNames.length, meter);
-        if (some.length === 0) continue;
-        circles.set(each, some);
+        const cycles = circlesOf(each, sessions, txns.keyNames.length, meter);
+        if (cycles.length === 0) continue;
+        cyclesByLevel.set(each, cycles);
         break;
       }
     } catch (thrown) {

@@ -1,7 +1,7 @@
 /**
- * The order of commits that a level requires: sessions, reads, and the edges inferred by its axiom.
- * The level holds exactly if this order has no cycle (Biswas & Enea, OOPSLA 2019; AWDIT, PLDI 2025,
- * §3).
+ * Builds the commit order that a weak level requires, from sessions, reads and the edges that its
+ * axiom infers. The level holds exactly if this order has no cycle (Biswas & Enea, OOPSLA 2019;
+ * AWDIT, PLDI 2025, §3).
  */
 import { componentsOf, cyclicOnes } from '../cycles/components.ts';
 import { edgeList, type EdgeList, type Graph, inferred, kinds, partOf } from '../cycles/graph.ts';
@@ -19,15 +19,15 @@ export interface Circle extends Walk {
 }
 
 /**
- * `reader` read `key` from the later one, and the earlier one, which also writes it, precedes the
- * reader.
+ * The reason for an inferred edge: `reader` read `key` from the edge's target, although the edge's
+ * source also writes that key and precedes the reader.
  */
 export interface Inference {
   readonly reader: number;
   readonly key: number;
 }
 
-/** Some short cycles; none if the level holds. */
+/** Returns a few short cycles, or none if the level holds. */
 export function circlesOf(
   level: WeakLevel,
   all: Sessions,
@@ -37,22 +37,23 @@ export function circlesOf(
   const edges = edgeList(meter, 4 * all.count);
   addKnown(all, edges);
   inferBy(level, all, keys, (from, to) => edges.add(from, to, inferred), meter);
-  const walks = shortCircles(edges.toGraph(all.count + 1), meter);
+  const walks = shortCycles(edges.toGraph(all.count + 1), meter);
   if (walks.length === 0) return [];
   // Repeats the inference to record the reasons of these few cycles only, which saves memory.
-  const places = new Map<number, { walk: number; at: number }[]>();
+  const inferredSteps = new Map<number, { walk: number; at: number }[]>();
   const because = walks.map(({ nodes }): (Inference | undefined)[] => nodes.map(() => undefined));
   for (const [walk, { nodes, kinds }] of walks.entries())
     for (const [at, from] of nodes.entries())
-      if (kinds[at] === inferred) places.set(from, [...(places.get(from) ?? []), { walk, at }]);
+      if (kinds[at] === inferred)
+        inferredSteps.set(from, [...(inferredSteps.get(from) ?? []), { walk, at }]);
   const explain: Infer = (from, to, reader, key) => {
-    for (const { walk, at } of places.get(from) ?? []) {
+    for (const { walk, at } of inferredSteps.get(from) ?? []) {
       const { nodes } = walks[walk]!;
       if (nodes[(at + 1) % nodes.length] === to) because[walk]![at] ??= { reader, key };
     }
   };
   inferBy(level, all, keys, explain, meter);
-  return walks.map((walk, at) => Object.assign({}, walk, { because: because[at]! }));
+  return walks.map((walk, i) => Object.assign({}, walk, { because: because[i]! }));
 }
 
 /** Calls `infer` for every edge that the axiom of a level implies. */
@@ -89,12 +90,12 @@ function addKnown({ count, sessions, readFirst, readFrom }: Sessions, edges: Edg
       if (readFrom[read] !== count) edges.add(readFrom[read]!, t, kinds.wr);
 }
 
-function shortCircles(graph: Graph, meter: Meter): Walk[] {
-  const place = new Int32Array(graph.nodes).fill(-1);
+function shortCycles(graph: Graph, meter: Meter): Walk[] {
+  const localIndex = new Int32Array(graph.nodes).fill(-1);
   return cyclicOnes(componentsOf(graph, anyKind, meter))
-    .slice(0, circlesMax)
+    .slice(0, cyclesMax)
     .flatMap((nodes) => {
-      const part = partOf(graph, nodes, place, meter);
+      const part = partOf(graph, nodes, localIndex, meter);
       const starts: Start[] = [];
       for (let from = 0; from < part.nodes && starts.length < startsMax; from++)
         for (let edge = part.offsets[from]!; edge < part.offsets[from + 1]!; edge++)
@@ -106,5 +107,5 @@ function shortCircles(graph: Graph, meter: Meter): Walk[] {
     });
 }
 
-const circlesMax = 3;
+const cyclesMax = 3;
 const startsMax = 256;

@@ -1,7 +1,7 @@
 /**
- * Read atomic, by the axiom of Biswas & Enea (OOPSLA 2019) and the algorithm of AWDIT (PLDI 2025,
- * §4): for every transaction that precedes t3 in its session, or that t3 read from, t3 must see all
- * its writes or later ones.
+ * Infers the commit order that read atomic requires, by the axiom of Biswas & Enea (OOPSLA 2019)
+ * and the algorithm of AWDIT (PLDI 2025, §4). If a transaction precedes t3 in its session, or t3
+ * read from it, t3 must see its writes or later ones.
  *
  *     t3 reads x from t1, and t2 writes x, t2 ≠ t1     t2 was committed before t1, if
  *                                                      t2 came before t3 in its session, or t3 read
@@ -33,20 +33,20 @@ export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter
       for (let read = begin; read < end; read++) {
         const t2 = readFrom[read]!;
         if (t2 === count) continue;
-        const look = (key: number) => {
+        const inferForKey = (key: number) => {
           if (readBy[key] === t3 && source[key] !== t2) infer(t2, source[key]!, t3, key);
         };
         const written = writeFirst[t2 + 1]! - writeFirst[t2]!;
         meter.step(Math.min(written, end - begin) + 1);
         if (written <= end - begin)
-          for (let at = writeFirst[t2]!; at < writeFirst[t2 + 1]!; at++) look(writeKey[at]!);
+          for (let i = writeFirst[t2]!; i < writeFirst[t2 + 1]!; i++) inferForKey(writeKey[i]!);
         else
-          for (let at = begin; at < end; at++)
-            if (writes(all, t2, readKey[at]!)) look(readKey[at]!);
+          for (let i = begin; i < end; i++)
+            if (writes(all, t2, readKey[i]!)) inferForKey(readKey[i]!);
       }
-      for (let at = writeFirst[t3]!; at < writeFirst[t3 + 1]!; at++) lastWriter[writeKey[at]!] = t3;
+      for (let i = writeFirst[t3]!; i < writeFirst[t3 + 1]!; i++) lastWriter[writeKey[i]!] = t3;
     }
     for (const t of session)
-      for (let at = writeFirst[t]!; at < writeFirst[t + 1]!; at++) lastWriter[writeKey[at]!] = -1;
+      for (let i = writeFirst[t]!; i < writeFirst[t + 1]!; i++) lastWriter[writeKey[i]!] = -1;
   }
 }

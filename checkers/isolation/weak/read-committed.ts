@@ -1,7 +1,7 @@
 /**
- * Read committed, by the axiom of Biswas & Enea (OOPSLA 2019) and the algorithm of AWDIT (Møldrup &
- * Pavlogiannis, PLDI 2025, §4): if a transaction has read from t2, and then reads key x, which t2
- * wrote too, from another t1, then t1 is the later one.
+ * Infers the commit order that read committed requires, by the axiom of Biswas & Enea (OOPSLA 2019)
+ * and the algorithm of AWDIT (Møldrup & Pavlogiannis, PLDI 2025, §4). If a transaction has read
+ * from t2, and then reads from t1 a key x that t2 also wrote, t1 was committed later than t2.
  *
  *     t3: read y from t2, read x from t1, and t2 writes x     t2 was committed before t1
  *
@@ -27,7 +27,7 @@ export function inferReadCommitted(all: Sessions, keys: number, infer: Infer, me
     const seen: number[] = [];
     for (let read = end - 1; read >= begin; read--) {
       const t2 = readFrom[read]!;
-      const look = (key: number) => {
+      const inferForKey = (key: number) => {
         const t1 = nearest[key] === t2 ? second[key]! : nearest[key]!;
         if (t1 >= 0) infer(t2, t1, t3, key);
       };
@@ -35,8 +35,8 @@ export function inferReadCommitted(all: Sessions, keys: number, infer: Infer, me
         const written = writeFirst[t2 + 1]! - writeFirst[t2]!;
         meter.step(Math.min(written, seen.length) + 1);
         if (written <= seen.length)
-          for (let at = writeFirst[t2]!; at < writeFirst[t2 + 1]!; at++) look(writeKey[at]!);
-        else for (const key of seen) if (writes(all, t2, key)) look(key);
+          for (let i = writeFirst[t2]!; i < writeFirst[t2 + 1]!; i++) inferForKey(writeKey[i]!);
+        else for (const key of seen) if (writes(all, t2, key)) inferForKey(key);
       }
       const key = readKey[read]!;
       if (nearest[key]! < 0) seen.push(key);

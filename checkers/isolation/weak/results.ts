@@ -1,4 +1,6 @@
-/** The findings of the checker of weak levels, and which of its levels they exclude. */
+/**
+ * Builds the result of the `weak-isolation` checker: findings, and the levels that they exclude.
+ */
 import { cycleWording, simpleWording } from '../wording.ts';
 import { withSays } from '../../../src/core/model/described.ts';
 import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
@@ -37,21 +39,22 @@ export function weakResult(found: WeakFound): CheckResult {
   ]);
   const anomalyTypes = (Object.keys(excludes) as WeakAnomaly[]).filter((name) => present.has(name));
   const rankOf = (each: WeakLevel) => weakLevels.indexOf(each);
+  // The rank of the weakest excluded level; infinite if there is no anomaly.
   const weakest = Math.min(...anomalyTypes.map((name) => rankOf(excludes[name])));
-  const verdict: Verdict =
-    weakest <= rankOf(level) ? invalid('safety') : spent === undefined ? valid : unknown('budget');
+  const unlessViolated = spent === undefined ? valid : unknown('budget');
+  const verdict: Verdict = weakest <= rankOf(level) ? invalid('safety') : unlessViolated;
   const findings = findingsOf(found);
   const ended = spent === undefined ? '' : `; ${spent.message}`;
   const weaker = Number.isFinite(weakest) ? `, but not ${weakLevels[weakest]!}` : '';
+  const summaryOf = (): string => {
+    if (verdict.verdict === 'invalid') return `not ${level}: ${findings[0]!.summary}${ended}`;
+    if (verdict.verdict === 'valid') return `${txns.count} transactions are ${level}${weaker}`;
+    return `${spent!.message}; until then, nothing that ${level} forbids was found`;
+  };
   return {
     checker,
     verdict,
-    summary:
-      verdict.verdict === 'invalid'
-        ? `not ${level}: ${findings[0]!.summary}${ended}`
-        : verdict.verdict === 'valid'
-          ? `${txns.count} transactions are ${level}${weaker}`
-          : `${spent!.message}; until then, nothing that ${level} forbids was found`,
+    summary: summaryOf(),
     findings,
     isolation: {
       anomalyTypes,
@@ -72,16 +75,16 @@ function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Find
     entries: transactions.map((t) => invocationOf(txns, t)),
     details: { transactions: transactions.map(words.transaction) },
   }));
-  const ofCircles = [...circles].flatMap(([each, some]) =>
-    some.map((circle): Finding => {
-      const details = drawn(circle, txns, words);
-      const readers = circle.because.flatMap((because) =>
+  const ofCycles = [...circles].flatMap(([cycleLevel, cycles]) =>
+    cycles.map((cycle): Finding => {
+      const details = describeCommitCycle(cycle, txns, words);
+      const readers = cycle.because.flatMap((because) =>
         because === undefined ? [] : [because.reader],
       );
-      const nodes = circle.nodes.filter((node) => node < txns.count);
+      const nodes = cycle.nodes.filter((node) => node < txns.count);
       return {
-        type: cycleOf(each),
-        kind: kindOf(cycleOf(each)),
+        type: cycleOf(cycleLevel),
+        kind: kindOf(cycleOf(cycleLevel)),
         ...cycleWording(
           'contradictory reads',
           'no order of commits explains what was read',
@@ -93,22 +96,23 @@ function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Find
     }),
   );
   const isNote = ({ kind }: Finding) => (kind === 'note' ? 1 : 0);
-  return [...ofSimple, ...ofCircles].toSorted((a, b) => isNote(a) - isNote(b));
+  return [...ofSimple, ...ofCycles].toSorted((a, b) => isNote(a) - isNote(b));
 }
 
-function drawn(circle: Circle, txns: Transactions, words: Words): IsolationCycle {
-  const { nodes } = circle;
+function describeCommitCycle(cycle: Circle, txns: Transactions, words: Words): IsolationCycle {
+  const { nodes } = cycle;
   // The virtual initial transaction, whose values are read as nothing, cannot be drawn.
-  const places = [...nodes.keys()].filter((at) => nodes[at]! < txns.count);
-  const steps = places.map((at, place): IsolationStep => {
-    const from = nodes[at]!;
-    const to = nodes[(at + 1) % nodes.length]!;
-    const drawnTo = nodes[places[(place + 1) % places.length]!]!;
+  const positions = [...nodes.keys()].filter((position) => nodes[position]! < txns.count);
+  const steps = positions.map((position, i): IsolationStep => {
+    const from = nodes[position]!;
+    const to = nodes[(position + 1) % nodes.length]!;
+    const drawnTo = nodes[positions[(i + 1) % positions.length]!]!;
     const ends = { from: words.transaction(from), to: words.transaction(drawnTo) };
-    const because = circle.because[at];
+    const because = cycle.because[position];
     if (because !== undefined)
       return Object.assign(ends, inference(txns, words, from, to, because));
-    if (circle.kinds[at] === kinds.wr) return Object.assign(ends, readFrom(txns, words, from, to));
+    if (cycle.kinds[position] === kinds.wr)
+      return Object.assign(ends, readFrom(txns, words, from, to));
     const description = `one client did ${words.name(from)} before ${words.name(to)}`;
     return Object.assign(ends, { because: 'process' as const, description });
   });
@@ -124,10 +128,10 @@ function readFrom(
   to: number,
 ): Evidence {
   const mop = readBy(txns, to, from);
-  const of = key(txns.mopKey[mop]!);
+  const keyName = key(txns.mopKey[mop]!);
   const read = value(lastItem(txns, mop));
-  const description = `${name(to)} read ${read} of key ${of}, which ${name(from)} wrote`;
-  return { because: 'wr', key: of, values: [read], description };
+  const description = `${name(to)} read ${read} of key ${keyName}, which ${name(from)} wrote`;
+  return { because: 'wr', key: keyName, values: [read], description };
 }
 
 /** Explains why one transaction was committed before another, by the read of a third. */
@@ -139,14 +143,14 @@ export function inference(
   because: NonNullable<Circle['because'][number]>,
 ): Evidence {
   const { reader } = because;
-  const of = key(because.key);
+  const keyName = key(because.key);
   if (to === txns.count) {
-    const description = `${name(reader)} read nothing of key ${of}, though ${name(from)}, which wrote it, came before`;
-    return { because: 'commit', key: of, values: ['nothing'], description };
+    const description = `${name(reader)} read nothing of key ${keyName}, though ${name(from)}, which wrote it, came before`;
+    return { because: 'commit', key: keyName, values: ['nothing'], description };
   }
   const read = value(lastItem(txns, readBy(txns, reader, to, because.key)));
-  const description = `${name(reader)} came after ${name(from)}, which wrote key ${of}, and read ${read} of it from ${name(to)}, which is therefore the later`;
-  return { because: 'commit', key: of, values: [read], description };
+  const description = `${name(reader)} came after ${name(from)}, which wrote key ${keyName}, and read ${read} of it from ${name(to)}, which is therefore the later`;
+  return { because: 'commit', key: keyName, values: [read], description };
 }
 
 /** The first read of a transaction from another, optionally of a given key. */

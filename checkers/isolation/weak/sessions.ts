@@ -1,6 +1,6 @@
 /**
- * The input for weak levels: sessions, and which transaction read from which. No order of versions
- * is needed.
+ * Builds the input for the weak levels: sessions, and which transaction read from which. No order
+ * of versions is needed.
  *
  * Only transactions that happened count. A session is the ordered transactions of one client. A
  * transaction of unknown end that was not its client's last is a separate session, because it may
@@ -13,7 +13,7 @@ import { lastItem, mopKinds, outcomes, type Transactions } from '../transactions
 
 export interface Sessions {
   readonly count: number;
-  /** Transactions in order. */
+  /** The transactions of each session, in order. */
   readonly sessions: readonly (readonly number[])[];
   /**
    * Reads from other transactions: the start of each transaction's reads, then the key and the
@@ -58,11 +58,11 @@ export function sessionsOf(txns: Transactions, known: Uint8Array, meter: Meter):
     writeFirst[t + 1] = writes;
     meter.step(first[t + 1]! - first[t]!);
   }
-  const sessions = grouped(txns, known);
+  const sessions = groupIntoSessions(txns, known);
   return { count, sessions, readFirst, readKey, readFrom, writeFirst, writeKey };
 }
 
-function grouped(txns: Transactions, known: Uint8Array): number[][] {
+function groupIntoSessions(txns: Transactions, known: Uint8Array): number[][] {
   const byProcess: number[][] = txns.processNames.map(() => []);
   for (let t = 0; t < txns.count; t++) if (known[t] === 1) byProcess[txns.process[t]!]!.push(t);
   return byProcess.flatMap((session) => {
@@ -75,8 +75,8 @@ function grouped(txns: Transactions, known: Uint8Array): number[][] {
 export function writes({ writeFirst, writeKey, count }: Sessions, t: number, key: number): boolean {
   if (t === count) return true;
   const end = writeFirst[t + 1]!;
-  const place = firstWhere(writeFirst[t]!, end, (at) => writeKey[at]! >= key);
-  return place < end && writeKey[place] === key;
+  const index = firstWhere(writeFirst[t]!, end, (i) => writeKey[i]! >= key);
+  return index < end && writeKey[index] === key;
 }
 
 /** `earlier` must be committed before `later`, because `reader` read `key` from `later`. */

@@ -1,25 +1,26 @@
 /**
- * Assumptions about which transaction comes first, where nothing but a circle of waits says so.
+ * The guesses with which the search for a serial order (`serial-order.ts`) breaks a cycle of
+ * transactions that wait for each other.
  *
- * In such a circle, at least one writer of a version that is still to be read was placed too early;
- * which one is drawn at random. An assumption that is in the way later is dropped and not made
- * again; if there is none, all are dropped and drawn again. Fixed rules, such as choosing the
- * latest writer, repeat the same wrong choice.
+ * In such a cycle, at least one writer of a version that is still to be read was placed too early.
+ * Which one is chosen at random, because a fixed rule such as "the latest writer" repeats the same
+ * wrong choice. An assumption that later causes a cycle is dropped and not made again. If a cycle
+ * has none to drop, all are dropped and drawn again.
  */
 import { seededRandom } from '../../../../src/core/random.ts';
 import type { Demands } from './demands.ts';
 import type { Wait } from './wait-reason.ts';
 
 export interface Assumptions {
-  /** By transaction, those that are assumed to precede it. */
+  /** For each transaction, the transactions that are assumed to precede it. */
   readonly before: ReadonlyMap<number, readonly number[]>;
   /**
-   * Breaks a circle in which each transaction waits for the next. Returns the one that was placed
-   * too early; undefined if nothing can be assumed.
+   * Breaks a cycle in which each transaction waits for the next. Returns the transaction that was
+   * placed too early, or undefined if nothing can be assumed.
    */
-  assume(circle: readonly number[], waits: readonly Wait[]): number | undefined;
-  /** Drops an assumption of the circle; false if it has none. */
-  drop(circle: readonly number[], waits: readonly Wait[]): boolean;
+  assume(cycle: readonly number[], waits: readonly Wait[]): number | undefined;
+  /** Drops one of the cycle's assumptions. Returns false if it has none. */
+  drop(cycle: readonly number[], waits: readonly Wait[]): boolean;
   dropAll(): void;
 }
 
@@ -31,9 +32,9 @@ export function assumptions({ latest, earliest, isRealtime }: Demands): Assumpti
     !(isRealtime && latest[t]! < earliest[earlier]!) && !dropped.has(`${earlier} ${t}`);
   return {
     before,
-    assume(circle, waits) {
-      const possible = circle.flatMap((earlier, at): [number, number][] => {
-        const wait = waits[at]!;
+    assume(cycle, waits) {
+      const possible = cycle.flatMap((earlier, i): [number, number][] => {
+        const wait = waits[i]!;
         if (wait === 'never' || wait.because !== 'unread') return [];
         return mayComeBefore(earlier, wait.writer) ? [[earlier, wait.writer]] : [];
       });
@@ -44,10 +45,10 @@ export function assumptions({ latest, earliest, isRealtime }: Demands): Assumpti
       else others.push(earlier);
       return tooSoon;
     },
-    drop(circle, waits) {
-      for (const [at, wait] of waits.entries()) {
+    drop(cycle, waits) {
+      for (const [i, wait] of waits.entries()) {
         if (wait === 'never' || wait.because !== 'assumed') continue;
-        const t = circle[at]!;
+        const t = cycle[i]!;
         before.set(
           t,
           before.get(t)!.filter((each) => each !== wait.on),

@@ -1,5 +1,6 @@
 /**
- * Tables for building a serial order: what must precede each transaction.
+ * Precomputes the constraints for the search in `serial-order.ts`: what must precede each
+ * transaction.
  *
  * A version is the last write of a transaction to a key, and has the number of its item. The
  * initial version of key k has the number `itemCount + k`.
@@ -18,36 +19,44 @@ export interface SerialQuestion {
   readonly isVersion: Uint8Array;
 }
 
-/** Several lists of numbers in one array. */
+/** Several lists of numbers in one array. List i runs from `offsets[i]` to `offsets[i + 1]`. */
 export interface Lists {
   readonly offsets: Int32Array;
   readonly members: Int32Array;
 }
 
 export interface Demands {
-  /** Transactions by their latest possible commits, and the place of each in that order. */
+  /**
+   * The transactions sorted by latest possible commit. `rank` is each one's index in that order.
+   */
   readonly line: Int32Array;
   readonly rank: Int32Array;
   /** By transaction, the entry before which it had committed. */
   readonly latest: Int32Array;
   /** By transaction, the previous one of its client; empty if the order of clients is ignored. */
   readonly previous: Int32Array;
-  /** By version, the other transactions that read it; and by read, its place in that list. */
+  /**
+   * By version, the other transactions that read it. `placeOfRead` is each read's index in
+   * `members`.
+   */
   readonly readers: Lists;
   readonly placeOfRead: Int32Array;
   /** By transaction, the entry after which it committed. */
   readonly earliest: Int32Array;
-  /** By version, the same of its last reader; -1 if real time is ignored. */
+  /** By version, the greatest `earliest` of its readers; -1 if real time is ignored. */
   readonly lastEarliest: Int32Array;
   readonly isRealtime: boolean;
   /** By transaction, those that must precede it, because a reader of both saw its write. */
   readonly forced: ReadonlyMap<number, readonly number[]>;
-  /** By key, the transactions that left a version, in the order of `line`; and places in it. */
+  /**
+   * By key, the transactions that wrote a version, in the order of `line`. `placeOf` is each
+   * version's index in `members`.
+   */
   readonly writers: Lists;
   readonly placeOf: Int32Array;
 }
 
-/** `variant`: whether the order also respects nothing, the order of clients, or real time. */
+/** `variant` says what else the order must respect: nothing, client order or real time. */
 export function demandsOf(
   { txns, known, reads, isVersion }: SerialQuestion,
   variant: number,
@@ -57,7 +66,7 @@ export function demandsOf(
   const latest = latestCommitsOf(txns, reads);
   const line = onlyKnown(inCommitOrder(latest), known);
   const rank = new Int32Array(txns.count);
-  for (let at = 0; at < line.length; at++) rank[line[at]!] = at;
+  for (let i = 0; i < line.length; i++) rank[line[i]!] = i;
   const isRealtime = variants[variant] === '-realtime';
   const lastEarliest = new Int32Array(txns.itemCount).fill(-1);
   const earliest = earliestCommitsOf(txns, reads);
@@ -82,10 +91,10 @@ export function demandsOf(
   };
 }
 
-/** Reuses the array. */
+/** Filters the array in place. */
 function onlyKnown(line: Int32Array, known: Uint8Array): Int32Array {
   let size = 0;
-  for (let at = 0; at < line.length; at++) if (known[line[at]!] === 1) line[size++] = line[at]!;
+  for (let i = 0; i < line.length; i++) if (known[line[i]!] === 1) line[size++] = line[i]!;
   return line.subarray(0, size);
 }
 
@@ -146,15 +155,15 @@ function readersOf(
   const isOwn = (read: number) =>
     reads.saw[read]! >= 0 && writer[reads.saw[read]!] === reads.transaction[read];
   for (let read = 0; read < reads.count; read++) if (!isOwn(read)) offsets[versionOf(read) + 1]!++;
-  for (let at = 1; at < offsets.length; at++) offsets[at]! += offsets[at - 1]!;
+  for (let i = 1; i < offsets.length; i++) offsets[i]! += offsets[i - 1]!;
   const next = offsets.slice(0, offsets.length - 1);
   const members = new Int32Array(offsets.at(-1)!);
   const placeOfRead = new Int32Array(mopKey.length).fill(members.length);
   for (let read = 0; read < reads.count; read++) {
     if (isOwn(read)) continue;
-    const place = next[versionOf(read)]!++;
-    members[place] = reads.transaction[read]!;
-    placeOfRead[reads.mop[read]!] = place;
+    const slot = next[versionOf(read)]!++;
+    members[slot] = reads.transaction[read]!;
+    placeOfRead[reads.mop[read]!] = slot;
   }
   return { readers: { offsets, members }, placeOfRead };
 }

@@ -1,8 +1,9 @@
 /**
- * Transactions in a serial order that grows one by one.
+ * The partial serial order of the search in `serial-order.ts`. Transactions are placed at its end
+ * one by one, and taken back to backtrack.
  *
- * The first unplaced reader or writer in each list is remembered. That position only moves forward,
- * until transactions are taken back.
+ * A cursor remembers the first unplaced reader or writer in each list. It only moves forward until
+ * transactions are taken back.
  */
 import type { Meter } from '../../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../../transactions.ts';
@@ -12,20 +13,21 @@ export interface Placement {
   readonly order: Int32Array;
   size(): number;
   isPlaced(t: number): boolean;
-  /** The place of a placed transaction. */
+  /** The position of a placed transaction in the order. */
   placeOf(t: number): number;
   /** The first unplaced transaction by its latest possible commit. */
   front(): number;
-  /** The present version of a key. */
+  /** The version that the key has after the placed transactions. */
   current(key: number): number;
-  /**
-   * An unplaced reader of a version, or an unplaced writer of a key that had committed before an
-   * entry, other than `t`; `none` if there is none.
-   */
+  /** Returns an unplaced reader of the version other than `t`, or `none`. */
   readerLeft(version: number, t: number): number;
+  /**
+   * Returns an unplaced writer of the key, other than `t`, that had committed before the entry
+   * `before`; or `none`.
+   */
   writerLeft(key: number, before: number, t: number): number;
   place(t: number): void;
-  /** Removes all but the first transactions. */
+  /** Removes all but the first `size` transactions. */
   takeBack(size: number): void;
 }
 
@@ -41,7 +43,7 @@ export function placement(
   const keys = keyNames.length;
   meter.room((line.length + txns.count + 2 * (itemCount + keys)) * 4);
   const order = new Int32Array(line.length);
-  const placeIn = new Int32Array(txns.count).fill(none);
+  const positions = new Int32Array(txns.count).fill(none);
   const current = new Int32Array(keys);
   for (let key = 0; key < keys; key++) current[key] = itemCount + key;
   /** By version, the one that it replaced. */
@@ -51,13 +53,13 @@ export function placement(
   let atFront = 0;
   let size = 0;
 
-  const isPlaced = (t: number) => placeIn[t]! >= 0;
-  const passPlaced = ({ offsets, members }: Lists, next: Int32Array, list: number): void => {
+  const isPlaced = (t: number) => positions[t]! >= 0;
+  const skipPlaced = ({ offsets, members }: Lists, next: Int32Array, list: number): void => {
     const end = offsets[list + 1]!;
     while (next[list]! < end && isPlaced(members[next[list]!]!)) next[list]!++;
   };
   const remove = (t: number): void => {
-    placeIn[t] = none;
+    positions[t] = none;
     atFront = Math.min(atFront, rank[t]!);
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
       const key = mopKey[mop]!;
@@ -75,33 +77,33 @@ export function placement(
     order,
     size: () => size,
     isPlaced,
-    placeOf: (t) => placeIn[t]!,
+    placeOf: (t) => positions[t]!,
     front() {
       while (isPlaced(line[atFront]!)) atFront++;
       return line[atFront]!;
     },
     current: (key) => current[key]!,
     readerLeft(version, t) {
-      passPlaced(readers, nextReader, version);
-      for (let at = nextReader[version]!; at < readers.offsets[version + 1]!; at++) {
+      skipPlaced(readers, nextReader, version);
+      for (let i = nextReader[version]!; i < readers.offsets[version + 1]!; i++) {
         meter.step();
-        const reader = readers.members[at]!;
+        const reader = readers.members[i]!;
         if (reader !== t && !isPlaced(reader)) return reader;
       }
       return none;
     },
     writerLeft(key, before, t) {
-      passPlaced(writers, nextWriter, key);
-      for (let at = nextWriter[key]!; at < writers.offsets[key + 1]!; at++) {
+      skipPlaced(writers, nextWriter, key);
+      for (let i = nextWriter[key]!; i < writers.offsets[key + 1]!; i++) {
         meter.step();
-        const writer = writers.members[at]!;
+        const writer = writers.members[i]!;
         if (latest[writer]! >= before) return none;
         if (writer !== t && !isPlaced(writer)) return writer;
       }
       return none;
     },
     place(t) {
-      placeIn[t] = size;
+      positions[t] = size;
       order[size++] = t;
       for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
         const item = mopAt[mop]!;

@@ -1,6 +1,6 @@
 /**
- * Verifies a serial order: executed one after the other, all transactions read what they did read.
- * The proof rests on this check alone.
+ * Verifies a serial order by executing its transactions one after the other: each must read what it
+ * read in the history. The proof rests on this check alone, not on the search.
  */
 import { variants } from '../../levels/anomalies.ts';
 import { lastItem, mopKinds, outcomes, type Transactions } from '../../transactions.ts';
@@ -17,22 +17,22 @@ export function isSerial(
 ): boolean {
   return (
     isComplete(known, order) &&
-    readsWhatItRead(txns, order) &&
-    (variants[variant] !== '-process' || keepsClients(txns, order)) &&
-    (variants[variant] !== '-realtime' || keepsRealtime(txns, order))
+    readsMatch(txns, order) &&
+    (variants[variant] !== '-process' || respectsClientOrder(txns, order)) &&
+    (variants[variant] !== '-realtime' || respectsRealtime(txns, order))
   );
 }
 
 function isComplete(known: Uint8Array, order: Int32Array): boolean {
-  const left = known.slice();
+  const missing = known.slice();
   for (const t of order) {
-    if (left[t] !== 1) return false;
-    left[t] = 0;
+    if (missing[t] !== 1) return false;
+    missing[t] = 0;
   }
-  return !left.includes(1);
+  return !missing.includes(1);
 }
 
-function readsWhatItRead(txns: Transactions, order: Int32Array): boolean {
+function readsMatch(txns: Transactions, order: Int32Array): boolean {
   const { first, mopKind, mopKey, mopAt, keyNames } = txns;
   const state = new Int32Array(keyNames.length).fill(-1);
   for (const t of order)
@@ -45,7 +45,7 @@ function readsWhatItRead(txns: Transactions, order: Int32Array): boolean {
 }
 
 /** A completed transaction precedes the later ones of its client. */
-function keepsClients({ process, processNames, outcome }: Transactions, order: Int32Array) {
+function respectsClientOrder({ process, processNames, outcome }: Transactions, order: Int32Array) {
   const latest = new Int32Array(processNames.length).fill(-1);
   for (const t of order) {
     const client = process[t]!;
@@ -56,7 +56,7 @@ function keepsClients({ process, processNames, outcome }: Transactions, order: I
 }
 
 /** No transaction precedes one that had completed when it began. */
-function keepsRealtime({ invoke, complete, outcome }: Transactions, order: Int32Array): boolean {
+function respectsRealtime({ invoke, complete, outcome }: Transactions, order: Int32Array): boolean {
   let began = -1;
   for (const t of order) {
     if (outcome[t] === outcomes.ok && complete[t]! < began) return false;
