@@ -46,7 +46,7 @@ const expected = (
     ? 'linearizable'
     : 'not-linearizable';
 
-/** The answers for histories on which they differ; an empty list means agreement. */
+/** The verdicts for histories on which they differ; an empty list means agreement. */
 function differences(
   family: Family,
   histories: Iterable<History>,

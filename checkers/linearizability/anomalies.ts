@@ -72,7 +72,10 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
 
 const initial = 0;
 
-/** Of the operations that have returned, the one that was called last and left another value. */
+/**
+ * Tracks the returned operations. `otherThan(value)` gives the one that was called last among those
+ * that left a different value.
+ */
 function latestObservations({ needs, leaves }: Effects, calls: Int32Array) {
   const valueAfter = (operation: number): number =>
     leaves[operation] === nothing ? needs[operation]! : leaves[operation]!;
@@ -83,22 +86,24 @@ function latestObservations({ needs, leaves }: Effects, calls: Int32Array) {
     add(operation: number): void {
       if (valueAfter(operation) === nothing) return;
       const differs = latest !== nothing && valueAfter(operation) !== valueAfter(latest);
-      if (isLater(operation, latest)) [latest, other] = [operation, differs ? latest : other];
-      else if (differs && isLater(operation, other)) other = operation;
+      if (isLater(operation, latest)) {
+        if (differs) other = latest;
+        latest = operation;
+      } else if (differs && isLater(operation, other)) other = operation;
     },
     otherThan: (value: number): number =>
       latest !== nothing && valueAfter(latest) === value ? other : latest,
   };
 }
 
-/** Keeps only the results that prove the anomaly, so that no earlier violation is in the way. */
+/** Keeps only the results that prove the anomaly, so that an earlier violation cannot mask it. */
 export function proofOf(problem: Problem, { operation, event, witness }: Anomaly): Retention {
   const { needs, leaves, unsaid } = problem.effects!;
   const mayWrite = (each: number): boolean =>
     leaves[each] === needs[operation] || (unsaid[each] === 1 && problem.readOnly[each] === 0);
-  return upTo(problem, event).map((what, each) =>
-    what !== kept || each === operation || each === witness || mayWrite(each)
-      ? what
+  return upTo(problem, event).map((retained, each) =>
+    retained !== kept || each === operation || each === witness || mayWrite(each)
+      ? retained
       : forget(problem, each),
   );
 }

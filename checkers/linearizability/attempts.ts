@@ -1,15 +1,18 @@
 /**
- * Searches of weakened problems that share a limit of work. Work is counted in steps and not in
- * time, so a history gets the same counterexample on a busy machine as on an idle one.
+ * Runs searches of weakened problems (`relax.ts`) under one shared limit of work. Work is counted
+ * in steps, not in time, so a history gets the same counterexample on a busy machine as on an idle
+ * one.
  */
 import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
 import { relax, type Retention } from './relax.ts';
 
 export interface Attempts {
-  /** An order in the outcome has the numbers of `problem`. */
+  /**
+   * Searches the weakened problem. An order in the outcome uses the operation numbers of `problem`.
+   */
   search(problem: Problem, retention: Retention): SearchOutcome;
-  /** Whether the work is used up, or the time of the whole check. */
+  /** Whether the steps are used up, or the deadline of the whole check has passed. */
   areOver(): boolean;
 }
 
@@ -28,6 +31,6 @@ export function attemptsOf(engine: Engine, limits: Limits, stepsInAll: number): 
   };
 }
 
-/** What it costs to set up a search, and to weaken a problem, compared with a step. */
+/** The cost, in steps, of setting up a search and of weakening a problem. */
 const stepsToBegin = 50;
 const operationsPerStep = 16;

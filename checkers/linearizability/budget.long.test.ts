@@ -77,8 +77,8 @@ describe('an adversarial history', () => {
   });
 });
 
-/** These have as many orders, but a later answer leaves only one. */
-test('what is answered later decides at once in which order appends took effect', async () => {
+/** These have as many orders, but a later response leaves only one. */
+test('a later result decides at once in which order appends took effect', async () => {
   const letters = Array.from({ length: 26 }, (_, i) => String.fromCodePoint(97 + i));
   const appends = (type: 'invoke' | 'ok') =>
     letters.map((value, process) => ({ process, type, f: 'append', value }));
@@ -100,7 +100,7 @@ test('what is answered later decides at once in which order appends took effect'
   expect(other.figures!['searchSteps']).toBeLessThan(26 * 26);
 });
 
-/** Regardless of how many answers come before its own. */
+/** Regardless of how many responses come before its own. */
 test('a get that waits for what is out of reach decides at once', async () => {
   const clients = 8;
   const reader = { process: clients, f: 'get' };

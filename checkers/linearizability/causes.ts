@@ -1,6 +1,6 @@
 /**
- * The usual causes of a value that no one wrote. They are often mistakes of the client or of the
- * check's options, so the headline names them. They never change a verdict.
+ * Adds likely causes to a finding about a value that was never successfully written. They are often
+ * bugs in the client or wrong options, so the headline names them. They never change a verdict.
  */
 import { DspError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -17,8 +17,8 @@ export function withCause(finding: Finding, model: Model, recorded: readonly Ope
     return finding;
   const blocked = recorded.find(({ invokeIndex }) => invokeIndex === finding.entries[0]);
   if (blocked?.outcome !== 'ok') return finding;
-  const begun = recorded.filter(({ invokeIndex }) => invokeIndex < blocked.completeIndex!);
-  const accesses = begun.flatMap((operation) => accessesOf(model, operation));
+  const started = recorded.filter(({ invokeIndex }) => invokeIndex < blocked.completeIndex!);
+  const accesses = started.flatMap((operation) => accessesOf(model, operation));
   const byRegister = Map.groupBy(accesses, ({ register }) => register);
   for (const read of accessesOf(model, blocked).filter(({ kind }) => kind === 'read')) {
     const causes = causesOf(model, read, byRegister.get(read.register)!);
@@ -28,7 +28,7 @@ export function withCause(finding: Finding, model: Model, recorded: readonly Ope
   return story.length === 0 ? finding : { ...finding, story: [...story, ...(finding.story ?? [])] };
 }
 
-/** A read saw a write that was still in progress, and a later read did not. */
+/** Explains the case that a read saw a write still in progress, and a later read did not. */
 function unfinishedWrite(
   { entries }: Finding,
   blocked: Operation,
@@ -37,17 +37,17 @@ function unfinishedWrite(
   const [later, ...more] = accesses.filter(({ operation }) => operation === blocked);
   if (later?.kind !== 'read' || more.length > 0) return [];
   const named = new Set(entries);
-  const own = accesses.filter(({ register }) => register === later.register);
+  const ofRegister = accesses.filter(({ register }) => register === later.register);
   const hasReturned = ({ operation }: Access) =>
     operation.outcome === 'ok' && operation.completeIndex! < blocked.invokeIndex;
-  const earlier = own.findLast(
+  const earlier = ofRegister.findLast(
     (each) =>
       each.kind === 'read' &&
       each.value !== later.value &&
       named.has(each.operation.invokeIndex) &&
       hasReturned(each),
   );
-  const writes = own.filter(
+  const writes = ofRegister.filter(
     ({ kind, value, operation }) =>
       kind === 'write' && value === earlier?.value && operation.outcome !== 'fail',
   );
@@ -79,23 +79,27 @@ function causesOf(model: Model, read: Access, accesses: readonly Access[]): stri
   const failed = writes.findLast(isSame)?.operation;
   if (failed !== undefined) {
     const write = isQueue(model) ? 'enqueue' : 'write';
-    const why = beganAfter(
+    const reason = beganAfter(
       writes.filter(isSame).map(({ operation }) => operation),
       read.operation,
     )
       ? 'began after the read had ended, so the data may be left from an earlier run'
       : 'was recorded as failed';
-    causes.push(`the ${write} of ${shown} (operation ${failed.invokeIndex}) ${why}`);
+    causes.push(`the ${write} of ${shown} (operation ${failed.invokeIndex}) ${reason}`);
   }
-  const alike = possible.find(({ value }) => plainText(value) === plainText(read.value));
-  if (alike !== undefined)
-    causes.push(`${describeAtom(alike.value)} was written and ${shown} read: their types differ`);
+  const sameText = possible.find(({ value }) => plainText(value) === plainText(read.value));
+  if (sameText !== undefined)
+    causes.push(
+      `${describeAtom(sameText.value)} was written and ${shown} read: their types differ`,
+    );
   if (mayBeginAtZero(model, read, accesses))
     causes.push('if registers begin at 0, check with --option initial=0');
   return causes;
 }
 
-/** Not if the user chose an initial value, or if the register had another value before the read. */
+/**
+ * False if the user chose an initial value, or if the register had another value before the read.
+ */
 const mayBeginAtZero = (model: Model, read: Access, accesses: readonly Access[]): boolean =>
   read.value === 0 &&
   registers.has(model.name) &&

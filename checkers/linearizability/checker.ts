@@ -1,7 +1,6 @@
 /**
  * The linearizability checker: is there an order of the operations, each taking effect at one
- * moment between its invocation and its completion, in which every answer is the one that the model
- * gives?
+ * moment between its invocation and its completion, in which every result matches the model?
  *
  * Only `ok` operations must fit; an operation with an unknown outcome may have happened
  * at any later time or never, and a failed one did not happen. Each independent object (key) is
@@ -50,7 +49,7 @@ export function linearizable<State, Call>(
   model: ModelName | OwnModel<State, Call>,
   options: LinearizableOptions = {},
 ): NamedChecker {
-  const chosen = typeof model === 'string' ? named(model, options) : ownModel(model);
+  const chosen = typeof model === 'string' ? registeredModel(model, options) : ownModel(model);
   return {
     name: 'linearizable',
     description: `all operations fit one order that respects real time (${chosen.name}: ${chosen.description})`,
@@ -64,7 +63,7 @@ export function linearizable<State, Call>(
   };
 }
 
-function named(model: ModelName, options: ModelOptions): Model {
+function registeredModel(model: ModelName, options: ModelOptions): Model {
   if (!Object.hasOwn(models, model))
     throw usageError(`unknown model ${model}`, nearestHint(model, modelNames));
   if (options.initial !== undefined && !startsAnywhere.has(model))
@@ -96,7 +95,7 @@ function judge(
   }
 }
 
-/** The first result, before counterexamples are computed. */
+/** Returns the preliminary result, before counterexamples are computed. */
 function unexplained(decided: Decided): CheckResult {
   const { parts, violations } = decided;
   const { place } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));

@@ -18,8 +18,9 @@ export interface Configurations {
 }
 
 /**
- * Row: hash, state, low, words in the window, head of the spent sets, the window. Spent set: next,
- * words, the words.
+ * Rows and spent sets are records in flat arrays of words. A row is `[hash, state, low, window
+ * length, first spent set, ...window]`, where the window holds the required set's words from `low`
+ * on. A spent set is `[next spent set, length, ...words]`.
  */
 const rowHeader = 5;
 const spentHeader = 2;
@@ -68,12 +69,12 @@ export function configurations(): Configurations {
   }
 
   function addSpent(row: number, spent: OperationSet): void {
-    const at = spentSets.reserve(spentHeader + spent.high);
+    const offset = spentSets.reserve(spentHeader + spent.high);
     const { words } = spentSets;
-    words[at] = rows.words[row + 4]!;
-    words[at + 1] = spent.high;
-    for (let i = 0; i < spent.high; i++) words[at + spentHeader + i] = spent.words[i]!;
-    rows.words[row + 4] = at;
+    words[offset] = rows.words[row + 4]!;
+    words[offset + 1] = spent.high;
+    for (let i = 0; i < spent.high; i++) words[offset + spentHeader + i] = spent.words[i]!;
+    rows.words[row + 4] = offset;
   }
 
   return {
@@ -127,11 +128,11 @@ function sameRow(
 
 /** Whether one of the list's sets is contained in `spent`. */
 function isDominated(words: Int32Array, first: number, spent: OperationSet): boolean {
-  for (let at = first; at !== none; at = words[at]!) {
-    const length = words[at + 1]!;
+  for (let offset = first; offset !== none; offset = words[offset]!) {
+    const length = words[offset + 1]!;
     if (length > spent.high) continue;
     let i = 0;
-    while (i < length && (words[at + spentHeader + i]! & ~spent.words[i]!) === 0) i++;
+    while (i < length && (words[offset + spentHeader + i]! & ~spent.words[i]!) === 0) i++;
     if (i === length) return true;
   }
   return false;
@@ -155,14 +156,14 @@ function arena(): Arena {
     words: noWords,
     used: () => used,
     reserve(length) {
-      const at = used;
+      const offset = used;
       used += length;
       if (used > self.words.length) {
         const grown = new Int32Array(Math.max(256, used, grownLength(self.words.length)));
         grown.set(self.words);
         self.words = grown;
       }
-      return at;
+      return offset;
     },
   };
   return self;

@@ -23,7 +23,7 @@ import fc from 'fast-check';
 const rulesOf = (family: Family) => (family === 'kv' ? kvRules : registerRules);
 
 /**
- * The same operation with a lost answer. A failed one did not happen in any case, and is omitted
+ * The same operation with a lost response. A failed one did not happen in any case, and is omitted
  * instead.
  */
 const lost = (operation: Operation): Operation => ({
@@ -58,7 +58,7 @@ interface Violation {
   readonly counterexample: LinearizabilityCounterexample;
 }
 
-/** Random histories with a wrong answer, each with its counterexample; always the same ones. */
+/** Random histories with a wrong result, each with its counterexample; always the same ones. */
 async function violationsOf(family: Family, reading: boolean): Promise<Violation[]> {
   const options = { operationsMax: 8, processes: 3, lieEvery: 3, values: 3 };
   const checker = linearizable(family, { failedIsEvidence: reading });
@@ -118,7 +118,7 @@ describe.each(families)('counterexamples of %s (a failure is evidence: %s)', (fa
     }
   });
 
-  test('had the answer of any one needed operation been lost, they would have one', () => {
+  test('had the response of any one needed operation been lost, they would have one', () => {
     for (const { evidence, history } of violations) {
       for (const spared of evidence.needed)
         expect(isExplicable(without(evidence, spared)), dump(history)).toBe(true);
@@ -177,7 +177,7 @@ describe.each(families)('counterexamples of %s (a failure is evidence: %s)', (fa
     }
   });
 
-  test('what is stuck had begun and is in no place of the order', () => {
+  test('a stuck operation had started and is not in the order', () => {
     for (const { evidence, counterexample } of violations) {
       const all = [...evidence.needed, ...evidence.supporting];
       for (const { order, stuck } of counterexample.partials) {

@@ -19,7 +19,7 @@ import { wgl } from './wgl.ts';
 /** Limits for minimising the counterexample, and for finding its longest orders. */
 export interface FindingLimits {
   readonly shrinking: Limits;
-  /** For all searches that minimise it together. */
+  /** The total steps of all searches that minimise it. */
   readonly stepsInAll: number;
   readonly orders: Limits;
   /** For the reference engine when the verdict depends on it: the rest of the check's budget. */
@@ -27,11 +27,12 @@ export interface FindingLimits {
 }
 
 /**
- * A `not-linearizable` finding with the smallest counterexample that the limits allow; undefined if
- * the reference engine finds an order. The reference engine checks the reduced problem including
- * the operations whose answers are ignored, because without them any read looks wrong. If its
- * limits end first, a violation of a user's own model is only a note, unless the whole problem is
- * proven.
+ * Returns a `not-linearizable` finding with the smallest counterexample that the limits allow, or
+ * undefined if the reference engine finds an order.
+ *
+ * The reference engine checks the reduced problem including the operations whose results are
+ * ignored, because without them any read looks wrong. If it runs out of budget, a violation of a
+ * custom model is only a note, unless the reference engine proves it on the whole problem.
  */
 export function findingOf(
   engine: Engine,

@@ -37,19 +37,25 @@ export function decide(
   const entries = columnsOf(history);
   const quick = engine === 'dsp' ? quickParts(entries, model, failedIsEvidence, meter) : undefined;
   const parts = quick ?? wholeParts(entries, model, failedIsEvidence, meter);
-  const due = parts.okCount === 0 ? [] : parts.undecided;
+  const toSearch = parts.okCount === 0 ? [] : parts.undecided;
   const searched = searchAll(
     engine === 'dsp' ? directOrSearch : engines[engine],
-    due.map((place) => () => parts.list[place]!.problem()),
+    toSearch.map((index) => () => parts.list[index]!.problem()),
     { ...limits, stepsFirst: stepsFirst[engine] },
   );
   return {
     isVacuous: parts.okCount === 0,
     operations: parts.operations,
     parts: parts.list,
-    violations: searched.violations.map((each) => ({ ...each, place: due[each.place]! })),
-    undecided: searched.undecided.map(({ place, outcome }) => ({ place: due[place]!, outcome })),
-    refuted: searched.refuted.map((place) => parts.list[due[place]!]!),
+    violations: searched.violations.map((each): Violation => ({
+      ...each,
+      place: toSearch[each.place]!,
+    })),
+    undecided: searched.undecided.map(({ place, outcome }) => ({
+      place: toSearch[place]!,
+      outcome,
+    })),
+    refuted: searched.refuted.map((index) => parts.list[toSearch[index]!]!),
     steps: searched.steps,
   };
 }

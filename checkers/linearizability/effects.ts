@@ -1,17 +1,17 @@
 /**
- * The effects of a problem's calls as whole numbers: the state that each requires, forbids and
- * leaves. The model is called once; weaker problems use a subset.
+ * Encodes the effects of a problem's calls as integers: the state that each call needs, forbids and
+ * leaves. The model is asked only once, and weakened problems reuse a subset.
  */
 import type { Model } from './model.ts';
 
-/** By operation, the number of a value, or `nothing`. Read-only operations leave nothing. */
+/** For each operation, the number of a value, or `nothing`. Read-only operations leave nothing. */
 export interface Effects {
   readonly needs: Int32Array;
   readonly forbids: Int32Array;
   readonly leaves: Int32Array;
   /** The number of values; 0 is the initial one. */
   readonly values: number;
-  /** 1 for a call without a declared effect: it may have any. */
+  /** 1 for a call whose effect the model does not declare, so it may have any. */
   readonly unsaid: Uint8Array;
   /** Whether there is such a call. */
   readonly anyUnsaid: boolean;
@@ -60,12 +60,12 @@ const noEffects = (length: number) => ({
 export function effectsAt(effects: Effects, numbers: Int32Array): Effects {
   const picked = noEffects(numbers.length);
   let anyUnsaid = false;
-  for (let at = 0; at < numbers.length; at++) {
-    const number = numbers[at]!;
-    picked.needs[at] = effects.needs[number]!;
-    picked.forbids[at] = effects.forbids[number]!;
-    picked.leaves[at] = effects.leaves[number]!;
-    picked.unsaid[at] = effects.unsaid[number]!;
+  for (let i = 0; i < numbers.length; i++) {
+    const number = numbers[i]!;
+    picked.needs[i] = effects.needs[number]!;
+    picked.forbids[i] = effects.forbids[number]!;
+    picked.leaves[i] = effects.leaves[number]!;
+    picked.unsaid[i] = effects.unsaid[number]!;
     if (effects.unsaid[number] === 1) anyUnsaid = true;
   }
   return { ...picked, values: effects.values, anyUnsaid };

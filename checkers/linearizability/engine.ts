@@ -1,12 +1,13 @@
 /**
- * The interface of an engine, which decides one problem within limits. `jit/jit.ts` is the engine;
- * `wgl.ts` is the reference, and must give the same answers.
+ * The interface of a linearizability engine, which searches for an order of one problem within
+ * limits. `jit/jit.ts` is the default engine. `wgl.ts` is the reference, and both must give the
+ * same verdicts.
  */
 import type { Problem } from './problem.ts';
 
 export type Engine = (problem: Problem, limits: Limits, watch?: Watch) => SearchOutcome;
 
-/** Checked inside the search loop. */
+/** The limits of one search, which the engine checks inside its loop. */
 export interface Limits {
   readonly stepsMax: number;
   readonly memoryBytesMax: number;
@@ -41,7 +42,7 @@ export type Watch = (event: number, order: readonly number[]) => void;
 interface Progress {
   /** The maximum number of required operations in any order tried so far. */
   linearizedMax(): number;
-  /** An estimate of its memory. */
+  /** An estimate of the search's memory. */
   bytes(): number;
 }
 

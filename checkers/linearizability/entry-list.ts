@@ -46,7 +46,7 @@ export function lift(list: EntryList, operation: number): void {
   previous[next[end]!] = previous[end]!;
 }
 
-/** Restores them at their old positions. */
+/** Puts the operation's call and return back at their old positions. */
 export function unlift(list: EntryList, operation: number): void {
   const { next, previous } = list;
   const end = list.returnOf[operation]!;

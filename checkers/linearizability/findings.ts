@@ -1,4 +1,4 @@
-/** The findings of the first few violations, each with its smallest counterexample. */
+/** Turns the first few violations into findings, each with its smallest counterexample. */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -36,10 +36,13 @@ export function findingsOf(
   const shown = violations.toSorted((a, b) => entryOf(a) - entryOf(b)).slice(0, findingsMax);
   const findings = shown.map(explainer(engine, parts, limits, counterexamples, shown.length));
   // The blocked operation may be a later one than the search reported.
-  return findings.toSorted((a, b) => lookedAt(a) - lookedAt(b));
+  return findings.toSorted((a, b) => blockedEntryOf(a) - blockedEntryOf(b));
 }
 
-/** Turns a violation into a finding, with one of `sharers` equal parts of the budget for that. */
+/**
+ * Returns a function that turns a violation into a finding. Each call gets `1 / sharers` of the
+ * budget for shrinking.
+ */
 export function explainer(
   engine: EngineName,
   parts: readonly Part[],
@@ -58,15 +61,15 @@ export function explainer(
     const { key } = parts[place]!;
     if (!counterexamples && problem.model.isOwn !== true)
       return withoutCounterexample(key, problem, furthest);
-    const shares = {
+    const findingLimits = {
       shrinking,
       stepsInAll,
       orders: { ...limits, stepsMax: Math.min(stepsMax, ordersStepsMax) },
       proof: { ...limits, stepsMax: Number.POSITIVE_INFINITY },
     };
     return (
-      findingOf(engines[engine], key, problem, furthest, shares) ??
-      byReference(key, problem, shares) ??
+      findingOf(engines[engine], key, problem, furthest, findingLimits) ??
+      byReference(key, problem, findingLimits) ??
       disagreement(engine, key, operationOf(problem, reached).invokeIndex)
     );
   };
@@ -91,8 +94,8 @@ export function explainer(
     );
 }
 
-/** The first operation that a reader should look at. */
-const lookedAt = ({ entries: [operation] }: Finding): number => operation!;
+/** A finding's first entry is the operation that cannot return. */
+const blockedEntryOf = ({ entries: [operation] }: Finding): number => operation!;
 
 function byReference(
   key: Key | undefined,
@@ -111,7 +114,7 @@ const disagreement = (engine: EngineName, key: Key | undefined, operation: numbe
   entries: [operation],
 });
 
-/** An object for which an engine returned an invalid order. */
+/** The note for an object for which an engine returned an invalid order. */
 export const refutation = (engine: EngineName, part: Part): Finding => ({
   type: 'engines-disagree',
   kind: 'note',

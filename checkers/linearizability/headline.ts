@@ -1,5 +1,5 @@
 /**
- * The headline of a violation, written like a bug title.
+ * Words the headline of a linearizability violation like a bug title.
  *
  * A value is called stale only if the counterexample proves it: all others had returned before the
  * last operation began, none of them could have written the value again, and one of them wrote or
@@ -34,18 +34,18 @@ export function headlineOf(
   const isOfRegister = isRead || model.refusal !== undefined;
   if (effect === undefined || !('needs' in effect) || !isOfRegister)
     return contradiction(key, blocked, others);
-  const of = key === undefined ? '' : ` of key ${key}`;
+  const ofKey = key === undefined ? '' : ` of key ${key}`;
   const found = `client ${process} ${isRead ? 'read' : 'replaced'} ${model.describeState(effect.needs)}`;
   if (others.length === 0)
     return {
-      summary: `impossible ${isRead ? 'read' : 'update'}${of}: ${found}, which no write before it explains`,
+      summary: `impossible ${isRead ? 'read' : 'update'}${ofKey}: ${found}, which no write before it explains`,
     };
   const newer = newerValue(effect.needs, blocked, others);
   if (newer === undefined) return contradiction(key, blocked, others);
   const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
   return {
-    summary: `${isRead ? 'stale read' : 'lost update'}${of}: ${found}, ${after} ${state} had replaced it`,
+    summary: `${isRead ? 'stale read' : 'lost update'}${ofKey}: ${found}, ${after} ${state} had replaced it`,
   };
 }
 
@@ -73,12 +73,13 @@ function newerValue(
   others: readonly Explained[],
 ): Explained | undefined {
   const needed = others.filter(({ supporting }) => supporting === undefined);
-  const isOver = ({ returnNs }: Explained) => returnNs !== undefined && returnNs < blocked.callNs;
-  const mayWriteIt = ({ effect }: Explained) =>
+  const hasReturned = ({ returnNs }: Explained) =>
+    returnNs !== undefined && returnNs < blocked.callNs;
+  const mayWriteFound = ({ effect }: Explained) =>
     effect === undefined || ('leaves' in effect && effect.leaves === found);
-  if (!needed.every(isOver) || others.some((each) => each.supporting && mayWriteIt(each)))
+  if (!needed.every(hasReturned) || others.some((each) => each.supporting && mayWriteFound(each)))
     return undefined;
-  const writtenNs = Math.max(-1, ...needed.filter(mayWriteIt).map(({ returnNs }) => returnNs!));
+  const writtenNs = Math.max(-1, ...needed.filter(mayWriteFound).map(({ returnNs }) => returnNs!));
   return needed
     .filter((each) => each.callNs > writtenNs && ![undefined, found].includes(stateAfter(each)))
     .toSorted((a, b) => a.returnNs! - b.returnNs!)[0];
@@ -109,11 +110,11 @@ function contradiction(
   const claim = `${onKey(key)}${inWords(blocked)} contradicts`;
   const summary = `${claim} ${listed.join(', ')}`;
   if (isHeadline(summary)) return { summary };
-  const rest = counted(needed.length, 'other operation');
+  const othersCount = counted(needed.length, 'other operation');
   return {
     summary: firstHeadline(
-      `${claim} ${rest}`,
-      `${onKey(key)}operation ${blocked.invokeIndex} by client ${blocked.process} contradicts ${rest}`,
+      `${claim} ${othersCount}`,
+      `${onKey(key)}operation ${blocked.invokeIndex} by client ${blocked.process} contradicts ${othersCount}`,
     ),
     story: [`No order explains it together with ${listed.join(', ')}.`],
   };

@@ -10,14 +10,14 @@ import { type ObjectResponse, type Asked, type Family, objects } from './objects
 export interface TapeOptions {
   readonly operationsMax: number;
   readonly processes: number;
-  /** One in this many answers is wrong; 0 for none. */
+  /** One in this many results is wrong; 0 for none. */
   readonly lieEvery: number;
   readonly values: number;
   readonly unique?: boolean;
 }
 
 /**
- * Mostly correct, often with one wrong answer, with unknown and failed operations of every kind.
+ * Mostly correct, often with one wrong result, with unknown and failed operations of every kind.
  */
 export const tapes = (length: number) =>
   fc.array(fc.nat({ max: 2 ** 20 }), { minLength: length / 2, maxLength: length, size: 'max' });

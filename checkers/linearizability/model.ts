@@ -33,7 +33,7 @@ export interface Model<State = unknown, Call = unknown> {
   /** The functions that it supports, for the message about unknown ones. */
   readonly functions: readonly string[];
   readonly initial: State;
-  /** The input of `step`: arguments and, for an `ok`, the recorded answer. */
+  /** The input of `step`: arguments and, for an `ok`, the recorded result. */
   call(operation: Operation): Call;
   /**
    * What a failed operation proves about the state, if refusals count as evidence (a
@@ -64,14 +64,14 @@ export interface Model<State = unknown, Call = unknown> {
   canReach?(state: State, call: Call): boolean;
   /**
    * Whether `canReach` does not account for this call, in `state` or in a later state: it may make
-   * the unreachable answer of `asked` reachable. A put of "x" leads to "xy", not to "y".
+   * the unreachable result of `target` reachable. A put of "x" leads to "xy", not to "y".
    */
-  resets?(call: Call, state: State, asked: Call): boolean;
+  resets?(call: Call, state: State, target: Call): boolean;
   /**
-   * False only if `call` is on no path from `state` to the answer of `asked` that has no call that
+   * False only if `call` is on no path from `state` to the result of `target` that has no call that
    * resets the state: an append of "z" is on no path from "x" to "xy".
    */
-  leadsTo?(call: Call, state: State, asked: Call): boolean;
+  leadsTo?(call: Call, state: State, target: Call): boolean;
   /** Splits the object of a `key` further into independent ones. Undefined does not split it. */
   partition?(operation: Operation): Key | undefined;
   /** Equality of states; SameValueZero if absent, which is correct for numbers and strings. */

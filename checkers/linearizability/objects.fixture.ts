@@ -20,7 +20,7 @@ export interface SequentialObject {
   readonly initial: unknown;
   draw(draw: Draw, values: number): Asked;
   happen(asked: Asked, state: unknown): readonly [ObjectResponse, unknown];
-  /** An answer of the right shape, correct or not; undefined if the answer has no information. */
+  /** A result of the right shape, correct or not; undefined if the result has no information. */
   lie(asked: Asked, draw: Draw, values: number): unknown;
 }
 
@@ -61,14 +61,14 @@ const kv: SequentialObject = {
     const [from, to] = value as [unknown, unknown];
     return from === state ? [{ type: 'ok', value }, to] : [{ type: 'fail', value }, state];
   },
-  // Often a prefix or an extension of another answer.
+  // Often a prefix or an extension of another response.
   lie({ f }, draw, values) {
     if (f !== 'get') return undefined;
     return Array.from({ length: 1 + draw(3) }, () => letter(draw, values)).join('');
   },
 };
 
-/** Its calls fail when they must; a wrong answer is a success instead. */
+/** Its calls fail when they must; a wrong result is a success instead. */
 const mutex: SequentialObject = {
   initial: false,
   draw: (draw) => ({ f: draw(2) === 0 ? 'acquire' : 'release', value: null }),

@@ -29,7 +29,7 @@ export const operationSet = (size: number): OperationSet => ({
 export const has = (set: OperationSet, operation: number): boolean =>
   (set.words[operation >>> 5]! & (1 << (operation & 31))) !== 0;
 
-/** Must not be a member yet. */
+/** Adds an operation, which must not be a member yet. */
 export function add(set: OperationSet, operation: number): void {
   const { words } = set;
   const word = operation >>> 5;
@@ -39,7 +39,7 @@ export function add(set: OperationSet, operation: number): void {
   while (set.low < words.length && words[set.low] === allOnes) set.low++;
 }
 
-/** Must be a member. */
+/** Removes an operation, which must be a member. */
 export function remove(set: OperationSet, operation: number): void {
   const { words } = set;
   const word = operation >>> 5;

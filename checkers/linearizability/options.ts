@@ -14,8 +14,8 @@ import { engineNames } from './engines.ts';
 import { modelNames } from './models/registry.ts';
 
 /** Throws a `usage` error without a model, and for an unknown option or an invalid value. */
-export function linearizableFrom(given: GivenOptions): NamedChecker {
-  const { model, ...options } = readOptions('linearizable', given, {
+export function linearizableFrom(rawOptions: GivenOptions): NamedChecker {
+  const { model, ...options } = readOptions('linearizable', rawOptions, {
     model: oneKnown(modelNames),
     initial: anAtom,
     nilMatchesAny: yesOrNo,

@@ -1,6 +1,6 @@
 /**
- * Looks for violations of other kinds than those already found, also behind the first violation of
- * a key. Otherwise a known stale read would hide that the same key later returns garbage.
+ * Looks for violations with other titles than those already found, even after the first violation
+ * of a key. Otherwise a known stale read would hide that the same key later returns garbage.
  *
  * One pass finds the kinds that have a name (anomalies.ts). Then the results of those operations
  * are ignored, which is sound (relax.ts), and a search finds what is left.
@@ -44,8 +44,8 @@ export function findingsOfOtherTitles(
     return finding;
   };
   let stepsLeft = stepsInAll;
-  const open = [...violations, ...undecided.map(({ place }) => ({ place, problem: undefined }))];
-  for (const { place, problem = parts[place]!.problem() } of open) {
+  const objects = [...violations, ...undecided.map((each) => ({ ...each, problem: undefined }))];
+  for (const { place, problem = parts[place]!.problem() } of objects) {
     if (performance.now() > limits.deadlineMs) break;
     const anomalies = anomaliesIn(problem);
     for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
@@ -56,12 +56,12 @@ export function findingsOfOtherTitles(
     stepsLeft += stepsPerOperation * problem.size;
     const ignored = new Set(anomalies.map(({ operation }) => operation));
     while (stepsLeft > 0 && (tried.get(unclassified) ?? 0) < attemptsMax) {
-      const rest = without(problem, ignored);
-      const outcome = engine(rest, { ...limits, stepsMax: stepsLeft });
+      const weakened = ignoringResults(problem, ignored);
+      const outcome = engine(weakened, { ...limits, stepsMax: stepsLeft });
       stepsLeft -= outcome.steps;
       if (outcome.kind !== 'not-linearizable') break;
       const { furthestEvent } = outcome;
-      const [blocked] = attempt(unclassified, { place, problem: rest, furthestEvent })!.entries;
+      const [blocked] = attempt(unclassified, { place, problem: weakened, furthestEvent })!.entries;
       ignored.add(problem.operations.findIndex(({ invokeIndex }) => invokeIndex === blocked));
     }
   }
@@ -72,15 +72,15 @@ const attemptsMax = 10;
 const stepsInAll = 200_000;
 const stepsPerOperation = 10;
 
-/** A counterexample that was not fully minimized may be a stale read that looks like less. */
+/** An unclassified counterexample that was not fully minimised may really be a stale read. */
 const hasCertainTitle = (finding: Finding): boolean =>
   finding.kind === 'safety' &&
   (titleOf(finding) !== unclassified ||
     (finding.details as LinearizabilityCounterexample | undefined)?.smallest === true);
 
-function without(problem: Problem, ignored: ReadonlySet<number>): Problem {
-  const retention = upTo(problem, problem.events.length - 1).map((what, operation) =>
-    ignored.has(operation) ? forget(problem, operation) : what,
+function ignoringResults(problem: Problem, ignored: ReadonlySet<number>): Problem {
+  const retention = upTo(problem, problem.events.length - 1).map((retained, operation) =>
+    ignored.has(operation) ? forget(problem, operation) : retained,
   );
   return relax(problem, retention).problem;
 }

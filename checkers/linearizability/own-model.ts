@@ -1,13 +1,14 @@
 /**
- * Completes a user's own model with defaults, and verifies its hints.
+ * Completes a custom model with defaults, and verifies its hints.
  *
- * `step` is the definition. All other functions only make the search faster, but a mistake in one
- * would make verdicts wrong. So each effect is compared with the step; every order that is found is
+ * `step` is the definition. All other functions only make the search faster, but a bug in one would
+ * make verdicts wrong. So each effect is compared with the step; every order that is found is
  * checked by the step (witness.ts, parts.ts); and every violation by a model with `canReach` or
- * `nameCall` is proven by an engine that ignores both (counterexample.ts). Two mistakes are not
- * detected: a `partition` of operations that are not independent, and an effect that is wrong only
- * in a state that it does not name, because both engines use effects to leave out unknown
- * operations.
+ * `nameCall` is proven by an engine that ignores both (counterexample.ts).
+ *
+ * Two bugs are not detected. One is a `partition` of operations that are not independent. The other
+ * is an effect that is wrong only in a state that it does not name, because both engines use
+ * effects to leave out unknown operations.
  */
 import { inspect } from 'node:util';
 import { type Described, descriptionOf } from '../../src/core/model/described.ts';
@@ -27,30 +28,36 @@ export type OwnModel<State = unknown, Call = unknown> = Omit<
 
 /** Throws a `usage` error, immediately or later, for a model that contradicts itself. */
 export function ownModel(model: OwnModel): Model {
-  const words: Pick<Model, Words | 'description'> = {
+  const descriptions: Pick<Model, Words | 'description'> = {
     description: descriptionOf(model) ?? 'a custom model',
     describeCall: (call, outcome) =>
       model.describeCall?.(call, outcome) ?? `${shown(call)}${outcomeSuffix(outcome)}`,
     describeState: (state) => model.describeState?.(state) ?? shown(state),
   };
-  const effect = model.effect && ((call: unknown) => heldToStep(model, call, model.effect?.(call)));
+  const effect =
+    model.effect && ((call: unknown) => verifiedEffect(model, call, model.effect?.(call)));
   // Inherits from the model, which may be an instance of a class.
-  return Object.assign(Object.create(model) as Model, words, { isOwn: true }, effect && { effect });
+  return Object.assign(
+    Object.create(model) as Model,
+    descriptions,
+    { isOwn: true },
+    effect && { effect },
+  );
 }
 
 const shown = (value: unknown): string => inspect(value, { breakLength: Infinity, depth: 4 });
 
 /** The effect, after checking that the step agrees with it in the states that it names. */
-function heldToStep(
+function verifiedEffect(
   model: OwnModel,
   call: unknown,
   effect: Effect<unknown> | undefined,
 ): Effect<unknown> | undefined {
   if (effect === undefined) return undefined;
-  if (model.readOnly?.(call) === true && !leavesAll(effect))
+  if (model.readOnly?.(call) === true && !changesNothing(effect))
     throw usageError(`the model ${model.name} marks an operation read-only that changes the state`);
   for (const state of [model.initial, ...Object.values(effect)]) {
-    const declared = afterIn(state, effect);
+    const declared = applyEffect(state, effect);
     const reached = model.step(state, call);
     if (!isSame(declared, reached))
       throw usageError(
@@ -61,10 +68,10 @@ function heldToStep(
 }
 
 /** Whether it changes no state in which it is legal. */
-const leavesAll = (effect: Effect<unknown>): boolean =>
+const changesNothing = (effect: Effect<unknown>): boolean =>
   !('leaves' in effect) || ('needs' in effect && isSame(effect.needs, effect.leaves));
 
-function afterIn(state: unknown, effect: Effect<unknown>): unknown {
+function applyEffect(state: unknown, effect: Effect<unknown>): unknown {
   if ('needs' in effect && !isSame(effect.needs, state)) return illegal;
   if ('forbids' in effect && isSame(effect.forbids, state)) return illegal;
   return 'leaves' in effect ? effect.leaves : state;

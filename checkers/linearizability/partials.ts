@@ -1,5 +1,5 @@
 /**
- * How far the operations of a counterexample can be ordered: the longest orders and, for an
+ * Finds partial linearizations of a counterexample, for the report: the longest orders and, for an
  * operation that none of these contains, the longest that does. Each comes with the operations that
  * cannot follow at its end.
  *
@@ -24,7 +24,7 @@ export interface Orders {
   readonly exhaustive: boolean;
 }
 
-/** Orders of the evidence alone. Undefined if a complete order exists. */
+/** Orders only the operations of the evidence. Returns undefined if a complete order exists. */
 export function partialsOf(
   problem: Problem,
   evidence: Evidence,
@@ -35,10 +35,10 @@ export function partialsOf(
   for (const number of evidence.supporting) retention[number] = forgotten;
   const { problem: small, origin } = relax(problem, retention);
   const ends = deadEnds(small, (operation) => origin[operation] === evidence.blocked);
-  const outcome = wgl(small, limits, ends.meet);
+  const outcome = wgl(small, limits, ends.record);
   if (outcome.kind === 'linearizable') return undefined;
   return {
-    partials: ends.shown().map((end) => partialOf(small, end)),
+    partials: ends.selected().map((end) => partialOf(small, end)),
     exhaustive: outcome.kind === 'not-linearizable',
   };
 }
@@ -70,13 +70,13 @@ function deadEnds({ size, events, required }: Problem, isBlocked: (operation: nu
   }
 
   return {
-    meet: (event: number, order: readonly number[]): void => {
+    record: (event: number, order: readonly number[]): void => {
       const end = { event, order, length: order.filter((each) => each < required).length };
       if (isBlocked(~events[event]!)) keepFurthest(end);
       for (const operation of order)
         if (end.length > (longestWith[operation]?.length ?? -1)) longestWith[operation] = end;
     },
-    shown(): DeadEnd[] {
+    selected(): DeadEnd[] {
       const first = [...furthest.values()];
       const others = longestWith.filter(
         (end, operation) =>
@@ -116,10 +116,10 @@ function whyNotNext({ model, calls }: Problem, state: unknown, operation: number
   const call = calls[operation];
   if (model.step(state, call) !== illegal)
     return 'may take effect here, but no complete order begins like this';
-  const is = `cannot take effect here: the state is ${model.describeState(state)}`;
+  const prefix = `cannot take effect here: the state is ${model.describeState(state)}`;
   const effect = model.effect?.(call);
   if (effect !== undefined && 'needs' in effect)
-    return `${is}, and it needs ${model.describeState(effect.needs)}`;
-  if (effect !== undefined && 'forbids' in effect) return `${is}, and it needs any other`;
-  return `${is}, in which it is not possible`;
+    return `${prefix}, and it needs ${model.describeState(effect.needs)}`;
+  if (effect !== undefined && 'forbids' in effect) return `${prefix}, and it needs any other`;
+  return `${prefix}, in which it is not possible`;
 }

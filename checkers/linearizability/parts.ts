@@ -18,6 +18,7 @@ import { type IsOrder, ordersIn } from './quick/witness.ts';
 import { registerGroupsOf } from './register-groups.ts';
 import { splitByObject } from './split.ts';
 
+/** One independent object of the history. */
 export interface Part {
   /** Undefined if operations have no key. */
   readonly key: Key | undefined;
@@ -54,12 +55,12 @@ export function wholeParts(
     const candidates = candidatesOf(model, object.operations, failedIsEvidence, tick);
     const pieces = registerGroupsOf({ key: object.key, model, candidates });
     const ignored = object.operations.length - candidates.length;
-    return pieces.map((piece, place) => {
+    return pieces.map((piece, i) => {
       const problem = problemOf(piece.model, piece.candidates);
       return {
         key: piece.key,
         // Operations that constrain nothing are counted once.
-        operations: piece.candidates.length + (place === 0 ? ignored : 0),
+        operations: piece.candidates.length + (i === 0 ? ignored : 0),
         required: problem.required,
         problem: () => problem,
         recorded: () => object.operations,
@@ -85,38 +86,43 @@ export function quickParts(
   const table = tableOf(entries, model, failedIsEvidence, meter);
   if (table === undefined) return undefined;
   const { rows } = table;
-  const at = (number: number): Operation =>
+  const operationOf = (number: number): Operation =>
     operationAt(entries, rows[number + atInvoked]!, completionOf(table, number));
   const callOf = (operation: Operation) => meaningOf(model, operation, failedIsEvidence);
   const byEffects = ordersIn(table);
   const isOrder: IsOrder = model.isOwn
     ? (object, order) =>
-        byEffects(object, order) && isSteppable(model, order, (number) => callOf(at(number)))
+        byEffects(object, order) &&
+        isSteppable(model, order, (number) => callOf(operationOf(number)))
     : byEffects;
-  const problemAt = (place: number): Problem => {
+  const problemAt = (object: number): Problem => {
     const operations: Operation[] = [];
-    for (let number = table.begins[place]!; number < table.begins[place + 1]!; number += rowLength)
-      if (rows[number + atEnd] !== silent) operations.push(at(number));
+    for (
+      let number = table.begins[object]!;
+      number < table.begins[object + 1]!;
+      number += rowLength
+    )
+      if (rows[number + atEnd] !== silent) operations.push(operationOf(number));
     return problemOf(model, candidatesOf(model, operations, failedIsEvidence));
   };
   // The table does not keep the completions of failed operations.
-  const recordedAt = (place: number): Operation[] => {
+  const recordedAt = (object: number): Operation[] => {
     const { invoked, completed } = pairEntries(entries);
     const operations: Operation[] = [];
     for (let number = 0; number < invoked.length; number++)
-      if (table.objects[number] === place)
+      if (table.objects[number] === object)
         operations.push(operationAt(entries, invoked[number]!, completed[number]!));
     return operations;
   };
   return {
     operations: table.count,
     okCount: table.okCount,
-    list: table.keys.map((key, place) => ({
+    list: table.keys.map((key, object) => ({
       key,
-      operations: sizeOf(table, place),
-      required: table.required[place]!,
-      problem: () => problemAt(place),
-      recorded: () => recordedAt(place),
+      operations: sizeOf(table, object),
+      required: table.required[object]!,
+      problem: () => problemAt(object),
+      recorded: () => recordedAt(object),
     })),
     undecided: undecidedIn(table, isOrder, meter),
   };

@@ -5,7 +5,7 @@
  * Required operations (they returned `ok`) come first, in the order of their calls, then optional
  * ones (which may not have happened), in the order of theirs. Optional operations have a call and
  * no return: they may take effect at any later time, or never. Operations that constrain nothing
- * are left out: failed ones, reads without an answer, and unknown writes that were never read.
+ * are left out: failed ones, reads without a result, and unknown writes that were never read.
  */
 import { DspError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -88,16 +88,16 @@ export function candidatesOf(
 }
 
 /**
- * The model's call for an operation; undefined if it constrains nothing, like a read without an
- * answer.
+ * Returns the model's call for an operation, or undefined if it constrains nothing, like a read
+ * without a result.
  */
 export function meaningOf(model: Model, operation: Operation, failedIsEvidence: boolean): unknown {
   const { outcome } = operation;
   if (outcome === 'fail') return failedIsEvidence ? model.refusal?.(operation) : undefined;
   const call = model.call(operation);
   if (model.ignores?.(call) === true) return undefined;
-  const isUnansweredRead = outcome === 'info' && call !== undefined && model.readOnly?.(call);
-  return isUnansweredRead === true ? undefined : call;
+  const isReadWithoutResult = outcome === 'info' && call !== undefined && model.readOnly?.(call);
+  return isReadWithoutResult === true ? undefined : call;
 }
 
 /** Adds the entry's index to a model's error. */
@@ -114,10 +114,10 @@ const callOf = (candidate: Candidate): unknown => candidate.call;
 
 /** Numbers the candidates, which are in the order of their calls, and drops useless ones. */
 export function problemOf(model: Model, candidates: readonly Candidate[]): Problem {
-  const requiredOnes = candidates.filter((each) => each.required);
-  const required = requiredOnes.length;
+  const requiredCandidates = candidates.filter((each) => each.required);
+  const required = requiredCandidates.length;
   if (required === candidates.length) return problemIn(model, candidates, required);
-  const all = requiredOnes.concat(candidates.filter((each) => !each.required));
+  const all = requiredCandidates.concat(candidates.filter((each) => !each.required));
   const effects = effectsOf(model, all.map(callOf), new Uint8Array(all.length));
   const useful = usefulOnes(effects, Int32Array.from(all.keys()), required);
   const ordered = useful.length === all.length ? all : Array.from(useful, (number) => all[number]!);
@@ -161,9 +161,9 @@ function eventsOf(operations: readonly Operation[], required: number): Int32Arra
   }
   keys.sort();
   const events = new Int32Array(length);
-  for (let place = 0; place < length; place++) {
-    const event = keys[place]! % length;
-    events[place] = event < size ? event : ~(event - size);
+  for (let position = 0; position < length; position++) {
+    const event = keys[position]! % length;
+    events[position] = event < size ? event : ~(event - size);
   }
   return events;
 }

@@ -1,9 +1,9 @@
 /**
- * Searches for a contradiction among the operations that returned last, ignoring the answers of all
+ * Searches for a contradiction among the operations that returned last, ignoring the results of all
  * earlier ones.
  *
  * Most contradictions are local: a stale read, and a recent write that replaced its value. Ignoring
- * answers is sound (relax.ts), and the search stays short in histories of any length, because
+ * results is sound (relax.ts), and the search stays short in histories of any length, because
  * hardly any of the earlier writes can help.
  */
 import type { Attempts } from './attempts.ts';
@@ -16,7 +16,7 @@ export function recentOnly(
   problem: Problem,
   retention: Retention,
 ): Retention | undefined {
-  const total = retention.reduce((count, what) => (what === kept ? count + 1 : count), 0);
+  const total = retention.reduce((count, retained) => (retained === kept ? count + 1 : count), 0);
   for (let size = smallest; 2 * size < total && size <= largest; size *= growth) {
     const recent = lastReturned(problem, retention, size);
     const outcome = attempts.search(problem, recent);
@@ -33,10 +33,10 @@ const largest = 2048;
 function lastReturned(problem: Problem, retention: Retention, size: number): Retention {
   const { events } = problem;
   const recent = retention.slice();
-  let left = size;
-  for (let place = events.length - 1; place >= 0; place--) {
-    const operation = ~events[place]!;
-    if (operation >= 0 && recent[operation] === kept && left-- <= 0)
+  let remaining = size;
+  for (let position = events.length - 1; position >= 0; position--) {
+    const operation = ~events[position]!;
+    if (operation >= 0 && recent[operation] === kept && remaining-- <= 0)
       recent[operation] = forget(problem, operation);
   }
   return recent;

@@ -1,6 +1,6 @@
 /**
  * Splits the registers of `multi-register` into groups that no operation joins. Each group is an
- * independent object. A failed operation joins nothing, and neither does a read without an answer.
+ * independent object. A failed operation joins nothing, and neither does a read without a result.
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Model } from './model.ts';
@@ -27,10 +27,10 @@ export function registerGroupsOf(whole: Piece): Piece[] {
   for (const candidate of candidates) join(groupOf, registersOf(candidate));
   const [first = []] = groupOf.values();
   const members = Map.groupBy(candidates, (each) => groupOf.get(registersOf(each)[0]) ?? first);
-  return Array.from(members, ([registers, its]) => ({
+  return Array.from(members, ([registers, groupCandidates]) => ({
     key: members.size === 1 ? key : nameOf(key, labelOf(registers)),
     model: registers.length === 1 ? singleRegister(model, registers[0]!) : model,
-    candidates: its,
+    candidates: groupCandidates,
   }));
 }
 

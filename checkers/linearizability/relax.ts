@@ -4,9 +4,9 @@
  *
  * There are two sound ways to weaken a problem. The first is to truncate the history after an
  * event: every prefix of a linearizable history is linearizable. The second is to ignore that an
- * operation returned, as if its answer had been lost: a write may then take effect later or never,
- * and a read constrains nothing. Omitting a write altogether is not sound: `write 1; read → 1` is
- * linearizable and `read → 1` alone is not, but that proves nothing.
+ * operation returned, as if its response had been lost: a write may then take effect later or
+ * never, and a read constrains nothing. Omitting a write altogether is not sound: `write 1; read →
+ * 1` is linearizable and `read → 1` alone is not, but that proves nothing.
  */
 import { effectsAt } from './effects.ts';
 import { type Problem, problemWith } from './problem.ts';
@@ -19,10 +19,11 @@ export interface Relaxed {
   readonly origin: Int32Array;
 }
 
-/** How much a weaker problem keeps of an operation. */
+/** The three levels of how much a weaker problem keeps of an operation. This one keeps nothing. */
 export const gone = 0;
-/** Its call, but not its return. */
+/** Keeps its call, but not its return. */
 export const forgotten = 1;
+/** Keeps its call and its return. */
 export const kept = 2;
 
 /** By operation, how much is kept; only required operations can be `kept`. */
@@ -40,7 +41,7 @@ export function upTo(problem: Problem, lastEvent: number): Retention {
   return retention;
 }
 
-/** The retention of an operation whose answer is ignored; a read-only one is omitted. */
+/** The retention of an operation whose result is ignored; a read-only one is omitted. */
 export const forget = (problem: Problem, operation: number): number =>
   problem.readOnly[operation] === 1 ? gone : forgotten;
 
@@ -69,10 +70,10 @@ export function relax(problem: Problem, retention: Retention): Relaxed {
 function remaining({ events }: Problem, retention: Retention) {
   const numbers = new Int32Array(retention.length);
   let length = 0;
-  const collect = (what: number): void => {
-    for (let place = 0; place < events.length; place++)
-      if (events[place]! >= 0 && retention[events[place]!] === what)
-        numbers[length++] = events[place]!;
+  const collect = (level: number): void => {
+    for (let position = 0; position < events.length; position++)
+      if (events[position]! >= 0 && retention[events[position]!] === level)
+        numbers[length++] = events[position]!;
   };
   collect(kept);
   const required = length;
@@ -81,22 +82,22 @@ function remaining({ events }: Problem, retention: Retention) {
 }
 
 function picked(flags: Uint8Array, numbers: Int32Array): Uint8Array {
-  const some = new Uint8Array(numbers.length);
-  for (let at = 0; at < some.length; at++) some[at] = flags[numbers[at]!]!;
-  return some;
+  const result = new Uint8Array(numbers.length);
+  for (let i = 0; i < result.length; i++) result[i] = flags[numbers[i]!]!;
+  return result;
 }
 
 function eventsOf({ events, size }: Problem, origin: Int32Array, required: number): Int32Array {
   const renumbered = new Int32Array(size).fill(-1);
   for (let number = 0; number < origin.length; number++) renumbered[origin[number]!] = number;
-  const left = new Int32Array(origin.length + required);
+  const keptEvents = new Int32Array(origin.length + required);
   let length = 0;
-  for (let place = 0; place < events.length; place++) {
-    const event = events[place]!;
+  for (let position = 0; position < events.length; position++) {
+    const event = events[position]!;
     const number = renumbered[event < 0 ? ~event : event]!;
     if (number < 0) continue;
-    if (event >= 0) left[length++] = number;
-    else if (number < required) left[length++] = ~number;
+    if (event >= 0) keptEvents[length++] = number;
+    else if (number < required) keptEvents[length++] = ~number;
   }
-  return left;
+  return keptEvents;
 }

@@ -1,4 +1,4 @@
-/** The results of the linearizability checker. */
+/** Builds the linearizability checker's result for each verdict. */
 import { grouped } from '../../src/core/text/numbers.ts';
 import {
   type CheckResult,

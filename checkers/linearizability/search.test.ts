@@ -28,7 +28,7 @@ const exhausted = (by: 'steps' | 'time' | 'memory'): SearchOutcome => ({
   steps: 1,
 });
 
-/** Returns the answer for each problem, and records how many steps it was given. */
+/** Returns the outcome for each problem, and records how many steps it was given. */
 const engine = (
   answers: ReadonlyMap<Problem, (stepsMax: number) => SearchOutcome>,
   asked: [number, number][] = [],
@@ -80,7 +80,7 @@ describe('searching many problems', () => {
     expect(asked).toEqual([[0, Number.POSITIVE_INFINITY]]);
   });
 
-  test('when the time is over nothing is begun, nor made', () => {
+  test('after the deadline no problem is built or searched', () => {
     const make = () => expect.unreachable('no problem was expected to be made');
     const { undecided } = searchAll(engine(new Map()), [make, make], past);
     expect(undecided.map(({ place, outcome }) => [place, outcome.by])).toEqual([

@@ -1,8 +1,8 @@
 /**
  * Runs an engine over many problems within one budget, so that a hard one does not starve the easy
- * ones: all get a few steps, those that need more get eight times as many in the next round, and so
- * on until all are decided or the budget is spent. A violation counts
- * even if other problems stay undecided.
+ * ones. All get a few steps, those that need more get eight times as many in the next round, and so
+ * on until all are decided or the budget is spent. A violation counts even if other problems stay
+ * undecided.
  */
 import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
@@ -46,11 +46,18 @@ export function searchAll(
   const stopped: Undecided[] = [];
   const refuted: number[] = [];
   let steps = 0;
-  let due: Due[] = problems.map((make, place) => ({ place, make, outcome: notBegun }));
-  for (let stepsMax = budget.stepsFirst; due.length > 0; stepsMax *= roundGrowth) {
-    const limits = { ...budget, stepsMax: due.length === 1 ? Number.POSITIVE_INFINITY : stepsMax };
-    const unfinished: Due[] = [];
-    for (const { place, make, outcome: before } of due) {
+  let pending: PendingProblem[] = problems.map((make, place) => ({
+    place,
+    make,
+    outcome: notStarted,
+  }));
+  for (let stepsMax = budget.stepsFirst; pending.length > 0; stepsMax *= roundGrowth) {
+    const limits = {
+      ...budget,
+      stepsMax: pending.length === 1 ? Number.POSITIVE_INFINITY : stepsMax,
+    };
+    const unfinished: PendingProblem[] = [];
+    for (const { place, make, outcome: before } of pending) {
       if (performance.now() > budget.deadlineMs) {
         stopped.push({ place, outcome: { ...before, by: 'time' } });
         continue;
@@ -68,16 +75,16 @@ export function searchAll(
         stopped.push({ place, outcome });
       }
     }
-    const goesOn = violations.length === 0 && performance.now() < budget.deadlineMs;
-    if (!goesOn) stopped.push(...unfinished.map(({ place, outcome }) => ({ place, outcome })));
-    due = goesOn ? unfinished : [];
+    const continues = violations.length === 0 && performance.now() < budget.deadlineMs;
+    if (!continues) stopped.push(...unfinished.map(({ place, outcome }) => ({ place, outcome })));
+    pending = continues ? unfinished : [];
   }
   return { violations, undecided: stopped, refuted, steps };
 }
 
-interface Due extends Undecided {
+interface PendingProblem extends Undecided {
   readonly make: () => Problem;
 }
 
-const notBegun = { kind: 'exhausted', by: 'time', linearized: 0, steps: 0 } as const;
+const notStarted = { kind: 'exhausted', by: 'time', linearized: 0, steps: 0 } as const;
 const roundGrowth = 8;

@@ -2,14 +2,14 @@
  * Finds the smallest evidence that a problem is not linearizable, by weakening it (relax.ts) as
  * long as it stays so.
  *
- * Needed operations: no order explains all their answers together, whatever happened to the others.
- * If any one of these answers is ignored, there is an order. Supporting operations: those that
- * these orders use; without them the evidence would look larger than necessary (a read's value
- * would have no source).
+ * The evidence has two parts. The needed operations are those whose results no order explains
+ * together, whatever happened to the others; if any one of these results is ignored, an order
+ * exists. The supporting operations are the others that those orders use. Without them, for
+ * example, a read's value would have no source.
  *
- * Ignoring more answers never makes a possible problem impossible, so one attempt per operation is
- * enough. If an attempt reaches its limit, the operation is kept; the evidence is then sound, but
- * possibly not the smallest.
+ * Ignoring more results never makes a linearizable problem non-linearizable, so one attempt per
+ * operation is enough. If an attempt reaches its limit, the operation is kept. The evidence is then
+ * sound, but possibly not the smallest.
  */
 import type { Attempts } from './attempts.ts';
 import type { Problem } from './problem.ts';
@@ -31,14 +31,14 @@ export interface Evidence {
 
 export function shrink(attempts: Attempts, whole: Problem, furthestEvent: number): Evidence {
   const past = upTo(whole, furthestEvent);
-  const begin = clashingOnly(whole, past) ?? recentOnly(attempts, whole, past) ?? past;
+  const initial = clashingOnly(whole, past) ?? recentOnly(attempts, whole, past) ?? past;
   // Usually small; only this part is examined from here on.
-  const { problem, origin } = relax(whole, begin);
+  const { problem, origin } = relax(whole, initial);
   const retention = Uint8Array.from(origin, (_, number) =>
     number < problem.required ? kept : forgotten,
   );
   const blocked = ~whole.events[furthestEvent]!;
-  const smallest = forgetAllThatCanBe(problem, retention, origin.indexOf(blocked), attempts);
+  const smallest = minimize(problem, retention, origin.indexOf(blocked), attempts);
   const needed = numbersWhere(retention, kept);
   const support = supporting(attempts, problem, retention, needed);
   const inWhole = (number: number): number => origin[number]!;
@@ -51,13 +51,13 @@ export function shrink(attempts: Attempts, whole: Problem, furthestEvent: number
   };
 }
 
-/** Ignores the answers of all operations but those that contradict each other. */
+/** Ignores the results of all operations except those that contradict each other. */
 function clashingOnly(whole: Problem, past: Retention): Retention | undefined {
   const clash = firstClash(whole);
   if (clash === undefined) return undefined;
   const clashing = new Set(clash.operations);
-  return past.map((what, operation) =>
-    what === kept && !clashing.has(operation) ? forget(whole, operation) : what,
+  return past.map((retained, operation) =>
+    retained === kept && !clashing.has(operation) ? forget(whole, operation) : retained,
   );
 }
 
@@ -68,10 +68,10 @@ function retentionOf(whole: Problem, origin: Int32Array, retention: Retention): 
 }
 
 /**
- * Ignores answers in ever smaller groups, reads first and the oldest first; changes `retention`.
- * False if an attempt reached its limit.
+ * Ignores results in ever smaller groups, as in delta debugging: reads first, and the oldest first.
+ * Changes `retention` in place. Returns false if an attempt reached its limit.
  */
-function forgetAllThatCanBe(
+function minimize(
   problem: Problem,
   retention: Retention,
   blocked: number,
@@ -100,9 +100,9 @@ function forgetAllThatCanBe(
 const nextSize = (size: number): number => (size === 1 ? 0 : Math.ceil(size / 2));
 
 /**
- * The smallest set of supporting operations that still shows that each needed one is needed: the
- * operations used by the orders that exist once that one's answer is ignored. Each is then
- * tentatively left out.
+ * Finds a minimal set of supporting operations that shows that each needed operation is needed. It
+ * collects the operations of the order that exists once a needed result is ignored, and then tries
+ * to leave out each.
  */
 function supporting(
   attempts: Attempts,
@@ -113,8 +113,8 @@ function supporting(
   const all = numbersWhere(retention, forgotten);
   const chosen = new Set<number>();
   /**
-   * The supporting operations used by an order that ignores the answer of `spared`, if there is
-   * one.
+   * Returns the supporting operations of an order that ignores the result of `spared`, or undefined
+   * if there is no such order.
    */
   const used = (spared: number, support: Iterable<number>): number[] | undefined => {
     const weaker = new Uint8Array(retention.length).fill(gone);
@@ -141,5 +141,5 @@ function supporting(
   return { operations: [...chosen], complete };
 }
 
-export const numbersWhere = (retention: Retention, what: number): number[] =>
-  Array.from(retention.keys()).filter((number) => retention[number] === what);
+export const numbersWhere = (retention: Retention, level: number): number[] =>
+  Array.from(retention.keys()).filter((number) => retention[number] === level);

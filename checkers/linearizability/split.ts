@@ -34,7 +34,7 @@ export function splitByObject(
   return objects;
 }
 
-/** For display only. */
+/** Names an object by its key and partition, for display only. */
 export function nameOf(key: Key | undefined, part: Key | undefined): Key | undefined {
   if (part === undefined) return key;
   return key === undefined ? part : JSON.stringify([key, part]);

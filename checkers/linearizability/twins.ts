@@ -1,6 +1,6 @@
 /**
- * Optional operations with the same effect: it does not matter which of them is spent, so one order
- * of spending is enough.
+ * Finds twins: optional operations (those of unknown outcome) with the same effect. It does not
+ * matter which twin takes effect, so a search only needs to try them in one order.
  */
 import type { Effects } from './effects.ts';
 
@@ -12,9 +12,9 @@ export function twins(effects: Effects | undefined, required: number, count: num
   const last = new Map<number, number>();
   for (let number = required; number < count; number++) {
     if (unsaid[number] === 1 || forbids[number]! >= 0) continue;
-    const alike = needs[number]! * (values + 1) + leaves[number]!;
-    twin[number] = last.get(alike) ?? -1;
-    last.set(alike, number);
+    const effectKey = needs[number]! * (values + 1) + leaves[number]!;
+    twin[number] = last.get(effectKey) ?? -1;
+    last.set(effectKey, number);
   }
   return twin;
 }

@@ -1,5 +1,5 @@
 /**
- * Determines which optional operations can help at all.
+ * Prunes the optional operations (those of unknown outcome) that cannot help any order.
  *
  * An unknown write of 7 helps only if some operation needs a 7: a read that returned it, or a
  * compare-and-set that expected it. If none does, then its successors in an order do not depend on
@@ -21,16 +21,16 @@ export function usefulOnes(
   if (effects === undefined || required === numbers.length) return numbers;
   const { needs, forbids, leaves, unsaid } = effects;
   const needed = new Int32Array(effects.values);
-  for (let at = 0; at < numbers.length; at++) {
-    const number = numbers[at]!;
+  for (let i = 0; i < numbers.length; i++) {
+    const number = numbers[i]!;
     if (unsaid[number] === 1 || forbids[number]! >= 0) return numbers;
     if (needs[number]! >= 0) needed[needs[number]!]!++;
   }
   let useful = numbers;
   for (let before = -1; useful.length !== before;) {
     before = useful.length;
-    useful = useful.filter((number, at) => {
-      if (at < required || leaves[number]! < 0 || needed[leaves[number]!]! > 0) return true;
+    useful = useful.filter((number, i) => {
+      if (i < required || leaves[number]! < 0 || needed[leaves[number]!]! > 0) return true;
       if (needs[number]! >= 0) needed[needs[number]!]!--;
       return false;
     });

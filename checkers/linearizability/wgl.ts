@@ -5,13 +5,13 @@
  *
  * The entry list holds the calls and returns of all operations that have not taken effect. Those
  * whose call comes before the first return in it are the candidates: any of them may be next. The
- * search tries them in order; one that the model allows is lifted out of the list and noted on the
- * stack, and the search begins again at the head of what is left. A return at which the search
- * arrives belongs to an operation that should have taken effect: the order was wrong, the last
- * operation is put back, and the next candidate is tried. A configuration that was met before is
- * not searched again.
+ * search tries them in order. One that the model allows is lifted out of the list and pushed on the
+ * stack, and the search restarts at the head of what is left. If the search reaches a return, that
+ * operation should already have taken effect: the order was wrong, so the last operation is put
+ * back and the next candidate is tried. A configuration that was visited before is not searched
+ * again.
  *
- * To this, four rules are added, each of which leaves out only what another order covers:
+ * This port adds four rules, each of which skips only orders that another order covers:
  *
  *   Closure. A read-only operation that is legal now takes effect now, and is never branched on:
  *   putting it first keeps any order legal, because it changes nothing.
@@ -26,9 +26,9 @@
  *   Dominance (configurations.ts). What failed with some optional operations spent also fails with
  *   more of them spent.
  *
- * Why they miss nothing together: take an order of all required operations that spends the fewest
- * optional ones, and of twins the first. None of its configurations is left out by any rule, for
- * each would show an order that spends fewer.
+ * Together the rules miss nothing. Take an order of all required operations that spends the fewest
+ * optional ones, and the first of any twins. No rule skips any of its configurations, because that
+ * would imply an order that spends fewer.
  *
  * Porcupine is © Anish Athalye, under the MIT licence:
  *
@@ -58,7 +58,7 @@ export const wgl: Engine = (problem, limits, watch) => {
   const { list } = search;
   const budget = stepCounter(limits, search);
   let furthestNode = headNode;
-  search.close();
+  search.takeLegalReads();
   let node = list.next[headNode]!;
   while (search.left() > 0) {
     const exhausted = budget.spend();
@@ -71,7 +71,7 @@ export const wgl: Engine = (problem, limits, watch) => {
       if (node === headNode)
         return { kind: 'not-linearizable', furthestEvent: furthestNode - 1, steps: budget.spent() };
     } else if (search.tryNext(operation)) {
-      search.close();
+      search.takeLegalReads();
       node = search.isNew() ? list.next[headNode]! : search.goBack();
     } else {
       node = list.next[node]!;
@@ -88,7 +88,7 @@ function searchOf(problem: Problem) {
   const { calls, size, required: requiredCount, readOnly } = problem;
   const list = entryList(problem.events, size);
   const states = stateTable(problem.model);
-  const met = configurations();
+  const visited = configurations();
   const required = operationSet(requiredCount);
   const spent = operationSet(size - requiredCount);
   const stack = new Int32Array(size);
@@ -153,17 +153,17 @@ function searchOf(problem: Problem) {
     left: () => left,
     linearizedMax: () => requiredCount - leftMin,
     order: (): number[] => Array.from(stack.subarray(0, depth)),
-    bytes: () => met.bytes() + states.bytes() + fixedBytesPerOperation * size,
-    close(): void {
+    bytes: () => visited.bytes() + states.bytes() + fixedBytesPerOperation * size,
+    takeLegalReads(): void {
       let node = list.next[headNode]!;
-      for (let at = list.at[node]!; at >= 0 && left > 0; at = list.at[node]!) {
+      for (let operation = list.at[node]!; operation >= 0 && left > 0; operation = list.at[node]!) {
         const earlier = list.previous[node]!;
-        const legal = readOnly[at] === 1 && allows(at);
-        if (legal) push(at, state);
+        const legal = readOnly[operation] === 1 && allows(operation);
+        if (legal) push(operation, state);
         node = list.next[legal ? earlier : node]!;
       }
     },
-    /** Applies a candidate if the model allows it, unless `close` handles it. */
+    /** Applies a candidate if the model allows it. Reads are left to `takeLegalReads`. */
     tryNext(operation: number): boolean {
       if (readOnly[operation] === 1) return false;
       if (operation >= requiredCount && hasTwinLeft(operation)) return false;
@@ -172,7 +172,7 @@ function searchOf(problem: Problem) {
       push(operation, after);
       return true;
     },
-    isNew: () => met.meet(required, spent, state),
+    isNew: () => visited.meet(required, spent, state),
     /**
      * Undoes the last operation that was branched on; returns the node after its call, or the head
      * if there is none.

@@ -15,16 +15,16 @@ export function isWitness(
   const seen = new Uint8Array(size);
   const isLegalNext = isQueue(model) ? queueReplay() : replayOf(model);
   let latestCall = -1;
-  let left = required;
+  let missing = required;
   for (const operation of order) {
     if (seen[operation] !== 0) return false;
     seen[operation] = 1;
-    if (operation < required) left--;
+    if (operation < required) missing--;
     if (calledAt[operation]! > latestCall) latestCall = calledAt[operation]!;
     if (returnedAt[operation]! < latestCall) return false;
     if (!isLegalNext(calls[operation])) return false;
   }
-  return left === 0;
+  return missing === 0;
 }
 
 function replayOf(model: Model): (call: unknown) => boolean {
@@ -32,14 +32,14 @@ function replayOf(model: Model): (call: unknown) => boolean {
   return (call) => (state = model.step(state, call)) !== illegal;
 }
 
-/** Positions in the events; operations without a return get the end. */
+/** Returns the event position of each call and return. An operation without a return ends last. */
 export function momentsOf(events: Int32Array, operations: number) {
   const calledAt = new Int32Array(operations);
   const returnedAt = new Int32Array(operations).fill(events.length);
-  for (let place = 0; place < events.length; place++) {
-    const event = events[place]!;
-    if (event < 0) returnedAt[~event] = place;
-    else calledAt[event] = place;
+  for (let position = 0; position < events.length; position++) {
+    const event = events[position]!;
+    if (event < 0) returnedAt[~event] = position;
+    else calledAt[event] = position;
   }
   return { calledAt, returnedAt };
 }

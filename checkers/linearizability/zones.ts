@@ -1,5 +1,5 @@
 /**
- * Registers whose values are each written once, decided without a search (Gibbons & Korach 1997).
+ * Decides registers whose values are each written once, without a search (Gibbons & Korach 1997).
  *
  * A value's write and its reads must follow each other directly in any order. So the register has a
  * value at least from the first return among these operations to their last call, if that comes
@@ -15,7 +15,7 @@ import type { Problem } from './problem.ts';
 export interface Clash {
   /** The return that no order gets past. */
   readonly event: number;
-  /** Operations whose answers contradict each other, whatever the others are. */
+  /** Operations whose results contradict each other, whatever the others returned. */
   readonly operations: readonly number[];
 }
 
@@ -28,7 +28,7 @@ export function firstClash(problem: Problem): Clash | undefined {
   if (clashing === undefined) return undefined;
   let possible = -1;
   let impossible = events.length - 1;
-  // Usually the contradiction in hand is the first one, and two looks replace the bisection.
+  // Bisect for the first contradiction. It is usually the one just found, which two probes confirm.
   const returns = clashing.map((operation) => events.indexOf(~operation));
   const guesses = [Math.max(...returns), Math.max(...returns) - 1];
   while (impossible - possible > 1) {
@@ -75,10 +75,10 @@ function clashWithin(
   const latest = new Int32Array(writers.length).fill(nothing);
   const returns = new Int32Array(writers.length).fill(-1);
   const order: number[] = [initial];
-  for (let place = 0; place <= last; place++) {
-    const event = events[place]!;
+  for (let position = 0; position <= last; position++) {
+    const event = events[position]!;
     if (event >= 0) {
-      calls[event] = place;
+      calls[event] = position;
       continue;
     }
     const operation = ~event;
@@ -88,7 +88,7 @@ function clashWithin(
     if (value !== initial && (writer === nothing || calls[writer] === -1)) return [operation];
     if (first[value] === nothing && value !== initial) {
       first[value] = operation;
-      returns[value] = place;
+      returns[value] = position;
       latest[value] = writer;
       order.push(value);
     }
@@ -121,7 +121,7 @@ function clashAmong(order: readonly number[], zones: Zones): readonly number[] |
   for (const value of order.slice(1)) {
     if (lastCall(longest) > returns[value]! && lastCall(value) > returns[longest]!) {
       const all = [value, longest].flatMap((each) =>
-        [first, latest, writers].map((of) => of[each]!),
+        [first, latest, writers].map((byValue) => byValue[each]!),
       );
       return [...new Set(all)].filter((operation) => operation !== nothing);
     }

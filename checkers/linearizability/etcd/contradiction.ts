@@ -1,6 +1,7 @@
 /**
- * Responses that contradict each other whatever the failed requests did. Most violations are of
- * this kind, and a search would try every choice of failed requests before it gave up.
+ * Finds pairs of etcd responses that contradict each other, whatever the failed requests did. Most
+ * violations are of this kind, and a search would try every choice of failed requests before it
+ * gave up.
  */
 import { addTo } from '../../claims/groups.ts';
 import { type EtcdCall, noValue, type Row } from '../models/etcd-calls.ts';
@@ -21,9 +22,13 @@ export type Contradiction = {
   );
 
 export const contradictionIn = (problem: Problem): Contradiction | undefined =>
-  ofRevisions(problem) ?? ofRows(problem);
+  revisionContradiction(problem) ?? rowContradiction(problem);
 
-function ofRevisions({ events, required, calls: all }: Problem): Contradiction | undefined {
+function revisionContradiction({
+  events,
+  required,
+  calls: all,
+}: Problem): Contradiction | undefined {
   const calls = all as readonly EtcdCall[];
   /** By request: the one with the highest revision that had returned when it began, or -1. */
   const newestBefore = new Int32Array(required);
@@ -56,8 +61,10 @@ interface Change {
   readonly value: string | undefined;
 }
 
-/** Goes through the revisions; within one, the request that made it comes first. */
-function ofRows({ events, required, calls: all }: Problem): Contradiction | undefined {
+/**
+ * Replays the revisions in order, and compares each read with the last known change of its keys.
+ */
+function rowContradiction({ events, required, calls: all }: Problem): Contradiction | undefined {
   const calls = all as readonly EtcdCall[];
   const byRevision = new Map<number, number[]>();
   for (const [number, { revision }] of calls.slice(0, required).entries())
@@ -72,7 +79,7 @@ function ofRows({ events, required, calls: all }: Problem): Contradiction | unde
     else {
       if (!writerOf.has(revision - 1)) uncertain = revision - 1;
       writerOf.set(revision, writer);
-      noteChanges(changes, calls[writer]!, writer);
+      recordChanges(changes, calls[writer]!, writer);
     }
     for (const blocked of numbers) {
       const wrong = wrongRow(calls[blocked]!, { changes, writerOf, uncertain });
@@ -83,21 +90,22 @@ function ofRows({ events, required, calls: all }: Problem): Contradiction | unde
   return undefined;
 }
 
-function noteChanges(changes: Map<string, Change>, call: EtcdCall, number: number): void {
-  for (const [at, step] of stepsTaken(call).entries()) {
+function recordChanges(changes: Map<string, Change>, call: EtcdCall, number: number): void {
+  for (const [i, step] of stepsTaken(call).entries()) {
     const value = step.kind === 'put' ? step.value : undefined;
-    if (step.kind === 'put' || (step.kind === 'delete' && (call.results?.[at]?.count ?? 0) > 0))
+    if (step.kind === 'put' || (step.kind === 'delete' && (call.results?.[i]?.count ?? 0) > 0))
       changes.set(step.key, { number, revision: call.revision!, value });
   }
 }
 
-interface Known {
+interface KnownChanges {
   readonly changes: ReadonlyMap<string, Change>;
   readonly writerOf: ReadonlyMap<number, number>;
   readonly uncertain: number;
 }
 
-function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: Known) {
+/** Finds a row that a range read has wrongly, or lacks although it must exist. */
+function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: KnownChanges) {
   const [range] = call.onSuccess;
   const rows = call.results?.[0]?.rows;
   if (call.f !== 'range' || range?.kind !== 'range' || rows === undefined) return undefined;

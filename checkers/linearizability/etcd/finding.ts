@@ -1,4 +1,4 @@
-/** Says why a history of etcd has no order, in terms of its revisions. */
+/** Explains why an etcd history is not linearizable, in terms of its revisions. */
 import type { Finding } from '../../../src/core/findings/verdict.ts';
 import { findingOfSome } from '../counterexample.ts';
 import type { Limits } from '../engine.ts';
@@ -42,14 +42,14 @@ export function etcdFinding(
 
 function summaryOf(problem: Problem, contradiction: Contradiction): string {
   const [blocked, other] = [contradiction.blocked, contradiction.other].map((each) =>
-    named(problem, each),
+    describeRequest(problem, each),
   );
   if (contradiction.kind === 'row') {
-    const done = problem.model.describeCall(
+    const change = problem.model.describeCall(
       { ...(problem.calls[contradiction.other] as EtcdCall), revision: undefined },
       'ok',
     );
-    return `${blocked} has ${inWords(contradiction.read)} for ${contradiction.key}, but ${other} was ${done}`;
+    return `${blocked} has ${describeRow(contradiction.read)} for ${contradiction.key}, but ${other} was ${change}`;
   }
   return contradiction.kind === 'twice'
     ? `${blocked} made the same revision as ${other}`
@@ -70,22 +70,22 @@ function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
     revisionOf(blocked) === store.revision ? differenceOf(calls[blocked]!, store) : undefined;
   if (difference !== undefined) {
     const { key, read, due } = difference;
-    const summary = `${named(problem, blocked)} has ${inWords(read)} for ${key}, where the requests before it leave ${inWords(due)}`;
+    const summary = `${describeRequest(problem, blocked)} has ${describeRow(read)} for ${key}, where the requests before it leave ${describeRow(due)}`;
     return finding(summary, due?.modified ?? read!.modified);
   }
   const needs = revisionOf(blocked) - Number(certainlyWrites(calls[blocked]!));
   const summary =
     needs > store.revision
-      ? `no request that had started explains revision ${store.revision + 1}, which ${named(problem, blocked)} needs`
-      : `${named(problem, blocked)} does not fit the keys and leases of revision ${store.revision}`;
+      ? `no request that had started explains revision ${store.revision + 1}, which ${describeRequest(problem, blocked)} needs`
+      : `${describeRequest(problem, blocked)} does not fit the keys and leases of revision ${store.revision}`;
   return finding(summary, store.revision);
 }
 
-/** The first key of a range that is not as the store has it. */
+/** Returns the first key of a range read that differs from the store. */
 function differenceOf(call: EtcdCall, store: Store) {
-  for (const [at, step] of stepsTaken(call).entries()) {
+  for (const [i, step] of stepsTaken(call).entries()) {
     if (step.kind !== 'range') return undefined;
-    const recorded = call.results?.[at]?.rows ?? [];
+    const recorded = call.results?.[i]?.rows ?? [];
     const expected = rangeIn(store, step).rows;
     for (const { key } of [...recorded, ...expected]) {
       const [read, due] = [recorded, expected].map((rows) => rows.find((row) => row.key === key));
@@ -108,13 +108,13 @@ function writerOf(
   });
 }
 
-const inWords = (row: Row | undefined): string =>
+const describeRow = (row: Row | undefined): string =>
   row === undefined
     ? 'nothing'
     : `${row.value} of revision ${row.modified}${row.version === 0 ? '' : `, version ${row.version}`}`;
 
 /** `the range of client 3 at revision 7 (operation 812)` */
-function named({ operations, calls }: Problem, number: number): string {
+function describeRequest({ operations, calls }: Problem, number: number): string {
   const { f, process, invokeIndex } = operations[number]!;
   const { revision } = calls[number] as EtcdCall;
   return `the ${f} of client ${process} at revision ${revision} (operation ${invokeIndex})`;

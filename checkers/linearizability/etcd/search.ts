@@ -1,7 +1,7 @@
 /**
- * Decides a history of etcd by its revisions, which give the order of all requests with a response.
- * A choice remains only at a revision that none of them made: a failed request must have, and what
- * reads and watches show of that revision usually leaves one.
+ * Decides an etcd history by its revisions, which give the order of all requests that got a
+ * response. A choice remains only at a revision that none of them created. Some failed request must
+ * have created it, and what reads and watches show of that revision usually leaves one candidate.
  *
  *     put a at revision 2;  put b and put c fail;  range → {a @2, c @3} at revision 3
  *
@@ -16,7 +16,7 @@ import { contradictionIn } from './contradiction.ts';
 import { sightingsOf } from './sightings.ts';
 import { type Position, type RevisionWalk, revisionWalk } from './walk.ts';
 
-/** The furthest position from which no request leads on, and the order that led there. */
+/** The furthest position at which no request can follow, and the order that led there. */
 export interface DeadEnd {
   readonly position: Position;
   readonly order: readonly number[];
@@ -27,7 +27,7 @@ interface Move {
   readonly store: Store;
 }
 
-/** Undefined for another model. `onDeadEnd` is called whenever the search fails further on. */
+/** Returns undefined for another model. `onDeadEnd` is called for each new furthest dead end. */
 export function searchByRevisions(
   problem: Problem,
   limits: Limits,
@@ -80,7 +80,7 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
   const { required, size } = problem;
   const calls = problem.calls as readonly EtcdCall[];
   const sightings = sightingsOf(calls, required);
-  const failed = Array.from({ length: size - required }, (_, at) => required + at);
+  const failed = Array.from({ length: size - required }, (_, i) => required + i);
   const failedGrants = Map.groupBy(
     failed.filter((number) => calls[number]!.onSuccess[0]?.kind === 'grant'),
     (number) => calls[number]!.onSuccess[0]!.key,
@@ -90,9 +90,9 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
     const next = store.revision + 1;
     if (sightings.isTaken(next)) return [];
     const moves: Move[] = [];
-    for (const alike of candidatesFor(next)) {
-      // Failed requests that have begun never end, so one of several equal ones is as good as any.
-      const number = alike.find((each) => !walk.isPlaced(each)) ?? size;
+    for (const equalRequests of candidatesFor(next)) {
+      // A failed request stays open once it has started, so equal ones are interchangeable.
+      const number = equalRequests.find((each) => !walk.isPlaced(each)) ?? size;
       const after = number < begun ? storeAfter(store, calls[number]!) : undefined;
       if (after?.revision === next && sightings.allow(store, after))
         moves.push({ number, store: after });

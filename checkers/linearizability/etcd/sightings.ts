@@ -1,4 +1,7 @@
-/** What the responses say about the revisions that no response has made. */
+/**
+ * Collects what etcd's responses show about the revisions that no successful request created. The
+ * search (`search.ts`) uses it to rule out failed requests as their source.
+ */
 import { addTo } from '../../claims/groups.ts';
 import { type EtcdCall, noLease, noValue, type Row } from '../models/etcd-calls.ts';
 import { isInRange, type Store, stepsTaken } from '../models/etcd.ts';
@@ -14,7 +17,7 @@ export interface Sightings {
 export function sightingsOf(calls: readonly EtcdCall[], required: number): Sightings {
   const taken = new Set<number>();
   const rowsByRevision = new Map<number, Row[]>();
-  /** By key and the revision that changed it: the latest revision at which it was still so. */
+  /** By key and the revision that changed it: the latest revision at which it was unchanged. */
   const unchangedUntil = new Map<string, number>();
   /** By key and value: the revision that wrote it. */
   const writtenAt = new Map<string, number>();
@@ -33,7 +36,7 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
   }
   const writers = writersIn(calls);
   const absentUntil = absenceIn(calls, required);
-  const isDueLater = (row: Row): boolean =>
+  const wasWrittenLater = (row: Row): boolean =>
     writers.get(contentOf(row)) === 1 && (writtenAt.get(contentOf(row)) ?? 0) > row.modified;
   return {
     isTaken: (revision) => taken.has(revision),
@@ -44,7 +47,7 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
         before.rows.every(
           (row) => kept.has(row) || (unchangedUntil.get(versionOf(row)) ?? 0) < revision,
         ) &&
-        !written.some((row) => isDueLater(row) || absentUntil(row.key) >= revision) &&
+        !written.some((row) => wasWrittenLater(row) || absentUntil(row.key) >= revision) &&
         (rowsByRevision.get(revision) ?? []).every((seen) => written.some((row) => fits(seen, row)))
       );
     },
@@ -54,7 +57,7 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
 export const certainlyWrites = (call: EtcdCall): boolean =>
   call.revision !== undefined &&
   stepsTaken(call).some(
-    ({ kind }, at) => kind === 'put' || (kind === 'delete' && (call.results?.[at]?.count ?? 0) > 0),
+    ({ kind }, i) => kind === 'put' || (kind === 'delete' && (call.results?.[i]?.count ?? 0) > 0),
   );
 
 /** A condition that held shows the revision of a key. */
@@ -65,18 +68,19 @@ const comparedRows = ({ succeeded, conditions }: EtcdCall): Row[] =>
 
 /** For a key that nothing can remove: the last revision at which a read shows it absent, or 0. */
 function absenceIn(calls: readonly EtcdCall[], required: number): (key: string) => number {
-  const known = new Map<string, number>();
+  const absentUntil = new Map<string, number>();
   for (const { onSuccess, onFailure } of calls)
     for (const step of [...onSuccess, ...onFailure])
       if (step.kind === 'delete' || (step.kind === 'put' && step.lease !== noLease))
-        known.set(step.key, 0);
+        absentUntil.set(step.key, 0);
   const reads = calls
     .slice(0, required)
     .filter(({ f, results }) => f === 'range' && results !== undefined)
     .toSorted((a, b) => a.revision! - b.revision!);
   return (key) => {
-    if (!known.has(key)) known.set(key, reads.findLast((read) => lacks(read, key))?.revision ?? 0);
-    return known.get(key)!;
+    if (!absentUntil.has(key))
+      absentUntil.set(key, reads.findLast((read) => lacks(read, key))?.revision ?? 0);
+    return absentUntil.get(key)!;
   };
 }
 

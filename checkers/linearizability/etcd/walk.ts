@@ -1,4 +1,7 @@
-/** Places requests of etcd for as long as there is no choice, and takes them back. */
+/**
+ * The state of the etcd search (`search.ts`): a partial order of requests. It places (appends)
+ * requests for as long as there is no choice, and removes them again to backtrack.
+ */
 import type { EtcdCall } from '../models/etcd-calls.ts';
 import { emptyStore, type Store, storeAfter } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
@@ -8,41 +11,41 @@ export interface Position {
   readonly store: Store;
   /** The first return of a request that is not placed. Only those called before it can be next. */
   readonly event: number;
-  /** Those of them that have a response. */
+  /** The unplaced requests that were called before `event` and have a response. */
   readonly open: readonly number[];
-  /** The failed requests with lower numbers have been called. */
+  /** The failed requests with numbers below this have been called. */
   readonly begun: number;
-  /** Requests with a response that are not placed: all, and those of the store's revision. */
+  /** The number of unplaced requests with a response: in all, and at the store's revision. */
   readonly left: number;
   readonly leftAtRevision: number;
   readonly orderLength: number;
 }
 
 export interface RevisionWalk {
-  /** It leads to the position that was returned last. */
+  /** The order that leads to the most recently returned position. */
   readonly order: readonly number[];
   start(): Position;
-  /** Places a request after any earlier position, and then all that need no choice. */
+  /** Backtracks to `from`, places the request, and then places all that need no choice. */
   take(from: Position, number: number, store: Store): Position;
   isPlaced(number: number): boolean;
-  /** Equal for positions with the same future. Only for the one that was returned last. */
+  /** A memoisation key, equal for positions with the same future. Valid only for the latest one. */
   nameOf(position: Position): string;
 }
 
 export function revisionWalk(problem: Problem): RevisionWalk {
   const { events, required, size } = problem;
   const calls = problem.calls as readonly EtcdCall[];
-  const isHarmless = harmlessOnes(problem);
+  const isHarmless = harmlessRequests(problem);
   const countAt = new Map<number | undefined, number>();
   for (const { revision } of calls.slice(0, required))
     countAt.set(revision, (countAt.get(revision) ?? 0) + 1);
   const placed = Buffer.alloc(size);
   const order: number[] = [];
-  const place = (from: Position, number: number, store: Store): Position => {
+  const append = (from: Position, number: number, store: Store): Position => {
     placed[number] = 1;
     const isNew = store.revision > from.store.revision;
     const atRevision = isNew ? (countAt.get(store.revision) ?? 0) : from.leftAtRevision;
-    return withCalls({
+    return enterCalls({
       ...from,
       store,
       open: from.open.filter((other) => other !== number),
@@ -51,7 +54,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       orderLength: order.push(number),
     });
   };
-  const withCalls = (position: Position): Position => {
+  const enterCalls = (position: Position): Position => {
     let { event, begun } = position;
     const open = [...position.open];
     for (; event < events.length && (events[event]! >= 0 || placed[~events[event]!] === 1); event++)
@@ -59,17 +62,17 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       else if (events[event]! >= 0) open.push(events[event]!);
     return { ...position, event, begun, open };
   };
-  const settled = (from: Position): Position => {
+  const placeForced = (from: Position): Position => {
     let position = from;
-    for (let at = 0; at < position.open.length; at++) {
-      const number = position.open[at]!;
+    for (let i = 0; i < position.open.length; i++) {
+      const number = position.open[i]!;
       const { store } = position;
       if ((calls[number]!.revision ?? store.revision) !== store.revision || !isHarmless(number))
         continue;
       const after = storeAfter(store, calls[number]!);
       if (after === undefined) continue;
-      position = place(position, number, after);
-      at--;
+      position = append(position, number, after);
+      i--;
     }
     return position;
   };
@@ -84,10 +87,10 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   return {
     order,
     start: () =>
-      settled(withCalls({ ...first, leftAtRevision: countAt.get(emptyStore.revision) ?? 0 })),
+      placeForced(enterCalls({ ...first, leftAtRevision: countAt.get(emptyStore.revision) ?? 0 })),
     take(from, number, store) {
       for (const later of order.splice(from.orderLength)) placed[later] = 0;
-      return settled(place(from, number, store));
+      return placeForced(append(from, number, store));
     },
     isPlaced: (number) => placed[number] === 1,
     nameOf: ({ store, event, open, begun }) =>
@@ -99,7 +102,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
  * A request that leaves the revision as it is can be placed as soon as it fits, because it changes
  * no key. The exception is the grant of a lease that may have been revoked first.
  */
-function harmlessOnes({ calls, events, size }: Problem): (number: number) => boolean {
+function harmlessRequests({ calls, events, size }: Problem): (number: number) => boolean {
   const { calledAt, returnedAt } = momentsOf(events, size);
   const firstRevoked = new Map<string, number>();
   const stepOf = (number: number) => (calls[number] as EtcdCall).onSuccess[0];

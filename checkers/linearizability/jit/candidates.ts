@@ -1,5 +1,7 @@
 /**
- * Which operations may take effect next when a walk is blocked, and in which order to try them.
+ * Chooses which operations may take effect next when the walk (`walk.ts`) is blocked at a return,
+ * and in which order to try them. A required operation returned `ok`; an optional one has an
+ * unknown outcome. A helper is an operation that makes the blocked one legal.
  *
  * A candidate is left out only if another choice covers it:
  *
@@ -50,7 +52,7 @@ export function candidatesOf(
 ): Candidates {
   const { events } = problem;
   const { pending } = walk;
-  const firstOfClass = firstsOf(rules.classes);
+  const firstOfClass = clearableMap(rules.classes);
   const enables = rules.effects
     ? enablesValue(rules.effects, walk)
     : enablesStep(rules, walk, problem.required);
@@ -77,7 +79,7 @@ export function candidatesOf(
       const isStuckLegal = rules.step(state, stuck) >= 0;
       const isHelp = (after: number) => !isStuckLegal && rules.step(after, stuck) >= 0;
       let end = first;
-      if (isStuckLegal) end = insert(list, first, end, stuck, before);
+      if (isStuckLegal) end = insert(list, first, end, stuck, blockedRank);
       findFirsts();
       for (let each = next[changers]!; each !== changers; each = next[each]!) {
         if (each === stuck || firstOfClass.get(rules.classOf[each]!) !== each) continue;
@@ -86,7 +88,7 @@ export function candidatesOf(
         const rank = isHelp(after) ? rankAt(helper) : rankAt(other) + returnOf[each]!;
         end = insert(list, first, end, each, rank);
       }
-      if (next[optionals] !== optionals) enables.look();
+      if (next[optionals] !== optionals) enables.scanPending();
       for (let each = next[optionals]!; each !== optionals; each = next[each]!) {
         if (firstOfClass.get(rules.classOf[each]!) >= 0) continue;
         const after = rules.step(state, each);
@@ -104,45 +106,46 @@ export function candidatesOf(
 
   function insert(list: number[], first: number, end: number, each: number, rank: number): number {
     rankOf[each] = rank;
-    let at = end;
-    for (; at > first && rankOf[list[at - 1]!]! > rank; at--) list[at] = list[at - 1]!;
-    list[at] = each;
+    let slot = end;
+    for (; slot > first && rankOf[list[slot - 1]!]! > rank; slot--) list[slot] = list[slot - 1]!;
+    list[slot] = each;
     return end + 1;
   }
 }
 
 /** The blocked operation is tried before all others. */
-const before = -1;
+const blockedRank = -1;
 
-/** A number for each class, -1 for none. All are reset in constant time. */
-function firstsOf(classes: number) {
+/** A map from class to number, -1 by default, that `clear` resets in constant time. */
+function clearableMap(classes: number) {
   const first = new Int32Array(classes);
   const stamp = new Int32Array(classes);
   let now = 0;
   return {
     clear: () => void now++,
-    get: (at: number): number => (stamp[at] === now ? first[at]! : -1),
-    set(at: number, value: number): void {
-      first[at] = value;
-      stamp[at] = now;
+    get: (index: number): number => (stamp[index] === now ? first[index]! : -1),
+    set(index: number, value: number): void {
+      first[index] = value;
+      stamp[index] = now;
     },
   };
 }
 
+/** Decides whether an optional operation is worth trying (the rules Idle and Picky above). */
 interface Enables {
-  /** Examines the operations that are pending now. */
-  look(): void;
+  /** Examines the operations that are pending now. Must be called before `by`. */
+  scanPending(): void;
   /** Whether an optional operation that leads to `after` enables something that is pending. */
   by(operation: number, after: number): boolean;
 }
 
 function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): Enables {
   const { pending } = walk;
-  const needed = firstsOf(values);
+  const needed = clearableMap(values);
   /** Values that a pending compare-and-set can produce from the current one. */
-  const reached = firstsOf(values);
+  const reached = clearableMap(values);
   let anyForbidden = false;
-  const lookAt = (ring: number): void => {
+  const scanRing = (ring: number): void => {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!) {
       const value = needs[each]!;
       if (value >= 0) needed.set(value, 1);
@@ -151,13 +154,13 @@ function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): 
     }
   };
   return {
-    look() {
+    scanPending() {
       needed.clear();
       reached.clear();
       anyForbidden = false;
-      lookAt(pending.changers);
-      lookAt(pending.readers);
-      lookAt(pending.optionals);
+      scanRing(pending.changers);
+      scanRing(pending.readers);
+      scanRing(pending.optionals);
     },
     by(operation, after) {
       if (needs[operation]! < 0 && reached.get(after) >= 0) return false;
@@ -169,21 +172,24 @@ function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): 
 /** Without effects: the operation must change the outcome of a pending one. */
 function enablesStep(rules: Rules, walk: Walk, required: number): Enables {
   const { pending } = walk;
-  const isOther = (ring: number, operation: number, after: number): boolean => {
+  const changesOutcomeIn = (ring: number, operation: number, after: number): boolean => {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!) {
       if (each === operation) continue;
-      const then = rules.step(after, each);
-      const now = rules.step(walk.state(), each);
-      if (ring === pending.readers ? then >= 0 && now < 0 : then !== now) return true;
+      const outcomeAfter = rules.step(after, each);
+      const outcomeNow = rules.step(walk.state(), each);
+      if (
+        ring === pending.readers ? outcomeAfter >= 0 && outcomeNow < 0 : outcomeAfter !== outcomeNow
+      )
+        return true;
     }
     return false;
   };
   return {
-    look() {},
+    scanPending() {},
     by: (operation, after) =>
       required > 0 &&
-      (isOther(pending.readers, operation, after) ||
-        isOther(pending.changers, operation, after) ||
-        isOther(pending.optionals, operation, after)),
+      (changesOutcomeIn(pending.readers, operation, after) ||
+        changesOutcomeIn(pending.changers, operation, after) ||
+        changesOutcomeIn(pending.optionals, operation, after)),
   };
 }

@@ -19,12 +19,12 @@ export function furthestEventOf(attempts: Attempts, problem: Problem, near: numb
   const clash = firstClash(problem);
   if (clash !== undefined) return clash.event;
   const returns: number[] = [];
-  for (let place = 0; place < problem.events.length; place++)
-    if (problem.events[place]! < 0) returns.push(place);
-  const isBlocked = (at: number): boolean => {
-    const whole = upTo(problem, returns[at]!);
-    if (recentOnly(attempts, problem, whole) !== undefined) return true;
-    return attempts.search(problem, whole).kind === 'not-linearizable';
+  for (let position = 0; position < problem.events.length; position++)
+    if (problem.events[position]! < 0) returns.push(position);
+  const isBlocked = (index: number): boolean => {
+    const prefix = upTo(problem, returns[index]!);
+    if (recentOnly(attempts, problem, prefix) !== undefined) return true;
+    return attempts.search(problem, prefix).kind === 'not-linearizable';
   };
   let passable = -1;
   let blocked = returns.length - 1;

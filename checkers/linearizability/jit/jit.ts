@@ -73,29 +73,30 @@ function searchOf(problem: Problem) {
       ? reachOf(problem, rules, walk, returnOf)
       : undefined;
   const failed = configurations();
-  /** For each frame: the start of its trail, its candidates in `list`, and the next of them. */
-  const marks: number[] = [];
-  const ends: number[] = [];
-  const nexts: number[] = [];
-  const list: number[] = [];
+  // The stack of frames, as parallel arrays: the trail length to undo to, the end of the frame's
+  // candidates in `candidateList`, and the next candidate to try.
+  const trailMarks: number[] = [];
+  const candidatesEnd: number[] = [];
+  const nextCandidate: number[] = [];
+  const candidateList: number[] = [];
   let depth = 0;
-  let order = 0;
+  let orderIndex = 0;
   let furthest = -1;
   let leftMin = problem.required;
   let framesMax = framesMaxFirst;
-  let waited = 0;
+  let framesWithoutProgress = 0;
 
-  function open(): void {
+  function openFrame(): void {
     if (walk.at() > furthest) {
       furthest = walk.at();
-      waited = 0;
+      framesWithoutProgress = 0;
     }
     if (walk.left() < leftMin) leftMin = walk.left();
     if (isHopeless()) return;
-    const first = depth === 0 ? 0 : ends[depth - 1]!;
-    marks[depth] = walk.mark();
-    nexts[depth] = first;
-    ends[depth] = candidates.collect(list, first, orders[order]!);
+    const first = depth === 0 ? 0 : candidatesEnd[depth - 1]!;
+    trailMarks[depth] = walk.mark();
+    nextCandidate[depth] = first;
+    candidatesEnd[depth] = candidates.collect(candidateList, first, orders[orderIndex]!);
     depth++;
   }
 
@@ -111,32 +112,32 @@ function searchOf(problem: Problem) {
   }
 
   /**
-   * Without progress the search looks further ahead, because the mistake may be a much earlier
-   * choice.
+   * How many upcoming reads to check. The longer the search makes no progress, the further it looks
+   * ahead, because the wrong choice may be a much earlier one.
    */
   const readersAhead = (): number =>
-    Math.min(1 + Math.floor(waited / framesPerReader), readersAheadMax);
+    Math.min(1 + Math.floor(framesWithoutProgress / framesPerReader), readersAheadMax);
 
   /** Whether some operation should have taken effect earlier. If so, it is tried next. */
   function isTooLate(top: number): boolean {
     const belated = reach!.belated();
     if (belated < 0) return false;
-    const next = nexts[top]!;
-    for (let at = next; at < ends[top]!; at++) {
-      if (list[at] !== belated) continue;
-      list.copyWithin(next + 1, next, at);
-      list[next] = belated;
+    const next = nextCandidate[top]!;
+    for (let i = next; i < candidatesEnd[top]!; i++) {
+      if (candidateList[i] !== belated) continue;
+      candidateList.copyWithin(next + 1, next, i);
+      candidateList[next] = belated;
     }
     return true;
   }
 
   function restart(): void {
-    walk.undoTo(marks[0]!);
+    walk.undoTo(trailMarks[0]!);
     depth = 0;
-    order = (order + 1) % orders.length;
-    if (order === 0) framesMax *= 2;
-    waited = 0;
-    open();
+    orderIndex = (orderIndex + 1) % orders.length;
+    if (orderIndex === 0) framesMax *= 2;
+    framesWithoutProgress = 0;
+    openFrame();
   }
 
   return {
@@ -145,29 +146,32 @@ function searchOf(problem: Problem) {
     linearizedMax: () => problem.required - leftMin,
     order: () => walk.order(),
     bytes: () =>
-      failed.bytes() + rules.bytes() + 8 * list.length + fixedBytesPerOperation * problem.size,
+      failed.bytes() +
+      rules.bytes() +
+      8 * candidateList.length +
+      fixedBytesPerOperation * problem.size,
     begin(): boolean {
       walk.settle();
-      if (walk.left() > 0) open();
+      if (walk.left() > 0) openFrame();
       return walk.left() === 0;
     },
     /** Tries the next candidate of the innermost frame; true when the order is complete. */
     step(): boolean {
       const top = depth - 1;
-      walk.undoTo(marks[top]!);
-      if (nexts[top] === ends[top]) {
+      walk.undoTo(trailMarks[top]!);
+      if (nextCandidate[top] === candidatesEnd[top]) {
         failed.meet(walk.required, walk.spent, walk.state());
         depth--;
         return false;
       }
-      if (!walk.tryTake(list[nexts[top]!++]!)) return false;
+      if (!walk.tryTake(candidateList[nextCandidate[top]!++]!)) return false;
       if (reach?.isAnyReaderLost(readersAhead()) === true) return false;
       if (reach !== undefined && isTooLate(top)) return false;
       walk.settle();
       if (walk.left() === 0) return true;
       if (failed.knows(walk.required, walk.spent, walk.state())) return false;
-      open();
-      if (++waited > framesMax) restart();
+      openFrame();
+      if (++framesWithoutProgress > framesMax) restart();
       return false;
     },
   };
@@ -175,8 +179,8 @@ function searchOf(problem: Problem) {
 
 function returnsOf({ events, size }: Problem): Int32Array {
   const returns = new Int32Array(size);
-  for (let place = 0; place < events.length; place++)
-    if (events[place]! < 0) returns[~events[place]!] = place;
+  for (let position = 0; position < events.length; position++)
+    if (events[position]! < 0) returns[~events[position]!] = position;
   return returns;
 }
 
@@ -186,5 +190,5 @@ const readersAheadMax = 64;
 /** Frames without progress before the first restart. */
 const framesMaxFirst = 1000;
 
-/** For the walk, rings, trail, reach and problem, per operation. */
+/** The estimated memory of the walk, rings, trail, reach and problem, per operation. */
 const fixedBytesPerOperation = 144;

@@ -2,13 +2,13 @@
  * Detects dead ends of a walk early, using the model's `canReach` and `leadsTo`.
  *
  * Only operations that are pending, or called before an operation returns, can take effect before
- * it. So if its answer is unreachable from the current state, and none of them resets the state, no
+ * it. So if its result is unreachable from the current state, and none of them resets the state, no
  * order continues from here. This is checked for the blocked operation, for all waiting readers,
  * and for those that return next, called or not. Example: "x" and "y" are being appended, and a
  * later get returns "yx". The state "x" is already a dead end, before the get is called.
  *
  * An operation that returned before a reader was called must come before that reader. So a pending
- * operation that is on no path from this state to the reader's answer is too late. Example: "z" is
+ * operation that is on no path from this state to the reader's result is too late. Example: "z" is
  * being appended, and the next get returns "xy": the append must come before the put of "x".
  * Detecting that only at the append's return would double the search for every operation in
  * between.
@@ -39,26 +39,27 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
   const isSpent = (operation: number): boolean =>
     operation < required ? has(walk.required, operation) : has(walk.spent, operation - required);
 
-  function resetsIn(ring: number, asked: number): number {
+  function resetsIn(ring: number, target: number): number {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!)
-      if (rules.resets(walk.state(), each, asked)) return each;
+      if (rules.resets(walk.state(), each, target)) return each;
     return -1;
   }
 
-  function resetsBefore(place: number, asked: number): number {
-    for (let at = walk.at(); at < place; at++)
-      if (events[at]! >= 0 && rules.resets(walk.state(), events[at]!, asked)) return events[at]!;
+  function resetsBefore(end: number, target: number): number {
+    for (let position = walk.at(); position < end; position++)
+      if (events[position]! >= 0 && rules.resets(walk.state(), events[position]!, target))
+        return events[position]!;
     return -1;
   }
 
-  function isReset(asked: number): boolean {
-    const known = resetBy[asked]!;
-    if (known >= 0 && !isSpent(known) && rules.resets(walk.state(), known, asked)) return true;
-    let by = resetsIn(pending.changers, asked);
-    if (by < 0) by = resetsIn(pending.optionals, asked);
-    if (by < 0) by = resetsBefore(returnOf[asked]!, asked);
-    resetBy[asked] = by;
-    return by >= 0;
+  function isReset(target: number): boolean {
+    const known = resetBy[target]!;
+    if (known >= 0 && !isSpent(known) && rules.resets(walk.state(), known, target)) return true;
+    let resetter = resetsIn(pending.changers, target);
+    if (resetter < 0) resetter = resetsIn(pending.optionals, target);
+    if (resetter < 0) resetter = resetsBefore(returnOf[target]!, target);
+    resetBy[target] = resetter;
+    return resetter >= 0;
   }
 
   const isLost = (operation: number): boolean =>
@@ -73,12 +74,12 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
       return false;
     },
     isAnyReaderLost(count) {
-      let left = count;
-      for (let next = firstAt[walk.at()]!; next < readers.length && left > 0; next++) {
+      let remaining = count;
+      for (let next = firstAt[walk.at()]!; next < readers.length && remaining > 0; next++) {
         const reader = readers[next]!;
         if (has(walk.required, reader)) continue;
         if (isLost(reader)) return true;
-        left--;
+        remaining--;
       }
       return false;
     },
@@ -99,9 +100,9 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
 function readersByReturn({ events, readOnly }: Problem) {
   const readers: number[] = [];
   const firstAt = new Int32Array(events.length);
-  for (let place = 0; place < events.length; place++) {
-    firstAt[place] = readers.length;
-    const operation = ~events[place]!;
+  for (let position = 0; position < events.length; position++) {
+    firstAt[position] = readers.length;
+    const operation = ~events[position]!;
     if (operation >= 0 && readOnly[operation] === 1) readers.push(operation);
   }
   return { readers, firstAt };
@@ -111,8 +112,8 @@ function readersByReturn({ events, readOnly }: Problem) {
 function readersAfter({ events, readOnly, size, required }: Problem): Int32Array {
   const after = new Int32Array(size).fill(-1);
   let next = -1;
-  for (let place = events.length - 1; place >= 0; place--) {
-    const event = events[place]!;
+  for (let position = events.length - 1; position >= 0; position--) {
+    const event = events[position]!;
     if (event < 0) after[~event] = next;
     else if (event < required && readOnly[event] === 1) next = event;
   }

@@ -1,6 +1,6 @@
 /**
- * A problem's model in whole numbers: states are numbered, and a step from one to the next is a
- * table lookup.
+ * Compiles a problem's model to integers for the search: states are numbered, and a step from one
+ * to the next is a table lookup.
  *
  * If every call declares its effect (the state that it needs, forbids and leaves), the object is a
  * kind of register: states are values, and the search can count which operations still need or
@@ -25,13 +25,13 @@ export interface Rules {
    * without a reset.
    */
   canReach(state: number, operation: number): boolean;
-  /** Whether an operation may make the answer of another reachable from this state. */
-  resets(state: number, operation: number, answer: number): boolean;
+  /** Whether `operation` may make the result of `target` reachable from this state. */
+  resets(state: number, operation: number, target: number): boolean;
   /**
-   * False only if an operation is on no path from this state to the answer of another, unless
+   * False only if `operation` is on no path from this state to the result of `target`, unless
    * something resets the state.
    */
-  leadsTo(state: number, operation: number, answer: number): boolean;
+  leadsTo(state: number, operation: number, target: number): boolean;
   /** An estimate of the states' memory. */
   bytes(): number;
   readonly effects: Effects | undefined;
@@ -48,11 +48,11 @@ function effectRules(effects: Effects): Rules {
   const numbers = new Map<number, number>();
   const classOf = new Int32Array(needs.length);
   for (let number = 0; number < needs.length; number++) {
-    const within = values + 1;
-    const name = ((forbids[number]! + 1) * within + needs[number]! + 1) * within + leaves[number]!;
+    const radix = values + 1;
+    const packed = ((forbids[number]! + 1) * radix + needs[number]! + 1) * radix + leaves[number]!;
     // If the key is too large to be exact, the operation gets its own class, which is always
     // correct.
-    const key = Number.isSafeInteger(name) ? name : -2 - number;
+    const key = Number.isSafeInteger(packed) ? packed : -2 - number;
     const known = numbers.get(key);
     if (known === undefined) numbers.set(key, numbers.size);
     classOf[number] = known ?? numbers.size - 1;
@@ -77,14 +77,14 @@ function effectRules(effects: Effects): Rules {
 function steppedRules({ model, calls, readOnly }: Problem): Rules {
   const { classOf, classes } = classesOf(model, calls, readOnly);
   const states = stateTable(model);
-  const known = transitions();
+  const cache = transitions();
   const tryStep = (state: number, operation: number): number => {
     const after = states.step(state, calls[operation]);
     if (readOnly[operation] === 1 && after >= 0 && after !== state)
       throw usageError(
         `the model ${model.name} marks an operation read-only that changes the state`,
       );
-    known.note(state, classOf[operation]!, after);
+    cache.note(state, classOf[operation]!, after);
     return after;
   };
   return {
@@ -93,13 +93,13 @@ function steppedRules({ model, calls, readOnly }: Problem): Rules {
     effects: undefined,
     canReach: (state, operation) =>
       model.canReach?.(states.stateOf(state), calls[operation]) !== false,
-    resets: (state, operation, answer) =>
-      model.resets?.(calls[operation], states.stateOf(state), calls[answer]) === true,
-    leadsTo: (state, operation, answer) =>
-      model.leadsTo?.(calls[operation], states.stateOf(state), calls[answer]) !== false,
-    bytes: () => states.bytes() + known.bytes(),
+    resets: (state, operation, target) =>
+      model.resets?.(calls[operation], states.stateOf(state), calls[target]) === true,
+    leadsTo: (state, operation, target) =>
+      model.leadsTo?.(calls[operation], states.stateOf(state), calls[target]) !== false,
+    bytes: () => states.bytes() + cache.bytes(),
     step(state, operation) {
-      const after = known.get(state, classOf[operation]!);
+      const after = cache.get(state, classOf[operation]!);
       return after === untried ? tryStep(state, operation) : after;
     },
   };

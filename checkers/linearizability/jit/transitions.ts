@@ -8,7 +8,7 @@ import { scramble } from '../operation-set.ts';
 export interface Transitions {
   /** The cached state; `untried` if there is none. */
   get(state: number, group: number): number;
-  /** Must not be cached yet. */
+  /** Caches a step, which must not be cached yet. */
   note(state: number, group: number, after: number): void;
   bytes(): number;
 }
@@ -24,34 +24,35 @@ export function transitions(): Transitions {
   let slots = new Int32Array(width * 64).fill(vacant);
   let count = 0;
 
-  function placeOf(state: number, group: number): number {
+  function offsetOf(state: number, group: number): number {
     const mask = slots.length / width - 1;
     let slot = (scramble(state) + Math.imul(group, 0x9e3779b1)) & mask;
     for (;;) {
-      const at = slot * width;
-      if (slots[at] === vacant || (slots[at] === state && slots[at + 1] === group)) return at;
+      const offset = slot * width;
+      if (slots[offset] === vacant || (slots[offset] === state && slots[offset + 1] === group))
+        return offset;
       slot = (slot + 1) & mask;
     }
   }
 
   function write(state: number, group: number, after: number): void {
-    const at = placeOf(state, group);
-    slots[at] = state;
-    slots[at + 1] = group;
-    slots[at + 2] = after;
+    const offset = offsetOf(state, group);
+    slots[offset] = state;
+    slots[offset + 1] = group;
+    slots[offset + 2] = after;
   }
 
   function grow(): void {
     const old = slots;
     slots = new Int32Array(2 * old.length).fill(vacant);
-    for (let at = 0; at < old.length; at += width)
-      if (old[at] !== vacant) write(old[at]!, old[at + 1]!, old[at + 2]!);
+    for (let offset = 0; offset < old.length; offset += width)
+      if (old[offset] !== vacant) write(old[offset]!, old[offset + 1]!, old[offset + 2]!);
   }
 
   return {
     get(state, group) {
-      const at = placeOf(state, group);
-      return slots[at] === vacant ? untried : slots[at + 2]!;
+      const offset = offsetOf(state, group);
+      return slots[offset] === vacant ? untried : slots[offset + 2]!;
     },
     note(state, group, after) {
       write(state, group, after);

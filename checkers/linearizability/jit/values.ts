@@ -13,17 +13,19 @@
  *     write 1 ends; then concurrently: write 2, write 3, and a refused compare-and-set 1 → 9.
  *     If write 2 is placed directly before write 3, "write 2, write 3, refused" is still possible.
  *     But if the second write is of 1 again, only "write 2, refused, write 1" explains the history,
- *     and "write 2, write 1" has no place for the refusal.
+ *     and "write 2, write 1" has no room for the refusal.
  */
 import type { Effects } from '../effects.ts';
 import type { Problem } from '../problem.ts';
 
 export interface Values extends Effects {
+  /** Records that the operation took effect. */
   taken(operation: number): void;
   /** The inverse of `taken`. */
   putBack(operation: number): void;
   /** Whether overwriting `state` by this operation is fatal. */
   strands(state: number, operation: number): boolean;
+  /** Whether no remaining operation writes the value. */
   isLost(value: number): boolean;
   /** Whether a pending required write can be placed directly before another one unobserved. */
   isIdleWrite(operation: number): boolean;

@@ -1,6 +1,6 @@
 /**
- * The position of a just-in-time search: the operations that have taken effect, in order, and the
- * next return.
+ * The state of the just-in-time search (`jit.ts`): the operations that have taken effect, in order,
+ * and the next return.
  *
  * The walk moves over the events of a problem. Calls are added to the pending operations. A return
  * may be passed only if its operation has taken effect; otherwise the walk is stuck there, and the
@@ -19,7 +19,9 @@ import { type Values, valuesOf } from './values.ts';
 export interface Walk {
   readonly pending: Pending;
   readonly values: Values | undefined;
+  /** The required operations (those that returned `ok`) that have taken effect. */
   readonly required: OperationSet;
+  /** The optional operations (those of unknown outcome) that have taken effect. */
   readonly spent: OperationSet;
   state(): number;
   /** The position of the return at which the walk is stuck. */
@@ -55,7 +57,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
   let depth = 0;
   let state = 0;
   let left = requiredCount;
-  let at = 0;
+  let position = 0;
 
   function take(operation: number, after: number): void {
     trail[depth] = operation;
@@ -87,15 +89,18 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     pending.putBack(operation);
   }
 
-  /** Twins are spent in order: the first unspent one blocks the next. */
+  /**
+   * Twins (optional operations with the same effect) are spent in order, so one waits for the
+   * previous one.
+   */
   const waits = (operation: number): boolean =>
     twin[operation]! >= 0 && !has(spent, twin[operation]! - requiredCount);
 
-  /** Returns whether one of them was read-only. */
+  /** Makes the calls up to the next return pending. Returns whether one of them was read-only. */
   function enterCalls(): boolean {
     let anyReader = false;
-    for (; at < events.length && events[at]! >= 0; at++) {
-      const operation = events[at]!;
+    for (; position < events.length && events[position]! >= 0; position++) {
+      const operation = events[position]!;
       called[operation] = 1;
       if (operation >= requiredCount) {
         if (!waits(operation)) pending.append(pending.optionals, operation);
@@ -110,22 +115,22 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
   }
 
   function unpass(passed: number): void {
-    while (at > passed + 1) {
-      const operation = events[--at]!;
+    while (position > passed + 1) {
+      const operation = events[--position]!;
       if (operation < requiredCount || !waits(operation)) pending.takeOut(operation);
       called[operation] = 0;
     }
-    at = passed;
+    position = passed;
   }
 
-  function close(): void {
+  function takeLegalReads(): void {
     const { next, readers } = pending;
     for (let operation = next[readers]!; operation !== readers; operation = next[operation]!)
       if (rules.step(state, operation) >= 0) take(operation, state);
   }
 
   /** Nothing is passed once the order is complete. */
-  const isPassable = (): boolean => left > 0 && has(required, ~events[at]!);
+  const isPassable = (): boolean => left > 0 && has(required, ~events[position]!);
 
   function absorbIdleWrites(operation: number): void {
     const { next, changers } = pending;
@@ -140,21 +145,21 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     required,
     spent,
     state: () => state,
-    at: () => at,
+    at: () => position,
     left: () => left,
     mark: () => depth,
     undoTo(mark) {
       while (depth > mark) {
-        const noted = trail[--depth]!;
-        if (noted < 0) unpass(~noted);
-        else untake(noted);
+        const entry = trail[--depth]!;
+        if (entry < 0) unpass(~entry);
+        else untake(entry);
       }
     },
     settle() {
-      close();
+      takeLegalReads();
       while (isPassable()) {
-        trail[depth++] = ~at++;
-        if (enterCalls()) close();
+        trail[depth++] = ~position++;
+        if (enterCalls()) takeLegalReads();
       }
     },
     tryTake(operation) {
@@ -174,7 +179,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
 function operationsOn(trail: Int32Array, depth: number): Int32Array {
   const order = new Int32Array(depth);
   let length = 0;
-  for (let at = 0; at < depth; at++) if (trail[at]! >= 0) order[length++] = trail[at]!;
+  for (let i = 0; i < depth; i++) if (trail[i]! >= 0) order[length++] = trail[i]!;
   return order.subarray(0, length);
 }
 

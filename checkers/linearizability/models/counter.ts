@@ -1,6 +1,6 @@
 /**
- * A counter: add a number, which may be negative, and read. The answer to an add is ignored.
- * The sum is a `bigint`, because rounding beyond 2^53 would depend on the order.
+ * The model of a counter: add a number, which may be negative, and read. The result of an add is
+ * ignored. The sum is a `bigint`, because rounding beyond 2^53 would depend on the order.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { illegal, type Model } from '../model.ts';
@@ -42,9 +42,9 @@ export const counter = (): Model<bigint, CounterCall> => ({
 });
 
 /** A whole number; histories store numbers beyond 2^53 as strings of digits. */
-function numberIn(value: unknown, what: string): bigint {
+function numberIn(value: unknown, subject: string): bigint {
   if (typeof value === 'bigint') return value;
   if (Number.isSafeInteger(value)) return BigInt(value as number);
   if (typeof value === 'string' && /^-?\d{16,}$/.test(value)) return BigInt(value);
-  throw dataError(`${what} has no value that is a whole number`);
+  throw dataError(`${subject} has no value that is a whole number`);
 }

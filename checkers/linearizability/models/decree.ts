@@ -1,6 +1,6 @@
 /**
- * A decree: the first value that is proposed is chosen, and never changes. Every proposal is
- * answered with the chosen value; a read answers null while none is chosen.
+ * The model of a Paxos decree: the first value that is proposed is chosen, and never changes. Every
+ * proposal returns the chosen value. A read returns null while none is chosen.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { illegal, type Model } from '../model.ts';
@@ -11,7 +11,7 @@ import { atom, type Atom, describeAtom } from './values.ts';
 export interface DecreeCall {
   /** Null for a read. */
   readonly proposed: Atom;
-  /** The chosen value in the answer; undefined without an answer. */
+  /** The chosen value that the operation returned; undefined if it got no response. */
   readonly answer: Atom | undefined;
 }
 
@@ -38,8 +38,8 @@ export const decree = ({ staleReads = false }: ModelOptions = {}): Model<Atom, D
   },
   readOnly: ({ proposed }) => proposed === null,
   describeCall({ proposed, answer }) {
-    const asked = proposed === null ? 'read' : `propose ${describeAtom(proposed)}`;
-    return `${asked} → ${answer === undefined ? '?' : describeAtom(answer)}`;
+    const request = proposed === null ? 'read' : `propose ${describeAtom(proposed)}`;
+    return `${request} → ${answer === undefined ? '?' : describeAtom(answer)}`;
   },
   describeState: describeAtom,
 });

@@ -1,6 +1,6 @@
 /**
- * Reads requests and responses as etcd's robustness tests record them. A field of a request that is
- * not known here is refused if it is set: it might change what the request means.
+ * Parses requests and responses as etcd's robustness tests record them. A request that sets an
+ * unknown field is rejected, because the field might change what the request means.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { type Watched, watchedField } from '../../../src/core/history/etcd-watched.ts';
@@ -31,7 +31,7 @@ export interface StepResult {
   readonly count: number;
 }
 
-/** Every request as a transaction. What was not observed is undefined. */
+/** Any request, normalised to a transaction. Fields that were not observed are undefined. */
 export interface EtcdCall {
   readonly f: string;
   readonly conditions: readonly Omit<Row, 'value'>[];
@@ -54,43 +54,52 @@ export const mayMake = ({ watched }: EtcdCall, revision: number): boolean =>
 export function etcdCall({ f, input, output, outcome }: Operation): EtcdCall {
   refuseUnknownFields(input, 'Input');
   const isOk = outcome === 'ok';
-  const nothing = { f, conditions: [], onSuccess: [], onFailure: [], ...watchedIn(input) };
-  if (f === 'compact' || f === 'defragment') return nothing;
+  const emptyCall = { f, conditions: [], onSuccess: [], onFailure: [], ...watchedIn(input) };
+  if (f === 'compact' || f === 'defragment') return emptyCall;
   if (f === 'leasegrant') {
     // Without a response the client has no ID, and cannot use the lease.
-    const key = leaseOf(needed(input, 'LeaseGrant'));
-    return key === noLease ? nothing : { ...nothing, onSuccess: [{ kind: 'grant', key }] };
+    const key = leaseOf(requiredField(input, 'LeaseGrant'));
+    return key === noLease ? emptyCall : { ...emptyCall, onSuccess: [{ kind: 'grant', key }] };
   }
-  const call = isOk ? { ...nothing, revision: Number(needed(output, 'Revision')) } : nothing;
+  const call = isOk
+    ? { ...emptyCall, revision: Number(requiredField(output, 'Revision')) }
+    : emptyCall;
   if (f === 'leaserevoke')
-    return { ...call, onSuccess: [{ kind: 'revoke', key: leaseOf(needed(input, 'LeaseRevoke')) }] };
+    return {
+      ...call,
+      onSuccess: [{ kind: 'revoke', key: leaseOf(requiredField(input, 'LeaseRevoke')) }],
+    };
   if (f === 'range') {
-    const range = needed(input, 'Range');
-    if (!isOk || number(range, 'Revision') !== 0) return call;
-    return { ...call, onSuccess: [rangeOf(range)], results: [resultOf(needed(output, 'Range'))] };
+    const range = requiredField(input, 'Range');
+    if (!isOk || numberField(range, 'Revision') !== 0) return call;
+    return {
+      ...call,
+      onSuccess: [rangeOf(range)],
+      results: [resultOf(requiredField(output, 'Range'))],
+    };
   }
-  const txn = needed(input, 'Txn');
-  const asked = {
+  const txn = requiredField(input, 'Txn');
+  const request = {
     ...call,
-    conditions: list(txn, 'Conditions').map((each) => ({
-      key: text(each, 'Key'),
-      modified: number(each, 'ExpectedRevision'),
-      version: number(each, 'ExpectedVersion'),
+    conditions: listField(txn, 'Conditions').map((each) => ({
+      key: stringField(each, 'Key'),
+      modified: numberField(each, 'ExpectedRevision'),
+      version: numberField(each, 'ExpectedVersion'),
     })),
-    onSuccess: list(txn, 'OperationsOnSuccess').map(stepOf),
-    onFailure: list(txn, 'OperationsOnFailure').map(stepOf),
+    onSuccess: listField(txn, 'OperationsOnSuccess').map(stepOf),
+    onFailure: listField(txn, 'OperationsOnFailure').map(stepOf),
   };
-  if (!isOk) return asked;
-  const answer = needed(output, 'Txn');
-  const results = list(answer, 'Results').map(resultOf);
-  return { ...asked, succeeded: field(answer, 'Failure') !== true, results };
+  if (!isOk) return request;
+  const response = requiredField(output, 'Txn');
+  const results = listField(response, 'Results').map(resultOf);
+  return { ...request, succeeded: field(response, 'Failure') !== true, results };
 }
 
 export const noLease = '0';
 
 const stepFields = ['Type', 'Range', 'Put', 'Delete'];
 
-/** By the field that has the record, or a list of them. */
+/** The known fields of each record, by the name of the field that holds the record. */
 const requestFields: Readonly<Record<string, readonly string[]>> = {
   Input: [
     'Type',
@@ -139,45 +148,45 @@ function watchedIn(input: unknown): Pick<EtcdCall, 'watched'> {
   if (watched === undefined) return {};
   return {
     watched: {
-      revisions: list(watched, 'revisions'),
-      fitting: list(watched, 'fitting'),
+      revisions: listField(watched, 'revisions'),
+      fitting: listField(watched, 'fitting'),
     } as Watched,
   };
 }
 
 function stepOf(step: unknown): EtcdStep {
-  const type = text(step, 'Type');
+  const type = stringField(step, 'Type');
   if (type === 'range-operation') {
-    const range = needed(step, 'Range');
-    if (number(range, 'Revision') === 0) return rangeOf(range);
+    const range = requiredField(step, 'Range');
+    if (numberField(range, 'Revision') === 0) return rangeOf(range);
     throw dataError('a range in a txn has a Revision, which the model etcd does not know');
   }
   if (type === 'delete-operation')
-    return { kind: 'delete', key: text(needed(step, 'Delete'), 'Key') };
+    return { kind: 'delete', key: stringField(requiredField(step, 'Delete'), 'Key') };
   if (type !== 'put-operation') throw dataError(`unknown step ${JSON.stringify(type)} of a txn`);
-  const put = needed(step, 'Put');
-  return { kind: 'put', key: text(put, 'Key'), value: valueOf(put), lease: leaseOf(put) };
+  const put = requiredField(step, 'Put');
+  return { kind: 'put', key: stringField(put, 'Key'), value: valueOf(put), lease: leaseOf(put) };
 }
 
 function rangeOf(range: unknown): EtcdStep {
-  needed(range, 'Start');
+  requiredField(range, 'Start');
   return {
     kind: 'range',
-    key: text(range, 'Start'),
-    end: text(range, 'End'),
-    limit: number(range, 'Limit'),
-    keysOnly: typed(range, 'KeysOnly', false),
+    key: stringField(range, 'Start'),
+    end: stringField(range, 'End'),
+    limit: numberField(range, 'Limit'),
+    keysOnly: typedField(range, 'KeysOnly', false),
   };
 }
 
 const resultOf = (result: unknown): StepResult => ({
-  rows: list(result, 'KVs').map((row) => ({
-    key: text(row, 'Key'),
+  rows: listField(result, 'KVs').map((row) => ({
+    key: stringField(row, 'Key'),
     value: valueOf(row),
-    modified: number(row, 'ModRevision'),
-    version: number(row, 'Version'),
+    modified: numberField(row, 'ModRevision'),
+    version: numberField(row, 'Version'),
   })),
-  count: number(result, 'Count') + number(result, 'Deleted'),
+  count: numberField(result, 'Count') + numberField(result, 'Deleted'),
 });
 
 /** The value of a row in the response to a request for keys only. */
@@ -186,8 +195,8 @@ export const noValue = '""';
 /** Long values are recorded by their hash. */
 function valueOf(record: unknown): string {
   const value = field(record, 'Value');
-  const hash = number(value, 'Hash');
-  return hash === 0 ? JSON.stringify(text(value, 'Value')) : `#${hash}`;
+  const hash = numberField(value, 'Hash');
+  return hash === 0 ? JSON.stringify(stringField(value, 'Value')) : `#${hash}`;
 }
 
 const leaseOf = (record: unknown): string => JSON.stringify(field(record, 'LeaseID') ?? 0);
@@ -195,20 +204,20 @@ const leaseOf = (record: unknown): string => JSON.stringify(field(record, 'Lease
 const field = (record: unknown, name: string): unknown =>
   (record as Record<string, unknown> | null | undefined)?.[name] ?? undefined;
 
-function needed(record: unknown, name: string): unknown {
+function requiredField(record: unknown, name: string): unknown {
   const value = field(record, name);
   if (value === undefined) throw dataError(`a record of etcd has no ${name}`);
   return value;
 }
 
 /** Go may leave out zero values. */
-function typed<T>(record: unknown, name: string, zero: T): T {
+function typedField<T>(record: unknown, name: string, zero: T): T {
   const value = field(record, name) ?? zero;
   if (typeof value === typeof zero && Array.isArray(value) === Array.isArray(zero))
     return value as T;
   throw dataError(`${name} in a record of etcd has the wrong type`);
 }
 
-const text = (record: unknown, name: string): string => typed(record, name, '');
-const number = (record: unknown, name: string): number => typed(record, name, 0);
-const list = (record: unknown, name: string): unknown[] => typed(record, name, []);
+const stringField = (record: unknown, name: string): string => typedField(record, name, '');
+const numberField = (record: unknown, name: string): number => typedField(record, name, 0);
+const listField = (record: unknown, name: string): unknown[] => typedField(record, name, []);

@@ -1,6 +1,7 @@
 /**
- * etcd's store, empty at revision 1: ranges, transactions and leases. Each request that changes
- * keys takes the next revision. Past revisions are not kept, so rows read from one are not checked.
+ * The model of etcd's store, which is empty at revision 1: ranges, transactions and leases. Each
+ * request that changes keys takes the next revision. Past revisions are not kept, so rows read from
+ * one are not checked.
  */
 import { illegal, type Model } from '../model.ts';
 import {
@@ -44,9 +45,9 @@ export const etcd = (): Model<string, EtcdCall> => ({
     [...onSuccess, ...onFailure].every(({ kind }) => kind === 'range'),
   describeCall(call, outcome) {
     const { f, results = [], revision } = call;
-    const steps = stepsTaken(call).map((step, at) => {
+    const steps = stepsTaken(call).map((step, i) => {
       if (step.kind === 'range')
-        return `range ${step.key} → ${describeRows(results[at]?.rows ?? [])}`;
+        return `range ${step.key} → ${describeRows(results[i]?.rows ?? [])}`;
       return `${step.kind} ${step.key}${step.kind === 'put' ? ` ${step.value}` : ''}`;
     });
     const when = revision === undefined ? '' : ` at revision ${revision}`;
@@ -60,11 +61,11 @@ export const etcd = (): Model<string, EtcdCall> => ({
 
 export const isEtcd = (model: Model): boolean => model.name === 'etcd' && model.isOwn !== true;
 
-/** As far as the response says. */
+/** The branch that the transaction took. Without a response, it is `onSuccess`. */
 export const stepsTaken = ({ succeeded, onSuccess, onFailure }: EtcdCall): readonly EtcdStep[] =>
   succeeded === false ? onFailure : onSuccess;
 
-/** Undefined if the call cannot have had its response in this store. */
+/** Applies the call. Returns undefined if it cannot have had its response in this store. */
 export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
   const succeeded = call.conditions.every(({ key, modified, version }) => {
     const row = before.rows.find((each) => each.key === key);
@@ -75,10 +76,10 @@ export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
   if ((call.results?.length ?? 0) > steps.length) return undefined;
   const next = before.revision + 1;
   let store = before;
-  for (const [at, step] of steps.entries()) {
-    const after = changed(store, step, next);
+  for (const [i, step] of steps.entries()) {
+    const after = applyStep(store, step, next);
     if (after === undefined) return undefined;
-    const recorded = call.results?.[at];
+    const recorded = call.results?.[i];
     if (recorded !== undefined && !matches(recorded, resultOf(step, store, after)))
       return undefined;
     store = after;
@@ -88,7 +89,7 @@ export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
 }
 
 /** Undefined for a put with a lease that does not exist, which fails the whole request. */
-function changed(store: Store, step: EtcdStep, next: number): Store | undefined {
+function applyStep(store: Store, step: EtcdStep, next: number): Store | undefined {
   const { revision, rows, leases } = store;
   const { key } = step;
   if (step.kind === 'range') return store;
@@ -98,16 +99,16 @@ function changed(store: Store, step: EtcdStep, next: number): Store | undefined 
     const { value, lease } = step;
     if (lease !== noLease && !leases.includes(lease)) return undefined;
     const after = rows.findIndex((row) => row.key >= key);
-    const at = after < 0 ? rows.length : after;
-    const old = rows[at]?.key === key ? rows[at] : undefined;
+    const index = after < 0 ? rows.length : after;
+    const old = rows[index]?.key === key ? rows[index] : undefined;
     const row = { key, value, modified: next, version: (old?.version ?? 0) + 1, lease };
-    return { revision: next, rows: rows.toSpliced(at, old === undefined ? 0 : 1, row), leases };
+    return { revision: next, rows: rows.toSpliced(index, old === undefined ? 0 : 1, row), leases };
   }
   if (step.kind === 'revoke' && key === noLease) return store;
-  const left = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
+  const remaining = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
   return {
-    revision: left.length < rows.length ? next : revision,
-    rows: left,
+    revision: remaining.length < rows.length ? next : revision,
+    rows: remaining,
     leases: step.kind === 'delete' ? leases : leases.filter((lease) => lease !== key),
   };
 }
@@ -131,16 +132,16 @@ export const isInRange = (
 
 const withoutValue = (row: Row): Row => ({ ...row, value: noValue });
 
-const matches = (recorded: StepResult, due: StepResult): boolean =>
-  recorded.count === due.count &&
-  recorded.rows.length === due.rows.length &&
-  recorded.rows.every((row, at) => isSameRow(row, due.rows[at]));
+const matches = (recorded: StepResult, expected: StepResult): boolean =>
+  recorded.count === expected.count &&
+  recorded.rows.length === expected.rows.length &&
+  recorded.rows.every((row, i) => isSameRow(row, expected.rows[i]));
 
-export const isSameRow = (recorded: Row, due: Row | undefined): boolean =>
-  recorded.key === due?.key &&
-  recorded.value === due.value &&
-  recorded.modified === due.modified &&
-  (recorded.version === 0 || recorded.version === due.version);
+export const isSameRow = (recorded: Row, expected: Row | undefined): boolean =>
+  recorded.key === expected?.key &&
+  recorded.value === expected.value &&
+  recorded.modified === expected.modified &&
+  (recorded.version === 0 || recorded.version === expected.version);
 
 const describeRows = (rows: readonly Row[]): string =>
   `{${rows.map(({ key, value, modified }) => `${key}: ${value} @${modified}`).join(', ')}}`;

@@ -1,5 +1,5 @@
 /**
- * A key-value store: get, put, append and compare-and-set on many keys. Each key is a separate
+ * The model of a key-value store: get, put, append and compare-and-set. Each key is a separate
  * object.
  *
  * An absent key reads as the empty string, and the model treats null and '' as the same value.
@@ -30,7 +30,7 @@ export const kv = (): Model<Atom, KvCall> => ({
       case 'read':
         if (operation.outcome === 'ok' && operation.output === undefined)
           throw dataError(`a ${operation.f} is ok but has no value`);
-        return { kind: 'get', value: present(operation.output), to: absent };
+        return { kind: 'get', value: orAbsent(operation.output), to: absent };
       case 'put':
       case 'write':
         return { kind: 'put', value: argument(operation), to: absent };
@@ -83,14 +83,14 @@ export const kv = (): Model<Atom, KvCall> => ({
       : `${kind} ${typeof value} ${value}`,
   canReach: (state, call) =>
     call.kind !== 'get' || plainText(call.value).startsWith(plainText(state)),
-  resets({ kind, value, to }, _state, asked) {
+  resets({ kind, value, to }, _state, target) {
     if (kind !== 'put' && kind !== 'compare-and-set') return false;
-    return plainText(asked.value).startsWith(plainText(kind === 'put' ? value : to));
+    return plainText(target.value).startsWith(plainText(kind === 'put' ? value : to));
   },
-  leadsTo({ kind, value }, state, asked) {
-    if (asked.kind !== 'get') return true;
+  leadsTo({ kind, value }, state, target) {
+    if (target.kind !== 'get') return true;
     if (kind === 'append')
-      return plainText(asked.value).includes(plainText(value), plainText(state).length);
+      return plainText(target.value).includes(plainText(value), plainText(state).length);
     return kind === 'get' || kind === 'is-not';
   },
   describeCall(call, outcome) {
@@ -105,11 +105,11 @@ export const kv = (): Model<Atom, KvCall> => ({
 
 const absent = '';
 
-const present = (value: unknown): Atom => atom(value) ?? absent;
+const orAbsent = (value: unknown): Atom => atom(value) ?? absent;
 
 function argument(operation: Operation): Atom {
   if (operation.input === undefined) throw dataError(`a ${operation.f} has no value`);
-  return present(operation.input);
+  return orAbsent(operation.input);
 }
 
 function pairOf(operation: Operation): KvCall {

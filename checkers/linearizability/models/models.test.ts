@@ -24,7 +24,7 @@ const operation = (fields: Partial<Operation>): Operation => ({
 });
 
 /**
- * For each model, an operation that it refuses because its answer is missing, and one because its
+ * For each model, an operation that it refuses because its response is missing, and one because its
  * argument is.
  */
 const incomplete: Record<(typeof modelNames)[number], readonly [string, string] | undefined> = {
@@ -105,7 +105,7 @@ describe('kv', () => {
   const call = (f: string, value: unknown) =>
     kv().call(operation({ f, input: value, output: value }));
 
-  test('joins appended texts and reads an absent key as the empty one', () => {
+  test('joins appended strings and reads an absent key as the empty one', () => {
     const model = kv();
     const state = model.step(model.initial, call('append', 'x'));
     expect(model.step(state as string, call('append', 'y'))).toBe('xy');
@@ -114,12 +114,12 @@ describe('kv', () => {
     expect(model.step('x', call('get', ''))).toBe(illegal);
   });
 
-  test('keeps numbers and texts apart', () => {
+  test('keeps numbers and strings apart', () => {
     expect(kv().step(1, call('get', '1'))).toBe(illegal);
   });
 });
 
-test('a kv joins what was put, whatever texts it is made of', () => {
+test('a kv joins what was put, whatever strings it is made of', () => {
   const model = kv();
   const put = model.step('', model.call(operation({ f: 'put', input: '\u0000a' })));
   const appended = model.step(put as Atom, model.call(operation({ f: 'append', input: 'b' })));
@@ -293,7 +293,7 @@ test.each(Object.keys(callsOf))(
   },
 );
 
-test('a call that kv declares useless for an answer is useless without a reset', () => {
+test('a call that kv declares useless for a result is useless without a reset', () => {
   const model = models.kv() as Model;
   const calls = [...callsOf['kv']!, { f: 'append', input: 'yx' }].map((fields) =>
     model.call(operation(fields)),

@@ -28,7 +28,7 @@ export interface MultiRegisterCall {
 }
 
 interface MultiRegister extends Model<string, MultiRegisterCall> {
-  /** Of each register. */
+  /** The initial value of each register. */
   readonly initialValue: Atom;
 }
 
@@ -63,10 +63,10 @@ export const multiRegister = (options: RegisterOptions = {}): MultiRegister => (
   nameCall: ({ steps }) =>
     JSON.stringify(steps.map(({ kind, register, value }) => [kind, register, value])),
   describeCall: ({ steps }, outcome) =>
-    `txn ${steps.map(inWords).join(', ')}${outcomeSuffix(outcome)}`,
+    `txn ${steps.map(describeStep).join(', ')}${outcomeSuffix(outcome)}`,
   describeState: (state) =>
     `{${registersOf(state)
-      .map(([name, value]) => `${named(name)}: ${describeAtom(value)}`)
+      .map(([name, value]) => `${describeRegister(name)}: ${describeAtom(value)}`)
       .join(', ')}}`,
 });
 
@@ -97,22 +97,20 @@ export function singleRegister(model: MultiRegister, register: string): MultiReg
 const registersOf = (state: string) => JSON.parse(state) as [string, Atom][];
 
 function stepsOf({ input, output, outcome }: Operation): MicroCall[] {
-  const asked = listOf(input, 'has');
-  const answered = outcome === 'ok' ? listOf(output, 'is ok but has') : asked;
-  if (answered.length !== asked.length)
-    throw dataError(`a txn of ${asked.length} steps has ${answered.length} results`);
-  return asked.flatMap(([f, name, value], place): MicroCall[] => {
-    const [answeredF, answeredName, seen] = answered[place]!;
+  const requested = listOf(input, 'has');
+  const results = outcome === 'ok' ? listOf(output, 'is ok but has') : requested;
+  if (results.length !== requested.length)
+    throw dataError(`a txn of ${requested.length} steps has ${results.length} results`);
+  return requested.flatMap(([f, name, value], i): MicroCall[] => {
+    const [resultF, resultName, seen] = results[i]!;
     const register = JSON.stringify(atom(name));
-    if (answeredF !== f || JSON.stringify(atom(answeredName)) !== register)
-      throw dataError(`step ${place + 1} of a txn has the result of a different step`);
+    if (resultF !== f || JSON.stringify(atom(resultName)) !== register)
+      throw dataError(`step ${i + 1} of a txn has the result of a different step`);
     if ((f === 'w' || f === 'write') && value !== undefined)
       return [{ kind: 'write', register, value: atom(value) }];
     if (f === 'r' || f === 'read')
       return outcome === 'ok' ? [{ kind: 'read', register, value: atom(seen) }] : [];
-    throw dataError(
-      `step ${place + 1} of a txn is invalid: expected [r, key, …] or [w, key, value]`,
-    );
+    throw dataError(`step ${i + 1} of a txn is invalid: expected [r, key, …] or [w, key, value]`);
   });
 }
 
@@ -122,7 +120,7 @@ function listOf(value: unknown, has: string): readonly (readonly unknown[])[] {
   throw dataError(`a txn ${has} no value that is a list of [f, key, value]`);
 }
 
-const inWords = ({ kind, register, value }: MicroCall): string =>
-  `${kind === 'read' ? 'r' : 'w'} ${named(register)} ${describeAtom(value)}`;
+const describeStep = ({ kind, register, value }: MicroCall): string =>
+  `${kind === 'read' ? 'r' : 'w'} ${describeRegister(register)} ${describeAtom(value)}`;
 
-const named = (register: string): string => describeAtom(JSON.parse(register) as Atom);
+const describeRegister = (register: string): string => describeAtom(JSON.parse(register) as Atom);

@@ -1,6 +1,6 @@
 /**
- * A first-in-first-out queue: enqueue an element; dequeue the oldest, or null if there is none. A
- * dequeue with an unknown answer may have removed one.
+ * The model of a FIFO queue: enqueue an element; dequeue the oldest, or null if there is none. A
+ * dequeue with an unknown outcome may have removed one.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { illegal, type Model } from '../model.ts';

@@ -30,7 +30,7 @@ export const register = (options: RegisterOptions = {}): Model<Atom, RegisterCal
 export const casRegister = (options: RegisterOptions = {}): Model<Atom, RegisterCall> =>
   startingAt(withCompareAndSet, options);
 
-/** All registers share their functions, so that these stay compiled. */
+/** All register models share the same function objects, so that V8 keeps them optimised. */
 const startingAt = (
   model: Model<Atom, RegisterCall>,
   { initial, nilMatchesAny = false }: RegisterOptions,
@@ -133,8 +133,8 @@ export function compareAndSet(operation: Operation): RegisterCall & { kind: 'com
 export const isCompareAndSet = (f: string): boolean => f === 'compare-and-set' || f === 'cas';
 
 /**
- * The object found another value; any other code means that the call may not have reached the
- * object.
+ * Whether a failed compare-and-set found another value. Any other error means that the call may not
+ * have reached the object.
  */
 export const isRefusal = (operation: Operation): boolean =>
   operation.error === undefined || refusalCodes.has(operation.error);

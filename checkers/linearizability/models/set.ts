@@ -19,7 +19,8 @@ export const set = (): Model<string, SetCall> => ({
   functions,
   initial: '[]',
   call({ f, input, output, outcome }) {
-    if (f === 'read') return { kind: 'read', elements: outcome === 'ok' ? listed(output) : [] };
+    if (f === 'read')
+      return { kind: 'read', elements: outcome === 'ok' ? sortedElements(output) : [] };
     if (f !== 'add' && f !== 'remove') throw unknownFunction({ name: 'set', functions }, f);
     if (input === undefined) throw dataError(`an operation ${f} has no value`);
     return { kind: f, elements: [JSON.stringify(atom(input))] };
@@ -41,18 +42,18 @@ export const set = (): Model<string, SetCall> => ({
   resets: ({ kind }) => kind === 'remove',
   nameCall: ({ kind, elements }) => JSON.stringify([kind, elements]),
   describeCall({ kind, elements }, outcome) {
-    if (kind !== 'read') return `${kind} ${shown(elements)}${outcomeSuffix(outcome)}`;
-    return `read → ${outcome === 'ok' ? `{${shown(elements)}}` : '?'}`;
+    if (kind !== 'read') return `${kind} ${describeElements(elements)}${outcomeSuffix(outcome)}`;
+    return `read → ${outcome === 'ok' ? `{${describeElements(elements)}}` : '?'}`;
   },
-  describeState: (state) => `{${shown(JSON.parse(state) as string[])}}`,
+  describeState: (state) => `{${describeElements(JSON.parse(state) as string[])}}`,
 });
 
-function listed(output: unknown): string[] {
+function sortedElements(output: unknown): string[] {
   // Null is a set that does not exist yet.
   if (output === null) return [];
   if (!Array.isArray(output)) throw dataError('a read is ok but has no value that is a list');
   return output.map((element) => JSON.stringify(atom(element))).toSorted();
 }
 
-const shown = (elements: readonly string[]): string =>
+const describeElements = (elements: readonly string[]): string =>
   elements.map((element) => describeAtom(JSON.parse(element) as string)).join(', ');

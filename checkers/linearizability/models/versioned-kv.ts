@@ -1,6 +1,7 @@
 /**
  * The key-value store of MIT 6.5840: every key has a version, 0 while it is absent. A put names the
- * version that it expects, and increments it. The model `kv` stands for this one in such a history.
+ * version that it expects, and increments it. If a history has such operations, the checker uses
+ * this model instead of `kv`.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import type { HistoryEntries } from '../../../src/core/history/entry-columns.ts';
@@ -16,7 +17,7 @@ export interface VersionedCall {
   readonly value: unknown;
   /** Null for a get that did not record it. */
   readonly version: number | null;
-  /** Of a put. `ErrMaybe` took effect if the version was right, like one without a response. */
+  /** A put's response. With `ErrMaybe`, or none, it took effect if the version was right. */
   readonly response: unknown;
 }
 
@@ -50,15 +51,16 @@ export const versionedKv: Model<string, VersionedCall> = {
   },
   readOnly: ({ kind, response }) => kind === 'get' || isRefusal(response),
   describeCall({ kind, value, version, response }, outcome) {
-    if (kind === 'get') return `get → ${outcome === 'ok' ? inWords(value, version) : '?'}`;
+    if (kind === 'get')
+      return `get → ${outcome === 'ok' ? describeVersioned(value, version) : '?'}`;
     const end = outcome === 'ok' ? `: ${String(response)}` : outcomeSuffix(outcome);
     return `put ${JSON.stringify(value)} over version ${version}${end}`;
   },
-  describeState: (state) => inWords(...(JSON.parse(state) as Versioned)),
+  describeState: (state) => describeVersioned(...(JSON.parse(state) as Versioned)),
 };
 
 const isRefusal = (response: unknown): boolean =>
   response === 'ErrVersion' || response === 'ErrNoKey';
 
-const inWords = (value: unknown, version: number | null): string =>
+const describeVersioned = (value: unknown, version: number | null): string =>
   `${JSON.stringify(value)}${version === null ? '' : ` in version ${version}`}`;

@@ -25,7 +25,8 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
     workLeft -= fewer.length;
     if (orderOf({ groups: fewer, unanswered }) === undefined) groups = fewer;
   };
-  // Proving a loss takes more elements than there are unanswered dequeues, so try without.
+  // Proving a loss takes more elements than there are unknown dequeues, so first try without the
+  // unreceived elements.
   reduceTo(received);
   const mayContinue = () => workLeft > 0 && performance.now() < deadlineMs;
   for (let size = groups.length; size > 1;) {
@@ -36,7 +37,7 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
   const enqueues = groups.flatMap(({ enqueue }) => enqueue ?? []);
   const dequeues = groups.flatMap((group) => group.dequeues);
   const retention = new Uint8Array(problem.size);
-  // The earliest unanswered dequeues can do whatever later ones can.
+  // The earliest unknown dequeues can do whatever later ones can.
   for (const { number } of [...enqueues, ...dequeues, ...unanswered.slice(0, enqueues.length)])
     retention[number] = number < problem.required ? kept : forgotten;
   return relax(problem, retention).problem;

@@ -21,7 +21,7 @@ export interface Group {
 
 export interface QueueHistory {
   readonly groups: readonly Group[];
-  /** Dequeues without an answer, in the order of their calls. */
+  /** Dequeues of unknown outcome, in the order of their calls. */
   readonly unanswered: readonly Span[];
 }
 

@@ -34,7 +34,7 @@ function queueWith(dequeue: Dequeue): () => Request {
   };
 }
 
-test('verdicts equal those of brute force, with lost answers and empty dequeues', async () => {
+test('verdicts equal those of brute force, with lost responses and empty dequeues', async () => {
   const verdicts = new Set<string>();
   for (let run = 0; run < scaled(2000); run++) {
     const shape = { operations: 4 + draw(8), clients: 1 + draw(4), lostEvery: 3 + draw(8) };
@@ -71,7 +71,7 @@ const dequeued = (value: number | null) => ['0 invoke dequeue', `0 ok dequeue ${
 test.each([
   [60, 'valid'],
   [59, 'invalid (safety)'],
-])('60 missing elements and %i unanswered dequeues are %s', async (length, verdict) => {
+])('60 missing elements and %i unknown dequeues are %s', async (length, verdict) => {
   const history = historyFrom([
     ...Array.from({ length: 60 }, (_, value) => enqueued(value)).flat(),
     ...Array.from({ length }, (_, client) => `${client + 1} invoke dequeue`),

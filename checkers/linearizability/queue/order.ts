@@ -6,10 +6,10 @@
  * 3. at every moment of an empty dequeue some element is certainly in the queue: its enqueue has
  *    returned and its dequeue has not begun.
  *
- * Dequeues without an answer may have removed the elements that no one received. Rules 2 and 3 give
- * each such element a deadline for the call of its dequeue, and an enqueue that returned earlier
- * never has a later deadline. So it is best to pair both in that order, and no other pairing needs
- * to be tried.
+ * Dequeues of unknown outcome may have removed the elements that no one received. Rules 2 and 3
+ * give each such element a deadline for the call of its dequeue, and an enqueue that returned
+ * earlier never has a later deadline. So it is best to pair both in that order, and no other
+ * pairing needs to be tried.
  */
 import type { SearchOutcome } from '../engine.ts';
 import type { Problem } from '../problem.ts';
@@ -28,7 +28,7 @@ export function decideQueue(problem: Problem): SearchOutcome | undefined {
 export const lastReturnOf = ({ events }: Problem): number =>
   events.findLastIndex((event) => event < 0);
 
-/** Undefined if there is none. */
+/** Returns a linearization, or undefined if there is none. */
 export function orderOf(history: QueueHistory): Int32Array | undefined {
   const paired = elementsOf(history);
   const elements = paired && firstInFirstOut(paired);
@@ -67,8 +67,8 @@ function elementsOf({ groups, unanswered }: QueueHistory): Element[] | undefined
     else if (dequeue.end < enqueue.call) return undefined;
     else elements.push(narrowed(enqueue, dequeue));
   }
-  for (const [place, enqueue] of sortedBy(unreceived, ({ end }) => end).entries())
-    elements.push(narrowed(enqueue, unanswered[place] ?? never));
+  for (const [i, enqueue] of sortedBy(unreceived, ({ end }) => end).entries())
+    elements.push(narrowed(enqueue, unanswered[i] ?? never));
   return elements;
 }
 
@@ -83,7 +83,7 @@ function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
   const order: Element[] = [];
   const numbers = [...elements.keys()];
   /** On how many sides all predecessors of an element are in the order. */
-  const free = new Uint8Array(elements.length);
+  const readySides = new Uint8Array(elements.length);
   const advances = (['enqueue', 'dequeue'] as const).map((side) => {
     const spans = elements.map((element) => element[side]);
     const byCall = sortedBy(numbers, (number) => spans[number]!.call);
@@ -92,11 +92,11 @@ function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
     let ended = 0;
     return (): void => {
       while (called < spans.length) {
-        while (free[byEnd[ended]!] === 2) ended++;
+        while (readySides[byEnd[ended]!] === 2) ended++;
         const next = byCall[called]!;
         if (spans[next]!.call > spans[byEnd[ended]!]!.end) return;
         called++;
-        if (++free[next]! === 2) order.push(elements[next]!);
+        if (++readySides[next]! === 2) order.push(elements[next]!);
       }
     };
   });
@@ -114,14 +114,14 @@ function emptyMoments(
 ): Placed[] | undefined {
   const arrivals = sortedBy(elements, ({ enqueue }) => enqueue.end);
   const moments: Placed[] = [];
-  let at = 0;
+  let moment = 0;
   let arrived = 0;
   for (const { number, call, end } of sortedBy(empties, (span) => span.call)) {
-    at = Math.max(at, call);
-    while (arrived < arrivals.length && arrivals[arrived]!.enqueue.end <= at)
-      at = Math.max(at, arrivals[arrived++]!.dequeue.call);
-    if (at >= end) return undefined;
-    moments.push({ number, at });
+    moment = Math.max(moment, call);
+    while (arrived < arrivals.length && arrivals[arrived]!.enqueue.end <= moment)
+      moment = Math.max(moment, arrivals[arrived++]!.dequeue.call);
+    if (moment >= end) return undefined;
+    moments.push({ number, at: moment });
   }
   return moments;
 }
@@ -133,20 +133,20 @@ function emptyMoments(
 function scheduled(elements: readonly Element[], cuts: readonly Placed[]): Int32Array {
   const periods = Array.from({ length: cuts.length + 1 }, (): number[] => []);
   let current = 0;
-  for (const place of sortedBy([...elements.keys()], (each) => elements[each]!.dequeue.call)) {
-    while (current < cuts.length && cuts[current]!.at < elements[place]!.dequeue.call) current++;
-    periods[current]!.push(place);
+  for (const element of sortedBy([...elements.keys()], (each) => elements[each]!.dequeue.call)) {
+    while (current < cuts.length && cuts[current]!.at < elements[element]!.dequeue.call) current++;
+    periods[current]!.push(element);
   }
   const placed: Placed[] = [];
-  for (const [period, places] of periods.entries()) {
+  for (const [period, members] of periods.entries()) {
     let enqueuedAt = cuts[period - 1]?.at ?? 0;
     let dequeuedAt = enqueuedAt;
-    for (const place of places.toSorted((a, b) => a - b)) {
-      const { enqueue, dequeue } = elements[place]!;
+    for (const element of members.toSorted((a, b) => a - b)) {
+      const { enqueue, dequeue } = elements[element]!;
       enqueuedAt = Math.max(enqueuedAt, enqueue.call);
       dequeuedAt = Math.max(dequeuedAt, dequeue.call);
       placed.push({ number: enqueue.number, at: enqueuedAt });
-      // Behind an element that stays, an unanswered dequeue is not needed.
+      // Behind an element that stays in the queue, an unknown dequeue is not needed.
       if (dequeuedAt < never.call) placed.push({ number: dequeue.number, at: dequeuedAt });
     }
     if (period < cuts.length) placed.push(cuts[period]!);

@@ -1,8 +1,9 @@
 /**
- * Reads what operations need and leave, as numbers of values.
+ * Reads the effect of each operation for the quick pass: the numbers of the values that it needs,
+ * leaves and forbids.
  *
- * A model is asked about each kind of operation only once in a while: histories repeat the same
- * reads and writes, and the last answers are kept.
+ * Histories repeat the same reads and writes, so a direct-mapped cache saves most calls of the
+ * model.
  */
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { EntryColumns } from '../../../src/core/history/entry.ts';
@@ -19,7 +20,7 @@ export interface EffectReader {
   forbids: number;
   /** False if the operation constrains nothing. */
   isEvent: boolean;
-  /** Reads the operation with entries at these places; false if it has no effect to go by. */
+  /** Reads the operation with entries at these positions; false if it has no declared effect. */
   read(invoked: number, completed: number): boolean;
 }
 
@@ -31,8 +32,8 @@ export function effectReader(
   failedIsEvidence: boolean,
 ): EffectReader {
   const { type, f, value } = entries;
-  const known = new Int32Array(2 ** slotBits * slotLength).fill(noValue);
-  const ask = (invoked: number, completed: number): boolean => {
+  const cache = new Int32Array(2 ** slotBits * slotLength).fill(noValue);
+  const readFromModel = (invoked: number, completed: number): boolean => {
     const call = meaningOf(model, operationAt(entries, invoked, completed), failedIsEvidence);
     reader.needs = reader.leaves = reader.forbids = -1;
     reader.isEvent = call !== undefined;
@@ -54,27 +55,27 @@ export function effectReader(
       const outcome = completed < 0 ? typeNumbers.info : type[completed]!;
       const input = value[invoked]!;
       const output = outcome === typeNumbers.ok ? value[completed]! : 0;
-      // Lists are numbered anew each time. A user's model may look at anything, a refusal at its
-      // error.
+      // These cannot be cached: equal lists have different numbers, a custom model may look at any
+      // field, and a refusal depends on its error.
       if (input < 0 || output < 0 || outcome === typeNumbers.fail || model.isOwn === true)
-        return ask(invoked, completed);
+        return readFromModel(invoked, completed);
       const kind = 4 * f[invoked]! + outcome;
       const slot = slotLength * slotOf(input, output, kind);
-      if (known[slot] === input && known[slot + 1] === output && known[slot + 2] === kind) {
-        reader.needs = known[slot + 3]!;
-        reader.leaves = known[slot + 4]!;
-        reader.forbids = known[slot + 5]!;
-        reader.isEvent = known[slot + 6] === 1;
+      if (cache[slot] === input && cache[slot + 1] === output && cache[slot + 2] === kind) {
+        reader.needs = cache[slot + 3]!;
+        reader.leaves = cache[slot + 4]!;
+        reader.forbids = cache[slot + 5]!;
+        reader.isEvent = cache[slot + 6] === 1;
         return true;
       }
-      if (!ask(invoked, completed)) return false;
-      known[slot] = input;
-      known[slot + 1] = output;
-      known[slot + 2] = kind;
-      known[slot + 3] = reader.needs;
-      known[slot + 4] = reader.leaves;
-      known[slot + 5] = reader.forbids;
-      known[slot + 6] = reader.isEvent ? 1 : 0;
+      if (!readFromModel(invoked, completed)) return false;
+      cache[slot] = input;
+      cache[slot + 1] = output;
+      cache[slot + 2] = kind;
+      cache[slot + 3] = reader.needs;
+      cache[slot + 4] = reader.leaves;
+      cache[slot + 5] = reader.forbids;
+      cache[slot + 6] = reader.isEvent ? 1 : 0;
       return true;
     },
   };

@@ -1,6 +1,7 @@
 /**
- * The events of an object in history order: an operation's number for its call, its complement
- * (`~`) for its return. Silent operations have no events, optional ones only the call.
+ * Lists the events of each object in a table, in history order: an operation's number for its call,
+ * and the complement (`~`) of that for its return. Operations that constrain nothing have no
+ * events, and those of unknown outcome have only the call.
  */
 import { rowOf, type Table } from './table.ts';
 
@@ -15,8 +16,8 @@ export function eventsIn({
   const first = begins.map((number) => eventsMax * rowOf(number));
   const end = first.slice();
   // In the order of the history, so that neighbours in memory are read one after the other.
-  for (let place = 0; place < eventAt.length; place++) {
-    const event = eventAt[place]!;
+  for (let entry = 0; entry < eventAt.length; entry++) {
+    const event = eventAt[entry]!;
     if (event === 0) continue;
     const position = Math.abs(event) - 1;
     const number = numbers[position]!;

@@ -14,7 +14,7 @@
  *   read 2                |--|
  *
  * Without such a chain the object is left to the search. Each order that is found is checked
- * (witness.ts), so a mistake here can cost time, but never cause a wrong verdict.
+ * (witness.ts), so a bug here can cost time, but never cause a wrong verdict.
  */
 import type { Meter } from '../../meter.ts';
 import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } from './table.ts';
@@ -26,10 +26,9 @@ import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } fr
 export interface Pass {
   readonly rows: Int32Array;
   readonly forbids: Int32Array;
-  /**
-   * By value: 1 + the next required operation that needs it, or `none`; and how many are waiting.
-   */
+  /** By value: 1 + the next required operation that needs it, or `none`. */
   readonly nextNeed: Int32Array;
+  /** By value: how many required operations that need it are waiting. */
   readonly waiting: Int32Array;
   /**
    * By row: the same as `nextNeed`, for the value that an operation itself needs, from its call on.
@@ -71,19 +70,19 @@ export const passOver = (table: Table): Pass => ({
 export function greedy(pass: Pass, events: Int32Array, meter: Meter): Int32Array | undefined {
   begin(pass);
   let looksAhead = false;
-  for (let place = 0; place < events.length; place++) {
+  for (let position = 0; position < events.length; position++) {
     meter.step();
-    const event = events[place]!;
+    const event = events[position]!;
     if (event < 0) {
       if (pass.isWaiting[rowOf(~event)] === 1 && !force(pass, ~event)) return giveUp(pass, events);
-    } else if (events[place + 1] === ~event && isNoneWaiting(pass)) {
+    } else if (events[position + 1] === ~event && isNoneWaiting(pass)) {
       if (!isLegal(pass, event)) return giveUp(pass, events);
-      happen(pass, event);
-      place++;
+      applyAlone(pass, event);
+      position++;
     } else {
-      if (!looksAhead) lookAhead(pass, events, place);
+      if (!looksAhead) lookAhead(pass, events, position);
       looksAhead = true;
-      call(pass, event);
+      onCall(pass, event);
     }
   }
   return pass.order.subarray(0, pass.length);
@@ -97,8 +96,8 @@ function begin(pass: Pass): void {
 
 /** Collects the needs from a position on; not needed before the first concurrent operations. */
 function lookAhead({ nextNeed, needAfter, rows }: Pass, events: Int32Array, from: number): void {
-  for (let place = events.length - 1; place >= from; place--) {
-    const event = events[place]!;
+  for (let position = events.length - 1; position >= from; position--) {
+    const event = events[position]!;
     if (event < 0) continue;
     const needed = rows[event + atNeeds]!;
     if (needed < 0 || !isRequired(rows, event)) continue;
@@ -107,9 +106,10 @@ function lookAhead({ nextNeed, needAfter, rows }: Pass, events: Int32Array, from
   }
 }
 
+/** Clears the per-value state for the next object. */
 function giveUp({ rows, nextNeed, waiting }: Pass, events: Int32Array): undefined {
-  for (let place = 0; place < events.length; place++) {
-    const event = events[place]!;
+  for (let position = 0; position < events.length; position++) {
+    const event = events[position]!;
     const needed = event < 0 ? -1 : rows[event + atNeeds]!;
     if (needed >= 0) nextNeed[needed] = waiting[needed] = 0;
   }
@@ -119,25 +119,26 @@ const isNoneWaiting = ({ changers, readers, optionals }: Pass): boolean =>
   changers.length === 0 && readers.length === 0 && optionals.length === 0;
 
 /** Applies a required operation that has no concurrent ones. */
-function happen(pass: Pass, operation: number): void {
+function applyAlone(pass: Pass, operation: number): void {
   const { rows, nextNeed, needAfter } = pass;
   const needed = rows[operation + atNeeds]!;
-  const left = rows[operation + atLeaves]!;
+  const written = rows[operation + atLeaves]!;
   pass.order[pass.length++] = operation;
   if (needed >= 0) nextNeed[needed] = needAfter[rowOf(operation)]!;
-  if (left >= 0) pass.state = left;
+  if (written >= 0) pass.state = written;
 }
 
-function call(pass: Pass, operation: number): void {
+function onCall(pass: Pass, operation: number): void {
   const { rows, nextNeed, needAfter, waiting } = pass;
   const mustHappen = isRequired(rows, operation);
   const needed = rows[operation + atNeeds]!;
-  const left = rows[operation + atLeaves]!;
+  const written = rows[operation + atLeaves]!;
   if (mustHappen && needed >= 0) nextNeed[needed] = needAfter[rowOf(operation)]!;
-  if (left < 0 && isLegal(pass, operation)) pass.order[pass.length++] = operation;
-  else if (left < 0) wait(pass, pass.readers, operation);
+  if (written < 0 && isLegal(pass, operation)) pass.order[pass.length++] = operation;
+  else if (written < 0) wait(pass, pass.readers, operation);
   else if (mustHappen) wait(pass, pass.changers, operation);
-  else if (nextNeed[left] !== none || waiting[left]! > 0) wait(pass, pass.optionals, operation);
+  else if (nextNeed[written] !== none || waiting[written]! > 0)
+    wait(pass, pass.optionals, operation);
 }
 
 const isLegal = (pass: Pass, operation: number): boolean => isLegalIn(pass, pass.state, operation);
@@ -196,8 +197,8 @@ function enableFrom(
   links: number,
 ): boolean {
   const { rows } = pass;
-  for (let at = 0; at < list.length && pass.tries < triesMax; at++) {
-    const helper = list[at]!;
+  for (let i = 0; i < list.length && pass.tries < triesMax; i++) {
+    const helper = list[i]!;
     pass.tries++;
     if (helper === operation || !isLegalIn(pass, rows[helper + atLeaves]!, operation)) continue;
     if (!enable(pass, helper, links - 1)) continue;
@@ -221,17 +222,17 @@ function step(pass: Pass, operation: number): void {
   takeEffect(pass, operation);
   pass.state = rows[operation + atLeaves]!;
   const { readers } = pass;
-  let left = 0;
-  for (let at = 0; at < readers.length; at++) {
-    const reader = readers[at]!;
+  let kept = 0;
+  for (let i = 0; i < readers.length; i++) {
+    const reader = readers[i]!;
     if (isLegal(pass, reader)) takeEffect(pass, reader);
-    else readers[left++] = reader;
+    else readers[kept++] = reader;
   }
-  while (readers.length > left) readers.pop();
+  while (readers.length > kept) readers.pop();
 }
 
 function remove(list: number[], operation: number): void {
-  for (let at = list.indexOf(operation) + 1; at < list.length; at++) list[at - 1] = list[at]!;
+  for (let i = list.indexOf(operation) + 1; i < list.length; i++) list[i - 1] = list[i]!;
   list.pop();
 }
 
@@ -243,13 +244,13 @@ function goesBefore(pass: Pass, operation: number): number {
     const stranded = strandedIn(pass, state);
     if (stranded >= 0) return stranded;
   }
-  for (let at = 0; at < changers.length; at++) {
-    const other = changers[at]!;
+  for (let i = 0; i < changers.length; i++) {
+    const other = changers[i]!;
     // Only a write of the needed value can come between a compare-and-set and that value.
     if (other === operation || rows[other + atNeeds]! >= 0) continue;
-    const left = rows[other + atLeaves]!;
-    if (!isWrite && left !== state) continue;
-    if (isOver(pass, left, linksMax) || hidesEarly(pass, other, operation)) return other;
+    const written = rows[other + atLeaves]!;
+    if (!isWrite && written !== state) continue;
+    if (hasNoLaterNeed(pass, written, linksMax) || hidesEarly(pass, other, operation)) return other;
   }
   return isWrite ? lastChanceOf(pass, operation) : -1;
 }
@@ -257,8 +258,8 @@ function goesBefore(pass: Pass, operation: number): number {
 /** An operation that needs the value, if no waiting one writes it again; -1 for none. */
 function strandedIn({ changers, rows }: Pass, value: number): number {
   let stranded = -1;
-  for (let at = 0; at < changers.length; at++) {
-    const other = changers[at]!;
+  for (let i = 0; i < changers.length; i++) {
+    const other = changers[i]!;
     if (rows[other + atNeeds] === value) stranded = other;
     else if (rows[other + atLeaves] === value) return -1;
   }
@@ -271,31 +272,31 @@ function strandedIn({ changers, rows }: Pass, value: number): number {
  */
 function lastChanceOf(pass: Pass, operation: number): number {
   const { optionals, waiting, rows } = pass;
-  for (let at = 0; at < optionals.length && at < optionalsMax; at++) {
-    const other = optionals[at]!;
-    const left = rows[other + atLeaves]!;
-    if (other === operation || waiting[left] === 0 || !isLegal(pass, other)) continue;
-    if (isOver(pass, left, linksMax)) return other;
+  for (let i = 0; i < optionals.length && i < optionalsMax; i++) {
+    const other = optionals[i]!;
+    const written = rows[other + atLeaves]!;
+    if (other === operation || waiting[written] === 0 || !isLegal(pass, other)) continue;
+    if (hasNoLaterNeed(pass, written, linksMax)) return other;
   }
   return -1;
 }
 
 /** Whether all operations that need the value, or a value made from it, are already waiting. */
-function isOver(pass: Pass, value: number, links: number): boolean {
+function hasNoLaterNeed(pass: Pass, value: number, links: number): boolean {
   const { changers, nextNeed, waiting, rows } = pass;
   if (nextNeed[value] !== none) return false;
   if (waiting[value] === 0) return true;
-  for (let at = 0; at < changers.length; at++) {
-    const other = changers[at]!;
+  for (let i = 0; i < changers.length; i++) {
+    const other = changers[i]!;
     if (rows[other + atNeeds] !== value) continue;
-    if (links === 0 || !isOver(pass, rows[other + atLeaves]!, links - 1)) return false;
+    if (links === 0 || !hasNoLaterNeed(pass, rows[other + atLeaves]!, links - 1)) return false;
   }
   return true;
 }
 
 /**
- * Whether a write must replace the operation's value before that is read, and its own value is
- * needed later.
+ * Whether `write`, if it came after the operation, would replace the operation's value before the
+ * next read of it, while `write`'s own value is not needed sooner.
  */
 function hidesEarly({ rows, nextNeed }: Pass, write: number, operation: number): boolean {
   const need = nextNeed[rows[operation + atLeaves]!]!;

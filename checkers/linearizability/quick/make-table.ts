@@ -38,7 +38,7 @@ export function tableOf(
   const paired = pairEntries(entries);
   meter.room(bytesPerOperation * paired.invoked.length);
   try {
-    return filled(entries, paired, model, failedIsEvidence, meter);
+    return fillTable(entries, paired, model, failedIsEvidence, meter);
   } catch (thrown) {
     if (thrown instanceof DspError) return undefined;
     throw thrown;
@@ -48,7 +48,7 @@ export function tableOf(
 /** For a row, and the temporary arrays of a pass. */
 const bytesPerOperation = 64;
 
-function filled(
+function fillTable(
   entries: EntryColumns,
   { invoked, completed }: PairedEntries,
   model: Model,
@@ -67,14 +67,14 @@ function filled(
   numberOf<unknown>(values, model.initial);
   const effect = effectReader(entries, model, values, failedIsEvidence);
   let okCount = 0;
-  for (let at = 0; at < count; at++) {
+  for (let i = 0; i < count; i++) {
     meter.step();
-    const object = objects[at]!;
-    const from = invoked[at]!;
-    const to = completed[at]!;
+    const object = objects[i]!;
+    const from = invoked[i]!;
+    const to = completed[i]!;
     const number = next[object]!;
     next[object] = number + rowLength;
-    numbers[at] = number;
+    numbers[i] = number;
     if (!effect.read(from, to)) return undefined;
     const isUnknown = to < 0 || entries.type[to] === typeNumbers.info;
     if (!isUnknown && entries.type[to] === typeNumbers.ok) okCount++;
@@ -84,9 +84,9 @@ function filled(
     rows[number + atEnd] = !effect.isEvent ? silent : isUnknown ? optionalEnd(to) : to;
     if (effect.forbids >= 0) forbids[rowOf(number)] = effect.forbids + 1;
     if (!effect.isEvent) continue;
-    eventAt[from] = at + 1;
+    eventAt[from] = i + 1;
     if (isUnknown) continue;
-    eventAt[to] = -at - 1;
+    eventAt[to] = -i - 1;
     required[object]!++;
   }
   const table = { count, keys, begins, required, rows, forbids, okCount, eventAt, numbers };
@@ -97,21 +97,21 @@ function filled(
 function objectsIn({ key, keys }: EntryColumns, invoked: Int32Array) {
   /** By a key's number plus one: its object plus one. */
   const known = new Int32Array(keys.length + 1);
-  const itsKeys: (Key | undefined)[] = [];
+  const objectKeys: (Key | undefined)[] = [];
   const objects = new Int32Array(invoked.length);
   const sizes: number[] = [];
-  for (let at = 0; at < invoked.length; at++) {
-    const number = key[invoked[at]!]!;
+  for (let i = 0; i < invoked.length; i++) {
+    const number = key[invoked[i]!]!;
     if (known[number + 1] === 0) {
-      known[number + 1] = itsKeys.push(keys[number]);
+      known[number + 1] = objectKeys.push(keys[number]);
       sizes.push(0);
     }
     const object = known[number + 1]! - 1;
-    objects[at] = object;
+    objects[i] = object;
     sizes[object]!++;
   }
   const begins = new Int32Array(sizes.length + 1);
   for (const [object, size] of sizes.entries())
     begins[object + 1] = begins[object]! + rowLength * size;
-  return { objects, keys: itsKeys, begins };
+  return { objects, keys: objectKeys, begins };
 }

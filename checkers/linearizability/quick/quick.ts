@@ -1,4 +1,7 @@
-/** Finds orders for the objects of a table in one pass; the others are left to a search. */
+/**
+ * The quick pass: tries to find an order for each object of a table without backtracking. Objects
+ * for which that fails are left to a search.
+ */
 import { BudgetEnded, type Meter } from '../../meter.ts';
 import { eventsIn } from './events.ts';
 import { atEnd, atInvoked, rowLength, silent, sizeOf, type Table } from './table.ts';
@@ -6,8 +9,8 @@ import { greedy, passOver } from './greedy.ts';
 import type { IsOrder } from './witness.ts';
 
 /**
- * The objects without an order that `isOrder` accepts, and, if the budget ends, those not yet
- * examined.
+ * Returns the objects for which no order was found that `isOrder` accepts. If the budget ends, that
+ * includes the objects not yet examined.
  */
 export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): number[] {
   const undecided: number[] = [];
@@ -30,13 +33,13 @@ export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): numbe
 }
 
 /**
- * The only possible order, written to `room`, if each operation of the object returned before the
- * next was called. That is usual where a history has many more keys than clients.
+ * Returns the only possible order, written to `buffer`, if each operation of the object returned
+ * before the next was called. That is common if a history has many more keys than clients.
  */
 function withoutOverlaps(
   { rows, begins }: Table,
   object: number,
-  room: Int32Array,
+  buffer: Int32Array,
 ): Int32Array | undefined {
   const last = begins[object + 1]!;
   let length = 0;
@@ -46,7 +49,7 @@ function withoutOverlaps(
     if (end === silent) continue;
     if (end < 0 || rows[operation + atInvoked]! < returned) return undefined;
     returned = end;
-    room[length++] = operation;
+    buffer[length++] = operation;
   }
-  return room.subarray(0, length);
+  return buffer.subarray(0, length);
 }

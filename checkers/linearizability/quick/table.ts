@@ -1,4 +1,7 @@
-/** A history of registers as a table: one row of whole numbers per operation, grouped by object. */
+/**
+ * The input of the quick pass: a history of registers as a table, with one row of integers per
+ * operation, grouped by object.
+ */
 import type { Key } from '../../../src/core/history/entry.ts';
 
 /**
@@ -19,9 +22,9 @@ export interface Table {
   readonly values: number;
   readonly okCount: number;
   /**
-   * By place in the history: the position of the operation that is called there plus one, or the
-   * negative of that where it returns; 0 for entries that constrain nothing. Positions are in the
-   * order of invocations.
+   * By entry of the history: 1 + the position of the operation that is called there, or the
+   * negative of that where it returns; 0 for entries that constrain nothing. Positions count
+   * operations in the order of their invocations.
    */
   readonly eventAt: Int32Array;
   /** By position: the operation's number, and its object. */
@@ -43,7 +46,7 @@ export const atInvoked = 2;
 /** The position of its completion if it is required; `optionalEnd` or `silent` for others. */
 export const atEnd = 3;
 
-/** Marks an operation without constraints: it failed, or is a read without an answer. */
+/** Marks an operation without constraints: it failed, or is a read without a result. */
 export const silent = -(2 ** 31);
 /** The end of an operation that may have happened; `completed` is -1 for none. */
 export const optionalEnd = (completed: number): number => (completed < 0 ? -1 : ~completed);

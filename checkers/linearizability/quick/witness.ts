@@ -10,30 +10,30 @@ export type IsOrder = (object: number, order: Int32Array) => boolean;
 export function ordersIn(table: Table): IsOrder {
   const seen = new Uint8Array(table.count);
   return (object, order) => {
-    const right = isOrder(table, object, order, seen);
-    for (let at = 0; at < order.length; at++) seen[rowOf(order[at]!)] = 0;
-    return right;
+    const isValid = isOrder(table, object, order, seen);
+    for (let i = 0; i < order.length; i++) seen[rowOf(order[i]!)] = 0;
+    return isValid;
   };
 }
 
 function isOrder(
-  { rows, forbids, begins, required: requireds }: Table,
+  { rows, forbids, begins, required: requiredCounts }: Table,
   object: number,
   order: Int32Array,
   seen: Uint8Array,
 ): boolean {
   let state = 0;
   let latestCall = -1;
-  let left = requireds[object]!;
-  for (let at = 0; at < order.length; at++) {
-    const operation = order[at]!;
+  let missing = requiredCounts[object]!;
+  for (let i = 0; i < order.length; i++) {
+    const operation = order[i]!;
     if (operation < begins[object]! || operation >= begins[object + 1]!) return false;
     if (seen[rowOf(operation)] !== 0) return false;
     seen[rowOf(operation)] = 1;
     const invokedAt = rows[operation + atInvoked]!;
     if (invokedAt > latestCall) latestCall = invokedAt;
     if (isRequired(rows, operation)) {
-      left--;
+      missing--;
       if (rows[operation + atEnd]! < latestCall) return false;
     }
     const needed = rows[operation + atNeeds]!;
@@ -42,5 +42,5 @@ function isOrder(
     const leaves = rows[operation + atLeaves]!;
     if (leaves >= 0) state = leaves;
   }
-  return left === 0;
+  return missing === 0;
 }
